@@ -1,5 +1,5 @@
 import { invariant } from "./assert.ts";
-import { sendInRound, roundToSend } from "./rounds.ts";
+import { sendInRound, roundToSend } from "./read-rounds.ts";
 import type { Progress } from "./state.ts";
 import type { Step } from "./step.ts";
 

@@ -170,7 +170,7 @@ export function openConfigurations({
  * that configuration is committed. Until then the cluster may need its vote and its log (dissertation
  * §4.2.2).
  */
-export function mayStand(
+export function mayCampaign(
   state: HasConfigurations & { readonly id: NodeId; readonly commitIndex: LogIndex },
 ): boolean {
   return openConfigurations(state).some((configuration) => isVoter(configuration, state.id));

@@ -26,13 +26,16 @@ export function configurationsAtStart(
  * node that started with this log. Searching a log of a million entries each time would block the extension
  * host.
  */
-const cache = new WeakMap<Log, { readonly index: LogIndex; readonly placed: Placed }>();
+const cache = new WeakMap<
+  Log,
+  { readonly index: LogIndex; readonly placed: PlacedConfigurations }
+>();
 
-type Placed = readonly PlacedConfiguration[];
+type PlacedConfigurations = readonly PlacedConfiguration[];
 
-function configurationsAfter(index: LogIndex, log: Log): Placed {
-  const known = cache.get(log);
-  if (known?.index === index) return known.placed;
+function configurationsAfter(index: LogIndex, log: Log): PlacedConfigurations {
+  const cached = cache.get(log);
+  if (cached?.index === index) return cached.placed;
   const placed = configurationsIn(index + 1, slice(log, index + 1));
   cache.set(log, { index, placed });
   return placed;

@@ -1,10 +1,10 @@
-import { isQuorum, mayStand, newestConfiguration } from "./configuration.ts";
+import { isQuorum, mayCampaign, newestConfiguration } from "./configuration.ts";
 import { isUpToDate, lastIndex, lastTerm } from "./log.ts";
 import type { RequestVoteReply, RequestVoteRequest, TimeoutNowRequest } from "./messages.ts";
 import { broadcast } from "./replication.ts";
-import { becomeCandidate, becomeLeader, resetElectionDeadline, stopAsking } from "./roles.ts";
+import { abandonPreVote, becomeCandidate, becomeLeader, resetElectionDeadline } from "./roles.ts";
 import { ignores } from "./rules.ts";
-import { otherVoters, send, setRole, update, type Step } from "./step.ts";
+import { otherVoters, send, setRole, updateState, type Step } from "./step.ts";
 import type { NodeId, Term } from "./units.ts";
 
 /**
@@ -33,7 +33,7 @@ export function startElection(step: Step, isTransfer = false): void {
 export function handleTimeoutNow(step: Step, request: TimeoutNowRequest): void {
   const { currentTerm, role } = step.state;
   if (request.term !== currentTerm || role.kind !== "follower") return;
-  if (mayStand(step.state)) startElection(step, true);
+  if (mayCampaign(step.state)) startElection(step, true);
 }
 
 /**
@@ -44,13 +44,13 @@ export function handleRequestVote(step: Step, request: RequestVoteRequest): void
   const { state } = step;
   const { id, currentTerm, votedFor, log } = state;
   const isFirst = votedFor === null || votedFor === request.from;
-  const free = isFirst || ignores(state, "one-vote-per-term");
+  const canVote = isFirst || ignores(state, "one-vote-per-term");
   const candidateLog = { term: request.lastLogTerm, index: request.lastLogIndex };
-  const isFit = isUpToDate(candidateLog, log) || ignores(state, "up-to-date-log");
-  const voteGranted = request.term === currentTerm && free && isFit;
+  const isLogAcceptable = isUpToDate(candidateLog, log) || ignores(state, "up-to-date-log");
+  const voteGranted = request.term === currentTerm && canVote && isLogAcceptable;
   if (voteGranted) {
-    stopAsking(step);
-    update(step, { votedFor: request.from });
+    abandonPreVote(step);
+    updateState(step, { votedFor: request.from });
     resetElectionDeadline(step);
   }
   send(step, {

@@ -108,7 +108,7 @@ export function slice(log: Log, from: LogIndex, to: LogIndex = lastIndex(log)): 
     return leafAt(log, only).slice(start - only * width, end - only * width);
   }
   const entries: Entry[] = [];
-  if (end - start >= longSlice) entries.length = end - start;
+  if (end - start >= minPreallocatedLength) entries.length = end - start;
   let count = 0;
   for (let leaf = start >> bits; leaf * width < end; leaf++) {
     const first = leaf * width;
@@ -125,7 +125,7 @@ export function slice(log: Log, from: LogIndex, to: LogIndex = lastIndex(log)): 
  * A slice of this length or more gets its full length at once. Letting the list grow takes four times as
  * long.
  */
-const longSlice = 10_000;
+const minPreallocatedLength = 10_000;
 
 /**
  * Returns the log with `entries` added at its end. The time depends on the number of new entries, not on the
@@ -134,7 +134,7 @@ const longSlice = 10_000;
 export function append(log: Log, entries: readonly Entry[]): Log {
   if (entries.length === 0) return log;
   let { levels, root, tail } = log;
-  let leaves = leavesBelow(log.length);
+  let leaves = treeLeafCount(log.length);
   for (let added = 0; added < entries.length;) {
     if (tail.length === width) {
       if (leaves === width ** levels) {
@@ -146,7 +146,7 @@ export function append(log: Log, entries: readonly Entry[]): Log {
       tail = [];
     }
     const end = Math.min(added + width - tail.length, entries.length);
-    tail = joined(tail, entries, added, end);
+    tail = concatEntries(tail, entries, added, end);
     added = end;
   }
   return { ...log, length: log.length + entries.length, levels, root, tail };
@@ -156,7 +156,7 @@ export function append(log: Log, entries: readonly Entry[]): Log {
  * Does the same as `[...leaf, ...entries.slice(from, to)]`, in half the time. Every node does this for every
  * entry.
  */
-function joined(leaf: Leaf, entries: readonly Entry[], from: number, to: number): Leaf {
+function concatEntries(leaf: Leaf, entries: readonly Entry[], from: number, to: number): Leaf {
   // A list that has its length from the start need not grow.
   // oxlint-disable-next-line unicorn/no-new-array
   const all = new Array<Entry>(leaf.length + to - from);
@@ -185,11 +185,11 @@ export function truncateFrom(log: Log, index: LogIndex): Log {
   const length = index - log.start - 1;
   if (length >= log.length) return log;
   if (length <= 0) return log.start === 0 ? emptyLog : logAfter(log.start, log.startTerm);
-  const leaves = leavesBelow(length);
+  const leaves = treeLeafCount(length);
   const tail = leafAt(log, leaves).slice(0, length - leaves * width);
   let { levels, root } = log;
   if (leaves === 0) return { ...log, length, levels: 1, root: [], tail };
-  root = trimmed(root, levels, leaves);
+  root = truncateBranch(root, levels, leaves);
   for (; levels > 1 && leaves <= width ** (levels - 1); levels--) {
     const [only] = root;
     invariant(isBranch(only), "a tree of several levels has branches at its top");
@@ -206,7 +206,7 @@ export function truncateFrom(log: Log, index: LogIndex): Log {
 export function firstDifference(one: Log, other: Log): LogIndex {
   if (one.start !== other.start) return firstDifferentEntry(one, other);
   const length = Math.min(one.length, other.length);
-  let leaf = leavesBelow(length);
+  let leaf = treeLeafCount(length);
   while (leaf > 0 && leafAt(one, leaf - 1) !== leafAt(other, leaf - 1)) leaf--;
   for (; leaf * width < length; leaf++) {
     const others = leafAt(other, leaf);
@@ -257,7 +257,7 @@ export function firstIndexFromTerm(log: Log, term: Term): LogIndex {
  * Only a conflict may shorten the log. A delayed request may be older than the log. Cutting the log to the
  * length of such a request would remove entries that we have already acknowledged.
  */
-export function firstNew(
+export function firstNewIndex(
   log: Log,
   previous: LogIndex,
   entries: readonly Entry[],
@@ -282,12 +282,12 @@ export function sameEntry(one: Entry, other: Entry): boolean {
 }
 
 /** How many full leaves the tree of a log with `length` entries has. The tail is not counted. */
-function leavesBelow(length: number): number {
+function treeLeafCount(length: number): number {
   return length === 0 ? 0 : (length - 1) >> bits;
 }
 
 function leafAt(log: Log, leaf: number): Leaf {
-  if (leaf === leavesBelow(log.length)) return log.tail;
+  if (leaf === treeLeafCount(log.length)) return log.tail;
   let branch = log.root;
   for (let level = log.levels; level > 1; level--) {
     const below = branch[(leaf >> (bits * (level - 1))) % width];
@@ -307,11 +307,11 @@ function withLeaf(branch: Branch, levels: number, at: number, leaf: Leaf): Branc
   return [...branch.slice(0, child), grown];
 }
 
-function trimmed(branch: Branch, levels: number, leaves: number): Branch {
+function truncateBranch(branch: Branch, levels: number, leaves: number): Branch {
   if (levels === 1) return branch.slice(0, leaves);
   const below = width ** (levels - 1);
   const last = Math.floor((leaves - 1) / below);
-  const kept = trimmed(branchAt(branch, last), levels - 1, leaves - last * below);
+  const kept = truncateBranch(branchAt(branch, last), levels - 1, leaves - last * below);
   return [...branch.slice(0, last), kept];
 }
 

@@ -10,7 +10,7 @@ import {
 import { lastIndex } from "./log.ts";
 import { appendConfiguration, broadcast } from "./replication.ts";
 import { ignores } from "./rules.ts";
-import { endChange, stepDown } from "./roles.ts";
+import { endMembershipChange, stepDown } from "./roles.ts";
 import { progressOf } from "./progress.ts";
 import { leaderOf, type LeaderRole, type MembershipChange } from "./state.ts";
 import {
@@ -42,7 +42,7 @@ export function changeMembership(step: Step, request: MembershipRequest): void {
   if (role.change !== null || role.transfer !== null || isChangeInProgress(step)) {
     return reportOutcome(step, { kind: "busy" });
   }
-  const change = changeTo(newestConfiguration(step.state), request);
+  const change = planChange(newestConfiguration(step.state), request);
   if (change.voters.length === 0) return reportOutcome(step, { kind: "noVoters" });
   setRole(step, { ...role, change });
 }
@@ -59,19 +59,19 @@ export function proceedWithMembership(step: Step): void {
   if (!isNewestCommitted(step)) return;
 
   if (isJoint(newest)) return appendConfiguration(step, { ...newest, outgoing: [] });
-  if (role.change !== null) proceedWith(step, role, role.change, newest);
+  if (role.change !== null) advanceChange(step, role, role.change, newest);
   // §6: a leader that is not in the new configuration steps down when that configuration is committed.
-  if (isNewestCommitted(step) && !isVoter(newestConfiguration(step.state), id)) leave(step);
+  if (isNewestCommitted(step) && !isVoter(newestConfiguration(step.state), id)) leaveCluster(step);
 }
 
-function proceedWith(
+function advanceChange(
   step: Step,
   role: LeaderRole,
   change: MembershipChange,
   newest: Configuration,
 ): void {
   const target = { ...simpleConfiguration(change.voters), learners: change.learners };
-  if (sameConfiguration(newest, target)) return endChange(step, { kind: "done" });
+  if (sameConfiguration(newest, target)) return endMembershipChange(step, { kind: "done" });
 
   const newcomers = change.voters.filter((node) => !newest.voters.includes(node));
   const unknown = newcomers.filter((node) => !newest.learners.includes(node));
@@ -79,12 +79,12 @@ function proceedWith(
     return appendConfiguration(step, { ...newest, learners: [...newest.learners, ...unknown] });
   }
   const silent = newcomers.find((node) => isSilent(step, role, node));
-  if (silent !== undefined) return leaveOut(step, newcomers, newest, silent);
+  if (silent !== undefined) return abortChange(step, newcomers, newest, silent);
   if (newcomers.some((node) => isBehind(step, role, node))) return;
 
   const isSameVoters = sameNodes(newest.voters, change.voters);
-  const isAtOnce = isSameVoters || ignores(step.state, "both-configurations-agree");
-  appendConfiguration(step, isAtOnce ? target : { ...target, outgoing: newest.voters });
+  const skipsJointConsensus = isSameVoters || ignores(step.state, "both-configurations-agree");
+  appendConfiguration(step, skipsJointConsensus ? target : { ...target, outgoing: newest.voters });
 }
 
 /**
@@ -92,9 +92,9 @@ function proceedWith(
  * §4.2.1).
  */
 function isBehind(step: Step, role: LeaderRole, node: NodeId): boolean {
-  const known = progressOf(role, node)?.matchIndex ?? 0;
+  const matchIndex = progressOf(role, node)?.matchIndex ?? 0;
   const { log, limits } = step.state;
-  return known === 0 || lastIndex(log) - known > limits.message.entries;
+  return matchIndex === 0 || lastIndex(log) - matchIndex > limits.message.entries;
 }
 
 function isSilent({ state, now }: Step, role: LeaderRole, node: NodeId): boolean {
@@ -103,13 +103,13 @@ function isSilent({ state, now }: Step, role: LeaderRole, node: NodeId): boolean
 }
 
 /** A new node does not answer. Ends the change, and removes all new nodes from the learners again. */
-function leaveOut(
+function abortChange(
   step: Step,
   newcomers: readonly NodeId[],
   newest: Configuration,
   node: NodeId,
 ): void {
-  endChange(step, { kind: "timedOut", node });
+  endMembershipChange(step, { kind: "timedOut", node });
   const learners = newest.learners.filter((learner) => !newcomers.includes(learner));
   appendConfiguration(step, { ...newest, learners });
 }
@@ -118,18 +118,19 @@ function leaveOut(
  * The leader leaves the cluster: it tells the others what is committed, and becomes a follower. If another
  * voter has the whole log, this voter is asked to stand for election at once.
  */
-function leave(step: Step): void {
+function leaveCluster(step: Step): void {
   broadcast(step);
   const { role, id, currentTerm, log } = step.state;
   if (role.kind !== "leader") return;
-  const heir = newestConfiguration(step.state).voters.find(
+  const successor = newestConfiguration(step.state).voters.find(
     (voter) => progressOf(role, voter)?.matchIndex === lastIndex(log),
   );
   stepDown(step);
-  if (heir !== undefined) send(step, { kind: "TimeoutNow", from: id, to: heir, term: currentTerm });
+  if (successor !== undefined)
+    send(step, { kind: "TimeoutNow", from: id, to: successor, term: currentTerm });
 }
 
-function changeTo(
+function planChange(
   { voters, learners }: Configuration,
   { add, remove, as }: MembershipRequest,
 ): MembershipChange {

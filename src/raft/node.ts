@@ -6,7 +6,7 @@ import {
   handleTimeoutNow,
   startElection,
 } from "./election.ts";
-import { isQuorum, mayStand, newestConfiguration } from "./configuration.ts";
+import { isQuorum, mayCampaign, newestConfiguration } from "./configuration.ts";
 import { configurationsAtStart } from "./configurations-at-start.ts";
 import { changeMembership, proceedWithMembership } from "./membership.ts";
 import { usualLimits, type Limits } from "./limits.ts";
@@ -24,7 +24,7 @@ import {
   handlePreVote,
   handlePreVoteReply,
   hasLeader,
-  turnsAway,
+  rejectVoteWhileLeaderActive,
 } from "./pre-vote.ts";
 import {
   handleReadIndex,
@@ -35,7 +35,13 @@ import {
 } from "./read.ts";
 import { progressOf } from "./progress.ts";
 import { ignores, type RuleId } from "./rules.ts";
-import { adoptTerm, endTransfer, loseLeader, resetElectionDeadline, stepDown } from "./roles.ts";
+import {
+  adoptTerm,
+  endTransfer,
+  handleLeaderDisconnect,
+  resetElectionDeadline,
+  stepDown,
+} from "./roles.ts";
 import {
   paperOnly,
   type Extensions,
@@ -43,7 +49,7 @@ import {
   type RaftState,
   type Timing,
 } from "./state.ts";
-import { update, type Change, type Effect, type Input, type Step } from "./step.ts";
+import { updateState, type Change, type Effect, type Input, type Step } from "./step.ts";
 import { compact, handleInstallSnapshot, handleInstallSnapshotReply } from "./snapshot.ts";
 import { transferLeadership } from "./transfer.ts";
 import type { Millis, NodeId } from "./units.ts";
@@ -82,7 +88,7 @@ export class RaftNode {
   constructor(options: NodeOptions) {
     const { id, members, timing, extensions = paperOnly, seed, now, saved } = options;
     const { limits = usualLimits, ignoring = [] } = options;
-    const step = begin(
+    const step = beginStep(
       {
         id,
         configurations: configurationsAtStart(members, saved),
@@ -137,24 +143,24 @@ export class RaftNode {
    * the program is wrong.
    */
   step(input: Input, now: Millis): readonly Effect[] {
-    const step = begin(this.#state, now);
+    const step = beginStep(this.#state, now);
     dispatch(step, input);
     proceedWithMembership(step);
     proceedWithReads(step);
     this.#state = step.state;
-    const change = changeOf(step);
+    const change = changeToSave(step);
     return change === null ? step.effects : [{ kind: "save", change }, ...step.effects];
   }
 }
 
-function begin(state: RaftState, now: Millis): Step {
+function beginStep(state: RaftState, now: Millis): Step {
   return { before: state, state, effects: [], now, changedFrom: null, snapshotChange: null };
 }
 
 function dispatch(step: Step, input: Input): void {
   switch (input.kind) {
     case "receive":
-      if (turnsAway(step, input.message)) return;
+      if (rejectVoteWhileLeaderActive(step, input.message)) return;
       if (input.message.term > step.state.currentTerm) {
         if (ignores(step.state, "newer-terms-are-adopted")) return;
         adoptTerm(step, input.message.term);
@@ -165,7 +171,7 @@ function dispatch(step: Step, input: Input): void {
     case "timeOut":
       return timeOut(step);
     case "disconnect":
-      return loseLeader(step, input.from);
+      return handleLeaderDisconnect(step, input.from);
     case "propose":
       return propose(step, input.commands);
     case "transfer":
@@ -220,7 +226,7 @@ function wake(step: Step): void {
     if ((role.transfer?.deadline ?? step.now + 1) <= step.now) endTransfer(step, "timedOut");
     if (role.heartbeatDeadline <= step.now) broadcast(step);
   } else if (electionDeadline <= step.now) {
-    seekElection(step);
+    campaign(step);
   }
 }
 
@@ -231,13 +237,13 @@ function timeOut(step: Step): void {
   // With a lease, the leader answers reads without asking the others. That is safe only because this node has
   // promised not to vote (dissertation §6.4.1).
   if (extensions.lease !== undefined && hasLeader(step)) return;
-  update(step, { leaderHeard: null });
-  seekElection(step);
+  updateState(step, { leaderHeard: null });
+  campaign(step);
 }
 
 /** The election timeout has passed, so the node tries to become leader (§5.2). */
-function seekElection(step: Step): void {
-  if (!mayStand(step.state)) resetElectionDeadline(step);
+function campaign(step: Step): void {
+  if (!mayCampaign(step.state)) resetElectionDeadline(step);
   else if (step.state.extensions.preVote) askForPreVotes(step);
   else startElection(step);
 }
@@ -255,12 +261,12 @@ function isQuorumActive({ state, now }: Step): boolean {
   });
 }
 
-function changeOf({ before, state, changedFrom, snapshotChange }: Step): Change | null {
+function changeToSave({ before, state, changedFrom, snapshotChange }: Step): Change | null {
   const { currentTerm, votedFor, log } = state;
-  const voted = before.currentTerm !== currentTerm || before.votedFor !== votedFor;
-  if (!voted && changedFrom === null && snapshotChange === null) return null;
+  const hasTermOrVoteChanged = before.currentTerm !== currentTerm || before.votedFor !== votedFor;
+  if (!hasTermOrVoteChanged && changedFrom === null && snapshotChange === null) return null;
   const change: Change = {
-    vote: voted ? { currentTerm, votedFor } : null,
+    vote: hasTermOrVoteChanged ? { currentTerm, votedFor } : null,
     log: changedFrom === null ? null : { from: changedFrom, entries: slice(log, changedFrom) },
   };
   return snapshotChange === null ? change : { snapshot: snapshotChange, ...change };

@@ -59,7 +59,7 @@ function countPreVote(step: Step, from: NodeId): void {
  *
  * During a transfer, the leader itself has asked for the election, so its request is let through.
  */
-export function turnsAway(step: Step, message: Message): boolean {
+export function rejectVoteWhileLeaderActive(step: Step, message: Message): boolean {
   const { extensions } = step.state;
   switch (message.kind) {
     case "PreVote":
@@ -68,7 +68,7 @@ export function turnsAway(step: Step, message: Message): boolean {
       return true;
     case "RequestVote":
       if (message.isTransfer === true || !hasLeader(step)) return false;
-      return extensions.checkQuorum || isStranger(step, message.from);
+      return extensions.checkQuorum || isNonVoter(step, message.from);
     default:
       return false;
   }
@@ -79,7 +79,7 @@ export function turnsAway(step: Step, message: Message): boolean {
  * no leader, stands for election again and again, and would depose each new leader. So its requests are
  * ignored while there is a leader. Without a leader, the cluster may still need this node.
  */
-function isStranger({ state }: Step, node: NodeId): boolean {
+function isNonVoter({ state }: Step, node: NodeId): boolean {
   if (ignores(state, "who-has-left-is-ignored")) return false;
   return !openConfigurations(state).some((configuration) => isVoter(configuration, node));
 }

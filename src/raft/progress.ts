@@ -2,7 +2,7 @@ import type { LeaderRole, Progress } from "./state.ts";
 import type { LogIndex, Millis, NodeId } from "./units.ts";
 
 /** The progress of a peer about which the leader knows nothing yet. */
-export function unknownProgress(peer: NodeId, nextIndex: LogIndex, now: Millis): Progress {
+export function initialProgress(peer: NodeId, nextIndex: LogIndex, now: Millis): Progress {
   return {
     peer,
     nextIndex,

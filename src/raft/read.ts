@@ -1,10 +1,10 @@
 import { termAt } from "./log.ts";
 import type { ReadIndexReply, ReadIndexRequest } from "./messages.ts";
 import { broadcast } from "./replication.ts";
-import { confirmedRound, hasLease } from "./rounds.ts";
+import { confirmedRound, hasLease } from "./read-rounds.ts";
 import { ignores } from "./rules.ts";
 import { leaderOf, type LeaderRole, type PendingRead, type RaftState } from "./state.ts";
-import { send, setRole, update, type Step } from "./step.ts";
+import { send, setRole, updateState, type Step } from "./step.ts";
 import type { LogIndex, Millis, NodeId } from "./units.ts";
 
 // Reads that write nothing to the log (§8, dissertation §6.4). A read sees every write that was acknowledged
@@ -23,7 +23,7 @@ export function requestReads(step: Step, ids: readonly string[]): void {
   }
   const deadline = deadlineFrom(step);
   const forwarded = [...step.state.forwarded, ...ids.map((id) => ({ id, deadline }))];
-  update(step, { forwarded });
+  updateState(step, { forwarded });
   for (const id of ids) {
     send(step, { kind: "ReadIndex", from: self, to: leaderId, term: currentTerm, id });
   }
@@ -45,7 +45,7 @@ export function handleReadIndex(step: Step, request: ReadIndexRequest): void {
 export function handleReadIndexReply(step: Step, reply: ReadIndexReply): void {
   const { forwarded, currentTerm } = step.state;
   if (reply.term !== currentTerm || !forwarded.some(({ id }) => id === reply.id)) return;
-  update(step, { forwarded: forwarded.filter(({ id }) => id !== reply.id) });
+  updateState(step, { forwarded: forwarded.filter(({ id }) => id !== reply.id) });
   reportReadIndex(step, reply.id, reply.index);
 }
 
@@ -55,12 +55,12 @@ export function handleReadIndexReply(step: Step, reply: ReadIndexReply): void {
  * end of every step.
  */
 export function proceedWithReads(step: Step): void {
-  if (step.state.forwarded.length > 0) giveUpForwarded(step);
-  if ((leading(step)?.reading.pending.length ?? 0) === 0) return;
-  giveUpPending(step);
-  fixIndexes(step);
-  const isSure = hasLease(step) || ignores(step.state, "reads-confirm-the-leader");
-  if (isSure) return respond(step, ({ index }) => index !== null);
+  if (step.state.forwarded.length > 0) expireForwardedReads(step);
+  if ((roleIfLeader(step)?.reading.pending.length ?? 0) === 0) return;
+  expirePendingReads(step);
+  assignReadIndexes(step);
+  const skipsConfirmation = hasLease(step) || ignores(step.state, "reads-confirm-the-leader");
+  if (skipsConfirmation) return respond(step, ({ index }) => index !== null);
   respondToConfirmed(step);
   // A leader that is a quorum by itself has confirmed the round just by sending it.
   if (sendRound(step)) respondToConfirmed(step);
@@ -74,7 +74,7 @@ export function readDeadline({ role, forwarded }: RaftState): Millis {
 }
 
 function addPendingReads(step: Step, from: NodeId, ids: readonly string[]): void {
-  const role = leading(step);
+  const role = roleIfLeader(step);
   if (role === undefined) return;
   const deadline = deadlineFrom(step);
   const more = ids.map((id): PendingRead => ({ from, id, index: null, round: null, deadline }));
@@ -86,12 +86,12 @@ function addPendingReads(step: Step, from: NodeId, ids: readonly string[]): void
  * Decides what each read must see (§8). A new leader does not know which entries are committed until an entry
  * of its own term is committed. After that, a read must see all entries that are committed at this moment.
  */
-function fixIndexes(step: Step): void {
-  const role = leading(step);
+function assignReadIndexes(step: Step): void {
+  const role = roleIfLeader(step);
   const { log, commitIndex, currentTerm } = step.state;
   if (role === undefined) return;
-  const isKnown = termAt(log, commitIndex) === currentTerm;
-  if (!isKnown && !ignores(step.state, "reads-wait-for-own-term")) return;
+  const hasCommittedInTerm = termAt(log, commitIndex) === currentTerm;
+  if (!hasCommittedInTerm && !ignores(step.state, "reads-wait-for-own-term")) return;
   if (role.reading.pending.every(({ index }) => index !== null)) return;
   const pending = role.reading.pending.map((read) =>
     read.index === null ? { ...read, index: commitIndex } : read,
@@ -104,7 +104,7 @@ function fixIndexes(step: Step): void {
  * that come meanwhile join the next one.
  */
 function sendRound(step: Step): boolean {
-  const role = leading(step);
+  const role = roleIfLeader(step);
   if (role === undefined) return false;
   const { pending } = role.reading;
   if (pending.some(({ round }) => round !== null)) return false;
@@ -130,7 +130,7 @@ function removePending(
   step: Step,
   isRemoved: (read: PendingRead) => boolean,
 ): readonly PendingRead[] {
-  const role = leading(step);
+  const role = roleIfLeader(step);
   const removed = role?.reading.pending.filter(isRemoved) ?? [];
   if (role === undefined || removed.length === 0) return [];
   const pending = role.reading.pending.filter((read) => !isRemoved(read));
@@ -142,18 +142,18 @@ function removePending(
  * Gives up the reads that have waited too long. Followers are not told: they have given up their reads
  * themselves.
  */
-function giveUpPending(step: Step): void {
+function expirePendingReads(step: Step): void {
   const { id: self } = step.state;
   for (const { from, id } of removePending(step, ({ deadline }) => deadline <= step.now)) {
     if (from === self) reportReadIndex(step, id, null);
   }
 }
 
-function giveUpForwarded(step: Step): void {
+function expireForwardedReads(step: Step): void {
   const { forwarded } = step.state;
   const late = forwarded.filter(({ deadline }) => deadline <= step.now);
   if (late.length === 0) return;
-  update(step, { forwarded: forwarded.filter(({ deadline }) => deadline > step.now) });
+  updateState(step, { forwarded: forwarded.filter(({ deadline }) => deadline > step.now) });
   for (const { id } of late) reportReadIndex(step, id, null);
 }
 
@@ -171,6 +171,6 @@ function deadlineFrom({ state, now }: Step): Millis {
   return now + state.timing.electionTimeoutMillis.max;
 }
 
-function leading({ state }: Step): LeaderRole | undefined {
+function roleIfLeader({ state }: Step): LeaderRole | undefined {
   return state.role.kind === "leader" ? state.role : undefined;
 }

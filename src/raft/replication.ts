@@ -4,7 +4,7 @@ import { indexOfQuorum, newestConfiguration, type Configuration } from "./config
 import {
   entryAt,
   firstIndexFromTerm,
-  firstNew,
+  firstNewIndex,
   lastIndex,
   slice,
   termAt,
@@ -14,12 +14,25 @@ import {
 } from "./log.ts";
 import type { AppendEntriesReply, AppendEntriesRequest, AppendOutcome } from "./messages.ts";
 import { charactersOf, fitting, type Limits } from "./limits.ts";
-import { progressOf, unknownProgress } from "./progress.ts";
+import { initialProgress, progressOf } from "./progress.ts";
 import { followLeader } from "./roles.ts";
 import { followsAllRules, ignores } from "./rules.ts";
-import { beginRound, recordRoundReply, roundForReply, roundToSend, sendInRound } from "./rounds.ts";
+import {
+  beginRound,
+  recordRoundReply,
+  roundForReply,
+  roundToSend,
+  sendInRound,
+} from "./read-rounds.ts";
 import type { LeaderRole, Progress } from "./state.ts";
-import { peers, writable, writableLeader, writeLog, type SavedUpTo, type Step } from "./step.ts";
+import {
+  peers,
+  writableLeader,
+  writableState,
+  writeLog,
+  type SavedUpTo,
+  type Step,
+} from "./step.ts";
 import { sendTimeoutNowIfCaughtUp } from "./transfer.ts";
 import type { LogIndex, Millis, NodeId } from "./units.ts";
 
@@ -35,16 +48,16 @@ export function handleAppendEntries(step: Step, request: AppendEntriesRequest): 
     return reply(step, request, conflictAt(step, request));
   }
 
-  if (role.kind === "leader" && request.term === currentTerm) return meetRival(step);
+  if (role.kind === "leader" && request.term === currentTerm) return handleRivalLeader(step);
   followLeader(step, request.from);
 
   // If both logs hold the same entry before the new ones, all earlier entries are the same, too. Entries in a
   // snapshot are committed, so every leader has the same ones.
   const isWithinSnapshot = request.prevLogIndex < log.start;
-  if (!isWithinSnapshot && !matches(step, request)) {
+  if (!isWithinSnapshot && !matchesPreviousEntry(step, request)) {
     return reply(step, request, conflictAt(step, request));
   }
-  const first = whereToWrite(step, request);
+  const first = firstIndexToWrite(step, request);
   if (first !== undefined) {
     const from = Math.max(first, firstReplaceable(step));
     writeLog(step, from, request.entries.slice(from - 1 - request.prevLogIndex));
@@ -60,7 +73,7 @@ export function handleAppendEntries(step: Step, request: AppendEntriesRequest): 
  * A leader has got a request from another leader of its own term. Figure 2 makes a leader step down only for
  * a newer term, so both go on leading.
  */
-export function meetRival({ state }: Step): void {
+export function handleRivalLeader({ state }: Step): void {
   invariant(!followsAllRules(state), `one leader per term, yet two in ${state.currentTerm}`);
 }
 
@@ -70,15 +83,18 @@ function firstReplaceable({ state }: Step): LogIndex {
 }
 
 /** §5.3: whether this log holds the entry before the new ones, with the same term. */
-function matches({ state }: Step, { prevLogIndex, prevLogTerm }: AppendEntriesRequest): boolean {
+function matchesPreviousEntry(
+  { state }: Step,
+  { prevLogIndex, prevLogTerm }: AppendEntriesRequest,
+): boolean {
   const term = termAt(state.log, prevLogIndex);
   return ignores(state, "previous-entry-matches") ? term !== undefined : term === prevLogTerm;
 }
 
 /** The first index at which new entries must be written; undefined if the log holds all of them. */
-function whereToWrite({ state }: Step, request: AppendEntriesRequest): LogIndex | undefined {
+function firstIndexToWrite({ state }: Step, request: AppendEntriesRequest): LogIndex | undefined {
   const { prevLogIndex, entries } = request;
-  const from = firstNew(state.log, prevLogIndex, entries);
+  const from = firstNewIndex(state.log, prevLogIndex, entries);
   if (ignores(state, "only-conflicts-truncate") && entries.length > 0) return prevLogIndex + 1;
   if (from === undefined || !ignores(state, "conflicts-are-replaced")) return from;
   const end = lastIndex(state.log) + 1;
@@ -136,7 +152,7 @@ export function propose(step: Step, commands: readonly Command[]): void {
   writableLeader(step).uncommitted = uncommitted;
   writeLog(step, first, entries);
   step.effects.push({ kind: "accept", first, term: currentTerm });
-  sendNew(step);
+  sendNewEntries(step);
 }
 
 /** §6: the leader appends a configuration like any entry, and uses it from then on. */
@@ -145,7 +161,7 @@ export function appendConfiguration(step: Step, configuration: Configuration): v
   const entry: Entry = { kind: "configuration", term: currentTerm, configuration };
   writeLog(step, lastIndex(log) + 1, [entry]);
   syncProgressWithPeers(step);
-  sendNew(step);
+  sendNewEntries(step);
 }
 
 /** The leader keeps the progress of exactly those nodes that get its log. */
@@ -153,19 +169,19 @@ function syncProgressWithPeers(step: Step): void {
   const role = leaderRole(step);
   const next = lastIndex(step.state.log);
   const progress = peers(step).map(
-    (peer) => progressOf(role, peer) ?? unknownProgress(peer, next, step.now),
+    (peer) => progressOf(role, peer) ?? initialProgress(peer, next, step.now),
   );
   writableLeader(step).progress = progress;
 }
 
 /** Sends new entries to each peer that keeps up. */
-function sendNew(step: Step): void {
+function sendNewEntries(step: Step): void {
   const { log, limits } = step.state;
   const last = lastIndex(log);
   const role = writableLeader(step);
   role.progress = role.progress.map((peer) => {
-    const isToWait = peer.isProbing || peer.installing !== null || isWindowFull(peer, limits);
-    return isToWait || peer.nextIndex > last ? peer : sendTo(step, peer);
+    const isPaused = peer.isProbing || peer.installing !== null || isWindowFull(peer, limits);
+    return isPaused || peer.nextIndex > last ? peer : sendAppend(step, peer);
   });
 }
 
@@ -178,7 +194,7 @@ export function broadcast(step: Step): void {
   const { limits, timing } = step.state;
   const role = writableLeader(step);
   role.progress = role.progress.map((peer) =>
-    sendTo(step, peer, !peer.isProbing && isWindowFull(peer, limits)),
+    sendAppend(step, peer, !peer.isProbing && isWindowFull(peer, limits)),
   );
   role.heartbeatDeadline = step.now + timing.heartbeatMillis;
 }
@@ -191,7 +207,7 @@ function isWindowFull({ nextIndex, matchIndex, underWay }: Progress, { window }:
  * Sends a peer one AppendEntries with the next entries, as many as fit. If these entries are gone from the
  * log, sends the next chunk of a snapshot instead (§7). Returns the new progress of the peer.
  */
-function sendTo(step: Step, peer: Progress, isEmpty = false): Progress {
+function sendAppend(step: Step, peer: Progress, isEmpty = false): Progress {
   const { id, currentTerm, log, commitIndex, limits } = step.state;
   const { nextIndex, isProbing, underWay } = peer;
   // We send the same snapshot until the peer has all of it. If messages are slow, a newer snapshot may exist
@@ -223,24 +239,25 @@ export function handleAppendEntriesReply(step: Step, response: AppendEntriesRepl
   const { role, currentTerm } = step.state;
   if (role.kind !== "leader" || response.term !== currentTerm) return;
   if (response.round !== undefined) recordRoundReply(step, response.from, response.round);
-  if (response.outcome.success) acknowledged(step, response.from, response.outcome.matchIndex);
+  if (response.outcome.success)
+    handleAcknowledgement(step, response.from, response.outcome.matchIndex);
   else backtrack(step, response.from, response.outcome);
 }
 
 /** The time of a reply, for `Progress.heard`. Only check-quorum and changes of the membership need it. */
-export function heardNow(step: Step, peer: Progress): Millis {
+export function lastContactTime(step: Step, peer: Progress): Millis {
   const isNeeded = step.state.extensions.checkQuorum || leaderRole(step).change !== null;
   return isNeeded ? step.now : peer.heard;
 }
 
 /** Records only that a peer has replied. */
 export function recordPeerContact(step: Step, peer: Progress): void {
-  const heard = heardNow(step, peer);
+  const heard = lastContactTime(step, peer);
   if (heard !== peer.heard) setPeerProgress(step, { ...peer, heard });
 }
 
 /** A peer has acknowledged that it has our log up to `index` on its disk. */
-export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
+export function handleAcknowledgement(step: Step, from: NodeId, index: LogIndex): void {
   const peer = progressOf(leaderRole(step), from);
   // A node that has left the cluster may still reply to an earlier request.
   if (peer === undefined) return;
@@ -256,10 +273,10 @@ export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
     isProbing: false,
     underWay: charactersInFlight(step.state.log, peer, known),
     installing: hasSnapshot ? null : installing,
-    heard: heardNow(step, peer),
+    heard: lastContactTime(step, peer),
   });
   maybeCommit(step);
-  if (nextIndex <= lastIndex(step.state.log)) sendNew(step);
+  if (nextIndex <= lastIndex(step.state.log)) sendNewEntries(step);
   sendTimeoutNowIfCaughtUp(step, from);
 }
 
@@ -290,10 +307,10 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
   if (peer === undefined) return;
   const { nextIndex, matchIndex, isProbing, installing } = peer;
   // If the refusal is about an earlier request than the last one, it is late. It must not undo progress.
-  const isLate = isProbing
+  const isStale = isProbing
     ? refusal.prevLogIndex !== nextIndex - 1
     : refusal.prevLogIndex <= matchIndex;
-  if (isLate || installing !== null) return recordPeerContact(step, peer);
+  if (isStale || installing !== null) return recordPeerContact(step, peer);
   // If a rule is ignored, a peer may refuse an entry that it has acknowledged. We cannot go back any further,
   // and sending again at once would flood the network.
   if (refusal.prevLogIndex <= matchIndex && !followsAllRules(step.state)) {
@@ -303,7 +320,7 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
   const hint = nextIndexHint(step, refusal);
   const earlier = Math.max(matchIndex + 1, Math.min(hint, refusal.prevLogIndex));
   const probed = { ...peer, nextIndex: earlier, isProbing: true, underWay: 0 };
-  setPeerProgress(step, sendTo(step, { ...probed, heard: heardNow(step, peer) }));
+  setPeerProgress(step, sendAppend(step, { ...probed, heard: lastContactTime(step, peer) }));
 }
 
 /**
@@ -326,7 +343,7 @@ export function handleLogSaved(step: Step, saved: SavedUpTo): void {
   // These entries may have been overwritten meanwhile. Then this says nothing about the entries that replaced
   // them.
   if (termAt(log, saved.index) !== saved.term || saved.index <= savedIndex) return;
-  writable(step).savedIndex = saved.index;
+  writableState(step).savedIndex = saved.index;
   if (role.kind === "leader") maybeCommit(step);
 }
 
@@ -362,7 +379,7 @@ function commitUpTo(step: Step, index: LogIndex): readonly Entry[] {
   invariant(entryAt(log, index) !== undefined, "only what is in the log can commit");
   const entries = slice(log, commitIndex + 1, index);
   step.effects.push({ kind: "apply", first: commitIndex + 1, entries });
-  writable(step).commitIndex = index;
+  writableState(step).commitIndex = index;
   return entries;
 }
 

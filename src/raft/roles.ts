@@ -1,13 +1,13 @@
 import { lastIndex } from "./log.ts";
-import { unknownProgress } from "./progress.ts";
+import { initialProgress } from "./progress.ts";
 import { draw } from "./random.ts";
-import { nothingRead } from "./rounds.ts";
+import { initialReadState } from "./read-rounds.ts";
 import { ignores } from "./rules.ts";
 import {
   peers,
   setRole,
-  update,
-  writable,
+  updateState,
+  writableState,
   writeLog,
   type MembershipOutcome,
   type Step,
@@ -21,9 +21,9 @@ export function adoptTerm(step: Step, term: Term): void {
   // The election deadline of a leader has long passed. As a follower it needs a new one.
   if (step.state.role.kind === "leader") resetElectionDeadline(step);
   endTransfer(step, "steppedDown");
-  endChange(step, { kind: "steppedDown" });
+  endMembershipChange(step, { kind: "steppedDown" });
   refuseReads(step);
-  update(step, {
+  updateState(step, {
     currentTerm: term,
     votedFor: null,
     role: { kind: "follower", leaderId: null },
@@ -36,9 +36,9 @@ export function adoptTerm(step: Step, term: Term): void {
 /** Dissertation §6.2: a leader without a quorum steps down. It stays in its term and keeps its vote. */
 export function stepDown(step: Step): void {
   endTransfer(step, "steppedDown");
-  endChange(step, { kind: "steppedDown" });
+  endMembershipChange(step, { kind: "steppedDown" });
   refuseReads(step);
-  update(step, { role: { kind: "follower", leaderId: null }, leaderHeard: null });
+  updateState(step, { role: { kind: "follower", leaderId: null }, leaderHeard: null });
   resetElectionDeadline(step);
 }
 
@@ -52,7 +52,7 @@ export function endTransfer(step: Step, kind: "steppedDown" | "timedOut" | "repl
 }
 
 /** A change of the membership ends, if one is under way. Reports how it ended. */
-export function endChange(step: Step, outcome: MembershipOutcome): void {
+export function endMembershipChange(step: Step, outcome: MembershipOutcome): void {
   const { role } = step.state;
   if (role.kind !== "leader" || role.change === null) return;
   const { isAwaited } = role.change;
@@ -70,7 +70,7 @@ function refuseReads(step: Step): void {
   for (const { id } of [...pending.filter(({ from }) => from === self), ...forwarded]) {
     step.effects.push({ kind: "readRefused", id, leaderId: null });
   }
-  if (forwarded.length > 0) update(step, { forwarded: [] });
+  if (forwarded.length > 0) updateState(step, { forwarded: [] });
 }
 
 /**
@@ -82,7 +82,7 @@ export function followLeader(step: Step, leaderId: NodeId): void {
   // A node that asks for pre-votes has no leader. It gets a new role here, and so it stops asking.
   const isFollowing = role.kind === "follower" && role.leaderId === leaderId;
   if (!isFollowing) setRole(step, { kind: "follower", leaderId });
-  writable(step).leaderHeard = step.now;
+  writableState(step).leaderHeard = step.now;
   resetElectionDeadline(step);
 }
 
@@ -91,13 +91,13 @@ export function followLeader(step: Step, leaderId: NodeId): void {
  * heard, so the node no longer waits for that. It still waits for the random part of its timeout, so that two
  * nodes seldom stand at the same time (§5.2).
  */
-export function loseLeader(step: Step, leader: NodeId): void {
+export function handleLeaderDisconnect(step: Step, leader: NodeId): void {
   const { role, leaderHeard, electionDeadline, timing, extensions } = step.state;
   if (role.kind !== "follower" || role.leaderId !== leader || leaderHeard === null) return;
   // With a lease, the node has promised to vote for nobody for a while (dissertation §6.4.1).
   if (extensions.lease !== undefined) return;
   const random = Math.max(electionDeadline - leaderHeard - timing.electionTimeoutMillis.min, 0);
-  update(step, {
+  updateState(step, {
     role: { kind: "follower", leaderId: null },
     leaderHeard: null,
     electionDeadline: Math.min(electionDeadline, step.now + random),
@@ -105,7 +105,7 @@ export function loseLeader(step: Step, leader: NodeId): void {
 }
 
 /** A node that votes for another node stops asking for pre-votes (dissertation §9.6). */
-export function stopAsking(step: Step): void {
+export function abandonPreVote(step: Step): void {
   const { role } = step.state;
   if (role.kind !== "follower" || role.preVotes === undefined) return;
   setRole(step, { kind: "follower", leaderId: role.leaderId });
@@ -118,7 +118,7 @@ export function stopAsking(step: Step): void {
 export function becomeCandidate(step: Step): void {
   const { id, currentTerm } = step.state;
   refuseReads(step);
-  update(step, {
+  updateState(step, {
     currentTerm: currentTerm + 1,
     votedFor: id,
     role: { kind: "candidate", votes: new Set() },
@@ -131,17 +131,17 @@ export function becomeCandidate(step: Step): void {
 export function becomeLeader(step: Step): void {
   const { log, currentTerm } = step.state;
   const next = lastIndex(log) + 1;
-  update(step, {
+  updateState(step, {
     role: {
       kind: "leader",
       // All peers count as heard now. Those that voted have just replied, and the others get the same time to
       // reply.
-      progress: peers(step).map((peer) => unknownProgress(peer, next, step.now)),
+      progress: peers(step).map((peer) => initialProgress(peer, next, step.now)),
       uncommitted: 0,
       heartbeatDeadline: step.now,
       transfer: null,
       change: null,
-      reading: nothingRead,
+      reading: initialReadState,
     },
   });
   if (ignores(step.state, "no-op-first")) return;
@@ -152,8 +152,8 @@ export function resetElectionDeadline(step: Step): void {
   const { random, timing } = step.state;
   const { value, next } = draw(random);
   const { min, max } = timing.electionTimeoutMillis;
-  const more = ignores(step.state, "random-timeouts") ? 0 : Math.floor(value * (max - min));
-  const state = writable(step);
+  const jitter = ignores(step.state, "random-timeouts") ? 0 : Math.floor(value * (max - min));
+  const state = writableState(step);
   state.random = next;
-  state.electionDeadline = step.now + min + more;
+  state.electionDeadline = step.now + min + jitter;
 }

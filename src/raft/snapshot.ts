@@ -5,17 +5,17 @@ import { compacted, entryAt, logAfter, termAt, type Log } from "./log.ts";
 import type { InstallSnapshotReply, InstallSnapshotRequest } from "./messages.ts";
 import { progressOf } from "./progress.ts";
 import {
-  acknowledged,
-  heardNow,
-  meetRival,
+  handleAcknowledgement,
+  handleRivalLeader,
+  lastContactTime,
   recordPeerContact,
   setPeerProgress,
 } from "./replication.ts";
 import { followsAllRules, ignores } from "./rules.ts";
 import { followLeader } from "./roles.ts";
-import { recordRoundReply, roundForReply, sendInRound } from "./rounds.ts";
-import type { Receiving, Snapshot } from "./state.ts";
-import { setRole, update, type Compaction, type SnapshotChange, type Step } from "./step.ts";
+import { recordRoundReply, roundForReply, sendInRound } from "./read-rounds.ts";
+import type { IncomingSnapshot, Snapshot } from "./state.ts";
+import { setRole, updateState, type Compaction, type SnapshotChange, type Step } from "./step.ts";
 
 // Snapshots (§7). A snapshot replaces all entries up to its index, so that they can be dropped from the log.
 // A follower that needs one of these entries gets the snapshot instead, one chunk at a time (Figure 13).
@@ -44,7 +44,7 @@ export function compact(step: Step, { index, data, keep }: Compaction): void {
 export function handleInstallSnapshot(step: Step, request: InstallSnapshotRequest): void {
   const { currentTerm, role } = step.state;
   if (request.term < currentTerm) return reply(step, request, { kind: "wanted", offset: 0 });
-  if (role.kind === "leader") return meetRival(step);
+  if (role.kind === "leader") return handleRivalLeader(step);
   followLeader(step, request.from);
 
   // This node has already committed everything that is in the snapshot, and perhaps more. Installing the
@@ -76,14 +76,14 @@ export function handleInstallSnapshotReply(step: Step, response: InstallSnapshot
   const peer = progressOf(role, from);
   if (peer === undefined) return;
   if (response.round !== undefined) recordRoundReply(step, from, response.round);
-  if (outcome.kind === "installed") return acknowledged(step, from, lastIncludedIndex);
+  if (outcome.kind === "installed") return handleAcknowledgement(step, from, lastIncludedIndex);
   const { installing } = peer;
   // A reply tells nothing new if it is about another snapshot, or asks for the chunk that we have already
   // sent.
   const isNew =
     installing?.snapshot.index === lastIncludedIndex && outcome.offset !== installing.offset;
   if (!isNew) return recordPeerContact(step, peer);
-  const heard = heardNow(step, peer);
+  const heard = lastContactTime(step, peer);
   const wanted = { ...peer, heard, installing: { ...installing, offset: outcome.offset } };
   // If the peer needs an earlier chunk, we send it with the next heartbeat. So a late reply does not cause
   // more messages.
@@ -107,7 +107,7 @@ function receivedSoFar(step: Step, request: InstallSnapshotRequest): string {
   return isSame ? receiving.data : "";
 }
 
-function setIncomingSnapshot(step: Step, receiving: Receiving | undefined): void {
+function setIncomingSnapshot(step: Step, receiving: IncomingSnapshot | undefined): void {
   const { role } = step.state;
   if (role.kind !== "follower") return;
   const { receiving: _, ...others } = role;
@@ -121,8 +121,8 @@ function install(step: Step, request: InstallSnapshotRequest, data: string): voi
   const isKept = entryAt(step.state.log, index)?.term === term;
   storeSnapshot(step, { snapshot, logStart: index });
   // The old log was dropped. So nothing is durable until the snapshot is on disk.
-  if (!isKept) update(step, { savedIndex: 0 });
-  update(step, { commitIndex: index });
+  if (!isKept) updateState(step, { savedIndex: 0 });
+  updateState(step, { commitIndex: index });
   step.effects.push({ kind: "restore", snapshot });
 }
 
@@ -135,7 +135,7 @@ function storeSnapshot(step: Step, change: SnapshotChange): void {
   const { index, configuration } = snapshot;
   const known = configurations.findLastIndex((each) => each.index <= index);
   const from = isKept && known >= 0 ? configurations.slice(known) : [{ index, configuration }];
-  update(step, { log: after, snapshot, configurations: from });
+  updateState(step, { log: after, snapshot, configurations: from });
   step.snapshotChange = change;
 }
 

@@ -69,10 +69,10 @@ export interface FollowerRole {
   /** The nodes that would vote for this one. Present only while it asks for pre-votes (dissertation §9.6). */
   readonly preVotes?: ReadonlySet<NodeId>;
   /** The part of a snapshot that has arrived from the leader so far (§7). */
-  readonly receiving?: Receiving;
+  readonly receiving?: IncomingSnapshot;
 }
 
-export interface Receiving {
+export interface IncomingSnapshot {
   readonly index: LogIndex;
   readonly term: Term;
   readonly data: string;

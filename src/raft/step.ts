@@ -158,17 +158,19 @@ export interface Step {
 }
 
 /** Returns the state, so that the caller can change it. The first call in a step copies the state before it. */
-export function writable(step: Step): { -readonly [Part in keyof RaftState]: RaftState[Part] } {
+export function writableState(step: Step): {
+  -readonly [Part in keyof RaftState]: RaftState[Part];
+} {
   if (step.state === step.before) step.state = { ...step.before };
   return step.state;
 }
 
-export function update(step: Step, change: Partial<RaftState>): void {
-  Object.assign(writable(step), change);
+export function updateState(step: Step, change: Partial<RaftState>): void {
+  Object.assign(writableState(step), change);
 }
 
 export function setRole(step: Step, role: Role): void {
-  writable(step).role = role;
+  writableState(step).role = role;
 }
 
 /** Returns the role of a leader, so that the caller can change it. The first call in a step copies it. */
@@ -194,7 +196,7 @@ export function writeLog(step: Step, from: LogIndex, entries: readonly Entry[]):
     from > commitIndex || !followsAllRules(step.state),
     "a committed entry is never replaced",
   );
-  const state = writable(step);
+  const state = writableState(step);
   state.log = append(truncateFrom(log, from), entries);
   state.savedIndex = Math.min(savedIndex, from - 1);
   // If a configuration is removed from the log, the one before it counts again.

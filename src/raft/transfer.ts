@@ -1,7 +1,7 @@
 import { lastIndex } from "./log.ts";
 import { progressOf } from "./progress.ts";
 import { endTransfer } from "./roles.ts";
-import { giveUpLease } from "./rounds.ts";
+import { giveUpLease } from "./read-rounds.ts";
 import { leaderOf } from "./state.ts";
 import { otherVoters, send, setRole, type Step } from "./step.ts";
 import type { NodeId } from "./units.ts";

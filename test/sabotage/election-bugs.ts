@@ -22,7 +22,7 @@ export const electionBugs: readonly Bug[] = [
     name: "term and vote are not saved",
     id: "M03",
     file: "raft/node.ts",
-    find: "vote: voted ? { currentTerm, votedFor } : null,",
+    find: "vote: hasTermOrVoteChanged ? { currentTerm, votedFor } : null,",
     replace: "vote: null,",
     caughtBy: [seeds("terms-never-go-back")],
   },
@@ -40,7 +40,7 @@ export const electionBugs: readonly Bug[] = [
     file: "raft/roles.ts",
     find: 'if (!isFollowing) setRole(step, { kind: "follower", leaderId });',
     replace:
-      'if (!isFollowing) update(step, { role: { kind: "follower", leaderId }, votedFor: null });',
+      'if (!isFollowing) updateState(step, { role: { kind: "follower", leaderId }, votedFor: null });',
     caughtBy: [seeds("one-vote-per-term")],
   },
   {
@@ -128,8 +128,8 @@ export const electionBugs: readonly Bug[] = [
     name: "a vote is given to a candidate that lacks entries",
     id: "M10",
     file: "raft/election.ts",
-    find: " && free && isFit;",
-    replace: " && free && (isFit || free);",
+    find: " && canVote && isLogAcceptable;",
+    replace: " && canVote && (isLogAcceptable || canVote);",
     caughtBy: [
       seeds("leader-completeness"),
       sentence("paper/figure-16.test.ts", "what the paper says of Figure 16 holds of this core"),

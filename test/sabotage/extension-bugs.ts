@@ -11,9 +11,9 @@ export const extensionBugs: readonly Bug[] = [
     name: "stepping down within a term gives the vote back",
     id: "M05",
     file: "raft/roles.ts",
-    find: 'update(step, { role: { kind: "follower", leaderId: null }, leaderHeard: null });',
+    find: 'updateState(step, { role: { kind: "follower", leaderId: null }, leaderHeard: null });',
     replace:
-      'update(step, { votedFor: null, role: { kind: "follower", leaderId: null }, leaderHeard: null });',
+      'updateState(step, { votedFor: null, role: { kind: "follower", leaderId: null }, leaderHeard: null });',
     // A node that has led has its own no-op in its log. No other candidate of that term has it, so in a
     // whole cluster the node refuses them anyway.
     caughtBy: [preVote("stepping down within a term keeps the vote: nobody votes twice in it")],
@@ -43,9 +43,9 @@ export const extensionBugs: readonly Bug[] = [
     name: "a request for pre-votes deposes a leader by its newer term",
     id: "M17",
     file: "raft/node.ts",
-    find: "      if (turnsAway(step, input.message)) return;\n",
+    find: "      if (rejectVoteWhileLeaderActive(step, input.message)) return;\n",
     replace:
-      "      if (input.message.term > step.state.currentTerm) adoptTerm(step, input.message.term);\n      if (turnsAway(step, input.message)) return;\n",
+      "      if (input.message.term > step.state.currentTerm) adoptTerm(step, input.message.term);\n      if (rejectVoteWhileLeaderActive(step, input.message)) return;\n",
     caughtBy: [
       preVote("a leader would vote for nobody, whatever the term, and keeps its own"),
       checkQuorum("a leader is not deposed by who asks for votes, but by a newer term in a reply"),
@@ -128,7 +128,7 @@ export const extensionBugs: readonly Bug[] = [
     name: "who hears a leader votes for another one",
     id: "M17",
     file: "raft/pre-vote.ts",
-    find: "return extensions.checkQuorum || isStranger(step, message.from);",
+    find: "return extensions.checkQuorum || isNonVoter(step, message.from);",
     replace: "return false;",
     caughtBy: [
       checkQuorum("who hears a leader neither votes nor takes over the newer term (end of §6)"),

@@ -58,7 +58,7 @@ export const membershipBugs: readonly Bug[] = [
     name: "the new configuration takes the place of the old in one step",
     id: "M61",
     file: "raft/membership.ts",
-    find: "isAtOnce ? target : { ...target, outgoing: newest.voters }",
+    find: "skipsJointConsensus ? target : { ...target, outgoing: newest.voters }",
     replace: "target",
     caughtBy: [
       scenarioFile("two-leaders-change-members"),
@@ -81,7 +81,7 @@ export const membershipBugs: readonly Bug[] = [
     name: "a leader that has left the cluster leads on",
     id: "M64",
     file: "raft/membership.ts",
-    find: "if (isNewestCommitted(step) && !isVoter(newestConfiguration(step.state), id)) leave(step);",
+    find: "if (isNewestCommitted(step) && !isVoter(newestConfiguration(step.state), id)) leaveCluster(step);",
     replace: "",
     caughtBy: [
       membership(
@@ -126,7 +126,7 @@ export const membershipBugs: readonly Bug[] = [
     name: "who has left deposes the leaders of the others",
     id: "",
     file: "raft/pre-vote.ts",
-    find: "return extensions.checkQuorum || isStranger(step, message.from);",
+    find: "return extensions.checkQuorum || isNonVoter(step, message.from);",
     replace: "return extensions.checkQuorum;",
     caughtBy: [
       seeds("reads"),

@@ -12,8 +12,8 @@ export const readBugs: readonly Bug[] = [
     name: "a leader answers reads without asking anybody whether it still leads",
     id: "M70",
     file: "raft/read.ts",
-    find: "if (isSure) return respond",
-    replace: "if (isSure || !isSure) return respond",
+    find: "if (skipsConfirmation) return respond",
+    replace: "if (skipsConfirmation || !skipsConfirmation) return respond",
     caughtBy: [
       acknowledged,
       seeds("linearizability"),
@@ -32,7 +32,7 @@ export const readBugs: readonly Bug[] = [
   {
     name: "a late reply confirms the round that is under way",
     id: "",
-    file: "raft/rounds.ts",
+    file: "raft/read-rounds.ts",
     find: ".set(from, round);",
     replace: ".set(from, reading.round);",
     caughtBy: [
@@ -59,7 +59,7 @@ export const readBugs: readonly Bug[] = [
   {
     name: "less than a quorum confirms a round",
     id: "",
-    file: "raft/rounds.ts",
+    file: "raft/read-rounds.ts",
     find: "node === id ? round : (acknowledged.get(node) ?? 0)",
     replace: "node === id ? round : (acknowledged.get(node) ?? round)",
     caughtBy: [acknowledged, read("of five nodes one reply is no quorum")],
@@ -68,14 +68,14 @@ export const readBugs: readonly Bug[] = [
     name: "a new leader answers reads before an entry of its term is committed",
     id: "M71",
     file: "raft/read.ts",
-    find: "const isKnown = termAt(log, commitIndex) === currentTerm;",
-    replace: "const isKnown = (termAt(log, commitIndex) ?? 0) <= currentTerm;",
+    find: "const hasCommittedInTerm = termAt(log, commitIndex) === currentTerm;",
+    replace: "const hasCommittedInTerm = (termAt(log, commitIndex) ?? 0) <= currentTerm;",
     caughtBy: [acknowledged, scenarioFile("read-waits-for-own-term-commit")],
   },
   {
     name: "a round of an earlier term of the same leader is answered as one of this term",
     id: "M72",
-    file: "raft/rounds.ts",
+    file: "raft/read-rounds.ts",
     find: "return term === state.currentTerm ? round : undefined;",
     replace: "void term;\n  void state;\n  return round;",
     caughtBy: [read("a follower says which round it answers, whether it agrees or refuses")],
@@ -108,7 +108,7 @@ export const readBugs: readonly Bug[] = [
   {
     name: "a lease counts from the reply",
     id: "",
-    file: "raft/rounds.ts",
+    file: "raft/read-rounds.ts",
     find: "updateReadState(step, role, { ...reading, acknowledged });",
     replace:
       "const sent = reading.sent.map((each) => (each.round === round ? { round, time: step.now } : each));\n  updateReadState(step, role, { ...reading, acknowledged, sent });",
@@ -120,7 +120,7 @@ export const readBugs: readonly Bug[] = [
   {
     name: "a lease lasts for the longest election timeout",
     id: "",
-    file: "raft/rounds.ts",
+    file: "raft/read-rounds.ts",
     find: "timing.electionTimeoutMillis.min * (",
     replace: "timing.electionTimeoutMillis.max * (",
     caughtBy: [
@@ -160,7 +160,7 @@ export const readBugs: readonly Bug[] = [
   {
     name: "leases are used without check-quorum",
     id: "",
-    file: "raft/rounds.ts",
+    file: "raft/read-rounds.ts",
     find: "lease === undefined || !checkQuorum",
     replace: "lease === undefined",
     caughtBy: [lease("leases rest on check-quorum: without it there are none")],

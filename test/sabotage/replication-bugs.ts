@@ -46,7 +46,7 @@ export const replicationBugs: readonly Bug[] = [
     name: "a late request cuts off entries that were acknowledged",
     id: "M23",
     file: "raft/replication.ts",
-    find: "firstNew(state.log, prevLogIndex, entries);",
+    find: "firstNewIndex(state.log, prevLogIndex, entries);",
     replace: "entries.length > 0 ? prevLogIndex + 1 : undefined;",
     caughtBy: [seeds("committed-stays"), scenarioFile("late-request-removes-nothing")],
   },
@@ -79,8 +79,9 @@ export const replicationBugs: readonly Bug[] = [
     name: "a heartbeat is taken whatever stands before it",
     id: "M26",
     file: "raft/replication.ts",
-    find: "!isWithinSnapshot && !matches(step, request)",
-    replace: "!isWithinSnapshot && request.entries.length > 0 && !matches(step, request)",
+    find: "!isWithinSnapshot && !matchesPreviousEntry(step, request)",
+    replace:
+      "!isWithinSnapshot && request.entries.length > 0 && !matchesPreviousEntry(step, request)",
     // The node contradicts itself before it can send anything wrong.
     caughtBy: [seeds("no-contradiction")],
   },
@@ -118,9 +119,9 @@ export const replicationBugs: readonly Bug[] = [
     name: "a leader takes any acknowledgement for one of all it has sent",
     id: "M30",
     file: "raft/replication.ts",
-    find: "acknowledged(step, response.from, response.outcome.matchIndex);",
+    find: "handleAcknowledgement(step, response.from, response.outcome.matchIndex);",
     replace:
-      "acknowledged(step, response.from, (progressOf(role, response.from)?.nextIndex ?? 1) - 1);",
+      "handleAcknowledgement(step, response.from, (progressOf(role, response.from)?.nextIndex ?? 1) - 1);",
     caughtBy: [seeds("quorum-holds-committed")],
   },
   {
@@ -142,7 +143,7 @@ export const replicationBugs: readonly Bug[] = [
     id: "M32",
     file: "raft/replication.ts",
     find: "else backtrack(step, response.from, response.outcome);",
-    replace: "else acknowledged(step, response.from, response.outcome.prevLogIndex);",
+    replace: "else handleAcknowledgement(step, response.from, response.outcome.prevLogIndex);",
     caughtBy: [seeds("quorum-holds-committed")],
   },
   {

@@ -53,7 +53,7 @@ export function termsOf(list: readonly Entry[]): string {
 }
 
 /** A log of `count` entries of one term, as text. */
-export function many(term: Term, count: number): string {
+export function repeatedTerms(term: Term, count: number): string {
   return Array.from({ length: count }, () => term).join(" ");
 }
 
@@ -80,7 +80,7 @@ export function follower(written = "", currentTerm?: Term, changes: Changes = {}
 }
 
 /** A follower that has heard its leader, B, just now. */
-export function following(changes: Changes = {}): RaftNode {
+export function followerWithLeader(changes: Changes = {}): RaftNode {
   const node = follower("1 2", 2, changes);
   append(node, "1 2", "");
   return node;
@@ -268,7 +268,7 @@ export function leaderRole(node: RaftNode): Extract<Role, { kind: "leader" }> {
  * Lets the leader A and B exchange messages until none is left. Every message arrives, in order.
  * Returns how many requests it took.
  */
-export function talk(a: RaftNode, b: RaftNode, first: readonly Message[]): number {
+export function exchangeMessages(a: RaftNode, b: RaftNode, first: readonly Message[]): number {
   const underWay = first.filter(({ to }) => to === b.state.id);
   let requests = 0;
   for (let message = underWay.shift(); message !== undefined; message = underWay.shift()) {

@@ -20,7 +20,7 @@ import {
   terms,
   wake,
 } from "./cases.ts";
-import { happen, happenings } from "./happenings.ts";
+import { happenings, runHappenings } from "./happenings.ts";
 
 // §5.3, §5.4.2 and §8: when an entry is committed, and which entries are applied.
 
@@ -181,7 +181,7 @@ test("an index is applied once at a node, and as the same entry at every node (�
   fc.assert(
     fc.property(happenings, (list) => {
       const machine: Entry[] = [];
-      happen(list, (node, input, at) => {
+      runHappenings(list, (node, input, at) => {
         const { commitIndex } = node.state;
         const effects = step(node, input, at);
         for (const effect of effects.filter((each) => each.kind === "apply")) {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming } from "../../../src/raft/index.ts";
 import { inputTexts } from "../views/wording/narrator/long/explained.ts";
-import { follower, following, leader, messagesIn, now, receive, step } from "./cases.ts";
+import { follower, followerWithLeader, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // When the process of a leader has ended, its followers wait only for the random part of their
 // election timeouts.
@@ -11,7 +11,7 @@ const disconnect = { kind: "disconnect", from: "B" } as const;
 const { min, max } = paperTiming.electionTimeoutMillis;
 
 test("who has lost its leader waits for the random part of its timeout, and then stands", () => {
-  const node = following();
+  const node = followerWithLeader();
   const random = node.state.electionDeadline - now - min;
   assert(random > 0 && random < max - min);
   const later = now + 20;
@@ -23,14 +23,14 @@ test("who has lost its leader waits for the random part of its timeout, and then
 });
 
 test("it never waits longer than it would have waited without the news", () => {
-  const node = following();
+  const node = followerWithLeader();
   const { electionDeadline } = node.state;
   step(node, disconnect, electionDeadline - 1);
   assert.equal(node.state.electionDeadline, electionDeadline);
 });
 
 test("it would vote for another node at once", () => {
-  const node = following({ extensions: { preVote: true, checkQuorum: true } });
+  const node = followerWithLeader({ extensions: { preVote: true, checkQuorum: true } });
   const lastLog = { lastLogIndex: 2, lastLogTerm: 2 };
   const request = { kind: "PreVote", from: "C", to: "A", term: 2, ...lastLog } as const;
   const wouldVote = () =>
@@ -43,7 +43,7 @@ test("it would vote for another node at once", () => {
 });
 
 test("the end of another node changes nothing", () => {
-  for (const node of [following(), leader("1 2", 3), follower("1 2", 2)]) {
+  for (const node of [followerWithLeader(), leader("1 2", 3), follower("1 2", 2)]) {
     const before = node.state;
     assert.deepEqual(step(node, { kind: "disconnect", from: "C" }), []);
     assert.equal(node.state, before);
@@ -52,14 +52,14 @@ test("the end of another node changes nothing", () => {
 
 test("a leader that has a lease keeps it: the node has promised to vote for nobody else", () => {
   const extensions = { preVote: false, checkQuorum: true, lease: { clockDrift: 0.1 } };
-  const node = following({ extensions });
+  const node = followerWithLeader({ extensions });
   const before = node.state;
   step(node, disconnect);
   assert.equal(node.state, before);
 });
 
 test("it is told why the timeout is short", () => {
-  const node = following();
+  const node = followerWithLeader();
   const random = node.state.electionDeadline - now - min;
   assert.deepEqual(inputTexts(node, disconnect), [
     `§5.2 A knows that B is down, so it waits only for the random part of its election timeout: ${random} ms. That makes a split vote unlikely.`,

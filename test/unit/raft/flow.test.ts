@@ -6,10 +6,10 @@ import {
   appendsTo,
   leader,
   leaderRole,
-  many,
   propose,
   proposeMany,
   refuse,
+  repeatedTerms,
   saved,
   settledLeader,
   step,
@@ -48,7 +48,7 @@ test("the window of 1024 entries is filled to the last (§5.3)", () => {
 test("one request carries at most as many entries as the limit says (§5.3)", () => {
   const node = settledLeader("1", 2);
   const [request] = appendsTo("B", proposeMany(node, usualLimits.message.entries + 1));
-  assert.equal(request?.entries, many(2, usualLimits.message.entries));
+  assert.equal(request?.entries, repeatedTerms(2, usualLimits.message.entries));
   const [rest] = appendsTo("B", acknowledge(node, "B", 2 + usualLimits.message.entries));
   assert.deepEqual([rest?.after, rest?.entries], [2 + usualLimits.message.entries, "2"]);
 });

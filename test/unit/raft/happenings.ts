@@ -39,7 +39,7 @@ type Watch = (node: RaftNode, input: Input, at: Millis) => readonly Effect[];
  *
  * A disk writes at once, but reports its writes only when it is its turn, in the order of writing.
  */
-export function happen(list: readonly Happening[], watch: Watch): readonly RaftNode[] {
+export function runHappenings(list: readonly Happening[], watch: Watch): readonly RaftNode[] {
   const nodes = members(3).map((id) => RaftNode.at({ ...follower().state, id }));
   const underWay: Message[] = [];
   const written: { readonly node: RaftNode; readonly input: Input }[] = [];

@@ -50,7 +50,7 @@ function replyToRound(node: RaftNode, from: NodeId, round: number, at: Millis) {
   return receive(node, reply, at);
 }
 
-/** A leader that sent its newest round at `sent`, and got B's answer at `answered`. */
+/** A leader that sent its newest round at `sent`, and got B's reply at `answered`. */
 function leasing(sent: Millis, answered: Millis, changes = {}): RaftNode {
   const node = settledLeader("1", 2, { extensions, ...changes });
   const [message] = messagesIn(wake(node, sent));

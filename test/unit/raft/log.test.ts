@@ -18,7 +18,7 @@ import {
   type Entry,
   type Log,
 } from "../../../src/raft/index.ts";
-import { firstIndexFromTerm, firstNew, isUpToDate } from "../../../src/raft/log.ts";
+import { firstIndexFromTerm, firstNewIndex, isUpToDate } from "../../../src/raft/log.ts";
 import { entries, freeze, log } from "./cases.ts";
 
 type Change =
@@ -206,21 +206,21 @@ test("nothing is new in a delayed request, so nothing is cut for it (§5.3)", ()
     [0, "1 1 2 2 2"],
     [5, ""],
   ] as const) {
-    assert.equal(firstNew(held, previous, entries(added, previous + 1)), undefined, added);
+    assert.equal(firstNewIndex(held, previous, entries(added, previous + 1)), undefined, added);
   }
 });
 
 test("what a request brings is new from its first conflict, or from the end of the log (§5.3)", () => {
   const held = log("1 1 2 2 2");
-  assert.equal(firstNew(held, 2, entries("3", 3)), 3);
-  assert.equal(firstNew(held, 2, entries("2 2 3", 3)), 5);
-  assert.equal(firstNew(held, 4, entries("2 2 3", 5)), 6);
-  assert.equal(firstNew(held, 5, entries("3", 6)), 6);
-  assert.equal(firstNew(emptyLog, 0, entries("1")), 1);
+  assert.equal(firstNewIndex(held, 2, entries("3", 3)), 3);
+  assert.equal(firstNewIndex(held, 2, entries("2 2 3", 3)), 5);
+  assert.equal(firstNewIndex(held, 4, entries("2 2 3", 5)), 6);
+  assert.equal(firstNewIndex(held, 5, entries("3", 6)), 6);
+  assert.equal(firstNewIndex(emptyLog, 0, entries("1")), 1);
 });
 
 test("a request that would leave a gap has no place in the log (§5.3)", () => {
-  assert.throws(() => firstNew(log("1 1"), 3, entries("1", 4)), /leaves no gap/);
+  assert.throws(() => firstNewIndex(log("1 1"), 3, entries("1", 4)), /leaves no gap/);
 });
 
 test("a delayed request, cut out of any log, brings nothing new to it (§5.3)", () => {
@@ -232,7 +232,7 @@ test("a delayed request, cut out of any log, brings nothing new to it (§5.3)", 
         .toSorted(byValue);
       const added = list.slice(previous, last).join(" ");
       assert.equal(
-        firstNew(log(held), previous ?? 0, entries(added, (previous ?? 0) + 1)),
+        firstNewIndex(log(held), previous ?? 0, entries(added, (previous ?? 0) + 1)),
         undefined,
       );
     }),

@@ -12,7 +12,7 @@ import {
   step,
   voteRequest,
 } from "./cases.ts";
-import { happen, happenings } from "./happenings.ts";
+import { happenings, runHappenings } from "./happenings.ts";
 import { caseCount } from "../../support/case-count.ts";
 
 // A node is a function of its inputs.
@@ -21,7 +21,7 @@ test("a node made from another's state goes on exactly as that one does", () => 
   const roles = new Set<string>();
   fc.assert(
     fc.property(happenings, (list) => {
-      happen(list, (node, input, at) => {
+      runHappenings(list, (node, input, at) => {
         const other = RaftNode.at(node.state);
         const effects = step(node, input, at);
         assert.deepEqual(other.step(input, at), effects);
@@ -40,7 +40,7 @@ test("a node that follows another's inputs from the start stays equal to it", ()
   fc.assert(
     fc.property(happenings, (list) => {
       const others = new Map<string, RaftNode>();
-      happen(list, (node, input, at) => {
+      runHappenings(list, (node, input, at) => {
         const { id } = node.state;
         const other = others.get(id) ?? RaftNode.at(node.state);
         others.set(id, other);
@@ -57,7 +57,7 @@ test("a node that follows another's inputs from the start stays equal to it", ()
 test("no step changes the state that it started from", () => {
   fc.assert(
     fc.property(happenings, (list) => {
-      happen(list, (node, input, at) => {
+      runHappenings(list, (node, input, at) => {
         const before = node.state;
         const copy = structuredClone(before);
         // The nodes are frozen as well, so a wrong change throws at the place where it happens.

@@ -37,7 +37,7 @@ import {
   voteRequest,
   wake,
 } from "./cases.ts";
-import { happen, happenings } from "./happenings.ts";
+import { happenings, runHappenings } from "./happenings.ts";
 
 // Figure 2: currentTerm, votedFor and log are saved before anything that depends on them.
 
@@ -215,7 +215,7 @@ test("the changes saved, one after the other, give what the node holds (Figure 2
   fc.assert(
     fc.property(happenings, (list) => {
       const disks = new Map<string, Persistent>();
-      const nodes = happen(list, (node, input, at) => {
+      const nodes = runHappenings(list, (node, input, at) => {
         const { id } = node.state;
         const effects = step(node, input, at);
         for (const effect of effects.filter((each) => each.kind === "save")) {

@@ -39,7 +39,7 @@ function read(node: RaftNode, ...ids: readonly string[]): readonly Effect[] {
 }
 
 /**
- * The answers to reads: `a at 3` if read a may be answered once entry 3 is applied, `a refused` if
+ * The replies to reads: `a at 3` if read a may be answered once entry 3 is applied, `a refused` if
  * not at all.
  */
 function toldIn(effects: readonly Effect[]): readonly string[] {

@@ -9,10 +9,10 @@ import {
   appendsTo,
   candidate,
   entries,
+  exchangeMessages,
   follower,
   leader,
   leaderRole,
-  many,
   members,
   messagesIn,
   now,
@@ -20,11 +20,11 @@ import {
   proposeMany,
   receive,
   refuse,
+  repeatedTerms,
+  saved,
   settledLeader,
-  talk,
   terms,
   vote,
-  saved,
   wake,
 } from "./cases.ts";
 
@@ -221,7 +221,7 @@ test("a heartbeat carries to a peer that keeps up what was not sent yet, once (�
   const node = settledLeader("1", 2);
   proposeMany(node, 300);
   const [heartbeat] = appendsTo("B", wake(node, node.nextDeadline));
-  assert.deepEqual([heartbeat?.after, heartbeat?.entries], [258, many(2, 44)]);
+  assert.deepEqual([heartbeat?.after, heartbeat?.entries], [258, repeatedTerms(2, 44)]);
   const [next] = appendsTo("B", propose(node, "x"));
   assert.deepEqual([next?.after, next?.entries], [302, "2"]);
 });
@@ -332,28 +332,28 @@ test("a peer that refused gets one request at a time again (§5.3)", () => {
 test("each round trip skips a whole term that is in the way (§5.3)", () => {
   // Forty entries of four terms must be replaced. Going back one entry at a time would take forty
   // requests.
-  const foreign = [2, 3, 4, 5].map((term) => many(term, 10)).join(" ");
+  const foreign = [2, 3, 4, 5].map((term) => repeatedTerms(term, 10)).join(" ");
   const peer = follower(`1 ${foreign}`, 6, { id: "B" });
-  const node = candidate(`1 ${many(6, 40)}`, 7);
+  const node = candidate(`1 ${repeatedTerms(6, 40)}`, 7);
   saved(node);
-  assert.equal(talk(node, peer, messagesIn(vote(node, "C"))), 5);
+  assert.equal(exchangeMessages(node, peer, messagesIn(vote(node, "C"))), 5);
   assert.equal(terms(peer), terms(node));
 });
 
 test("where the follower's log is longer in a term, one round trip finds the place (§5.3)", () => {
-  const peer = follower(`1 ${many(2, 50)}`, 4, { id: "B" });
-  const node = candidate(`1 ${many(2, 10)} ${many(4, 30)}`, 5);
+  const peer = follower(`1 ${repeatedTerms(2, 50)}`, 4, { id: "B" });
+  const node = candidate(`1 ${repeatedTerms(2, 10)} ${repeatedTerms(4, 30)}`, 5);
   saved(node);
-  assert.equal(talk(node, peer, messagesIn(vote(node, "C"))), 2);
+  assert.equal(exchangeMessages(node, peer, messagesIn(vote(node, "C"))), 2);
   assert.equal(terms(peer), terms(node));
 });
 
 test("a follower that lacks thousands of entries gets them, a full request at a time (§5.3)", () => {
   const peer = follower("", 0, { id: "B" });
-  const node = candidate(many(1, 5000), 2);
+  const node = candidate(repeatedTerms(1, 5000), 2);
   saved(node);
   // The first request is refused. Then 5,001 entries, 256 at a time, take twenty more.
-  assert.equal(talk(node, peer, messagesIn(vote(node, "C"))), 21);
+  assert.equal(exchangeMessages(node, peer, messagesIn(vote(node, "C"))), 21);
   assert(isDeepStrictEqual(peer.state.log, node.state.log), "the logs are the same");
 });
 
@@ -370,7 +370,7 @@ for (const [name, written] of [
     const node = candidate("1 1 1 4 4 5 5 6 6 6", 8, { members: members(7) });
     saved(node);
     const first = ["C", "D", "E"].flatMap((voter) => messagesIn(vote(node, voter)));
-    talk(node, peer, first);
+    exchangeMessages(node, peer, first);
     assert.equal(terms(peer), "1 1 1 4 4 5 5 6 6 6 8");
     assert.deepEqual(peer.state.log, node.state.log);
     assert.deepEqual(progress(node, "B"), { matchIndex: 11, nextIndex: 12 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming, simpleConfiguration } from "../../../src/raft/index.ts";
 import { inputTexts } from "../views/wording/narrator/long/explained.ts";
-import { following, leader, messagesIn, now, receive, step } from "./cases.ts";
+import { followerWithLeader, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // A user can end the election timeout of a node. The node then behaves as if it had heard no
 // leader.
@@ -11,7 +11,7 @@ const timeOut = { kind: "timeOut" } as const;
 const careful = { preVote: true, checkQuorum: true };
 
 test("a follower stands for election at once, though it hears its leader", () => {
-  const node = following();
+  const node = followerWithLeader();
   const asked = messagesIn(step(node, timeOut));
   assert.deepEqual(
     asked.map(({ kind, to, term }) => [kind, to, term]),
@@ -25,14 +25,14 @@ test("a follower stands for election at once, though it hears its leader", () =>
 });
 
 test("a candidate stands again, in the next term", () => {
-  const node = following();
+  const node = followerWithLeader();
   step(node, timeOut);
   step(node, timeOut);
   assert.deepEqual([node.state.role.kind, node.state.currentTerm], ["candidate", 4]);
 });
 
 test("with pre-vote it asks first, and stays in its term", () => {
-  const node = following({ extensions: careful });
+  const node = followerWithLeader({ extensions: careful });
   const asked = messagesIn(step(node, timeOut));
   assert.deepEqual(
     asked.map(({ kind }) => kind),
@@ -50,11 +50,11 @@ test("who was timed out would vote for another that was", () => {
     lastLogIndex: 2,
     lastLogTerm: 2,
   } as const;
-  const wouldVote = (node: ReturnType<typeof following>) =>
+  const wouldVote = (node: ReturnType<typeof followerWithLeader>) =>
     messagesIn(receive(node, request)).map(
       (reply) => reply.kind === "PreVoteReply" && reply.voteGranted,
     );
-  const node = following({ extensions: careful });
+  const node = followerWithLeader({ extensions: careful });
   assert.deepEqual(wouldVote(node), [false]);
   step(node, timeOut);
   assert.deepEqual(wouldVote(node), [true]);
@@ -69,14 +69,14 @@ test("a leader leads on", () => {
 
 test("who has no vote in the cluster does not stand", () => {
   const configuration = simpleConfiguration(["B", "C"]);
-  const node = following({ configurations: [{ index: 0, configuration }] });
+  const node = followerWithLeader({ configurations: [{ index: 0, configuration }] });
   assert.deepEqual(step(node, timeOut), []);
   assert.equal(node.state.role.kind, "follower");
 });
 
 test("a leader that has a lease keeps it: the node has promised to vote for nobody else", () => {
   const extensions = { preVote: false, checkQuorum: true, lease: { clockDrift: 0.1 } };
-  const node = following({ extensions });
+  const node = followerWithLeader({ extensions });
   assert.deepEqual(step(node, timeOut), []);
   const later = now + paperTiming.electionTimeoutMillis.min;
   step(node, timeOut, later);
@@ -84,14 +84,14 @@ test("a leader that has a lease keeps it: the node has promised to vote for nobo
 });
 
 test("it is told that a user did it", () => {
-  assert.deepEqual(inputTexts(following(), timeOut), [
+  assert.deepEqual(inputTexts(followerWithLeader(), timeOut), [
     "§5.2 A starts an election for term 3: the user forced it to time out.",
   ]);
-  assert.deepEqual(inputTexts(following({ extensions: careful }), timeOut), [
+  assert.deepEqual(inputTexts(followerWithLeader({ extensions: careful }), timeOut), [
     "dissertation §9.6 The user forced A to time out. Before it starts an election, it asks who would vote for it.",
   ]);
   const extensions = { preVote: false, checkQuorum: true, lease: { clockDrift: 0.1 } };
-  assert.deepEqual(inputTexts(following({ extensions }), timeOut), [
+  assert.deepEqual(inputTexts(followerWithLeader({ extensions }), timeOut), [
     "dissertation §6.4.1 A does not start an election: it has promised not to vote for anyone else while its leader's lease lasts.",
   ]);
 });

@@ -9,7 +9,7 @@ import type { Millis, NodeId, Term } from "./units.ts";
 // confirmed (dissertation §6.4).
 
 /** The state at the beginning of a leader's term: there are no reads, and no round has been sent. */
-export const nothingRead: LeaderReadState = {
+export const initialReadState: LeaderReadState = {
   pending: [],
   round: 0,
   acknowledged: new Map(),
@@ -30,15 +30,20 @@ export function beginRound(step: Step): void {
     read.index !== null && read.round === null ? { ...read, round } : read,
   );
   const sent = [...reading.sent, { round, time: step.now }];
-  updateReadState(step, role, { ...reading, pending, round, sent: pruned(step, sent) });
+  updateReadState(step, role, {
+    ...reading,
+    pending,
+    round,
+    sent: withoutExpiredRounds(step, sent),
+  });
 }
 
 /** The number of the round for AppendEntries; undefined if there are no reads and no leases. */
 export function roundToSend({ state }: Step): number | undefined {
   const { role } = state;
   if (role.kind !== "leader" || role.reading.round === 0) return undefined;
-  const isOfUse = role.reading.pending.length > 0 || leaseMillis(state) !== null;
-  return isOfUse ? role.reading.round : undefined;
+  const isNeeded = role.reading.pending.length > 0 || leaseMillis(state) !== null;
+  return isNeeded ? role.reading.round : undefined;
 }
 
 /**
@@ -53,10 +58,14 @@ export function roundForReply(
   return term === state.currentTerm ? round : undefined;
 }
 
-type Numbered = Extract<Message, { readonly round?: number }>;
+type MessageWithRound = Extract<Message, { readonly round?: number }>;
 
 /** Sends a message with the number of its round, if it has one. */
-export function sendInRound(step: Step, round: number | undefined, message: Numbered): void {
+export function sendInRound(
+  step: Step,
+  round: number | undefined,
+  message: MessageWithRound,
+): void {
   send(step, round === undefined ? message : { ...message, round });
 }
 
@@ -111,7 +120,7 @@ function wantsRound({ state }: Step, { reading }: LeaderRole): boolean {
 }
 
 /** Forgets the rounds that were sent too long ago for a lease. */
-function pruned(step: Step, sent: LeaderReadState["sent"]): LeaderReadState["sent"] {
+function withoutExpiredRounds(step: Step, sent: LeaderReadState["sent"]): LeaderReadState["sent"] {
   const millis = leaseMillis(step.state);
   return millis === null ? [] : sent.filter(({ time }) => step.now - time < millis);
 }

@@ -808,7 +808,7 @@ const form = {
 } as const satisfies Record<string, BookRule>;
 
 /** The rules by subject, as docs/checks.md lists them. */
-export const chapters = {
+export const ruleChapters = {
   "Cluster-wide safety rules": safety,
   "Rules for a single node": conduct,
   "Liveness and test failures": progress,

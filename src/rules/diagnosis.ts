@@ -15,7 +15,7 @@ export interface Diagnosis {
   /** If the cause is not known: sentences about the last events that matter, and about each node at the end. */
   readonly lastEvents: readonly string[];
   /** What was so when the test failed: locks, waiting goroutines, the last applied messages. It blames nobody. */
-  readonly evidence?: readonly EndFact[] | undefined;
+  readonly evidence?: readonly TestEndFact[] | undefined;
   /** Only in our own short test. */
   readonly harm?: Violation | undefined;
   /** Only in a lab on top of Raft. */
@@ -46,7 +46,7 @@ export interface RequestHistory {
   readonly steps: readonly { readonly text: string; readonly seq?: number | undefined }[];
 }
 
-export interface EndFact {
+export interface TestEndFact {
   readonly text: string;
   /** The line that completes the sentence. */
   readonly place?: SourceLocation | undefined;

@@ -12,7 +12,7 @@ import {
 export interface Finding<
   Location = TraceEvent,
   Proof = Location,
-> extends Citation<BookRuleId | null> {
+> extends RuleCitation<BookRuleId | null> {
   readonly certainty: Certainty;
   /** Says what happened, with the nodes, terms and entries of this case. */
   readonly text: string;
@@ -61,10 +61,10 @@ export interface PossibleCause {
   /** Where to look if this is the cause. */
   readonly clues: readonly Clue[];
   /** The node's own variables or the lines that ran exclude the cause if they contradict one of these. */
-  readonly premises?: readonly Premise[];
+  readonly premises?: readonly CausePremise[];
 }
 
-export type Premise =
+export type CausePremise =
   /** Whether a variable has reached an index in the term of the finding. `matchIndex` must do so for a majority. */
   | {
       readonly variable: "commitIndex" | "matchIndex";
@@ -153,7 +153,7 @@ export type IndexVariable = "nextIndex" | "matchIndex" | "commitIndex" | "lastAp
 export type Certainty = "proved" | "likely";
 
 /** How a finding names its rule. Programs decide by `rule`; users see `code` and `section`. */
-export interface Citation<Id> {
+export interface RuleCitation<Id> {
   /** Null only in a saved run of a later version, whose rule this book does not have. */
   readonly rule: Id;
   readonly code: string;
@@ -161,10 +161,10 @@ export interface Citation<Id> {
 }
 
 /** Names a rule for a finding in this kind of evidence. */
-export function cite<Kind extends EvidenceKind, Id extends RuleFoundIn<Kind>>(
+export function citeRule<Kind extends EvidenceKind, Id extends RuleFoundIn<Kind>>(
   kind: Kind,
   rule: Id,
-): Citation<Id> {
+): RuleCitation<Id> {
   const { section, printedAs }: BookRule = book[rule];
   return { rule, code: rule, section, ...printedAs?.[kind] };
 }
@@ -185,7 +185,8 @@ export function detailsOf({ rule, code, details }: Finding): string {
 export const harmlessRaftosError = "'asyncio.futures' has no attribute 'InvalidStateError'";
 
 /** A run has this among its `missing` sentences if raftos broke a rule. Releases up to 0.5.0 mark by these words. */
-export const raftosExcuse = "raftos itself broke a rule. That costs no points if the logs agree.";
+export const raftosViolationNotice =
+  "raftos itself broke a rule. That costs no points if the logs agree.";
 
 /** Whether raftos itself broke a rule. It writes all messages, so only the death of a node is the script's fault. */
 export function hasRaftosViolation(
@@ -237,7 +238,7 @@ export function ruleOfExported({
   section,
 }: Pick<ExportedFinding, "check" | "section">): BookRuleId | null {
   const printed = (["observed", "files", "trace", "clients", "processes"] as const)
-    .flatMap((kind) => rulesFoundIn(kind).map((rule) => cite(kind, rule)))
+    .flatMap((kind) => rulesFoundIn(kind).map((rule) => citeRule(kind, rule)))
     .filter((each) => each.code === code);
   // Earlier versions saved the findings of played logs with sections such as "§Figure 2".
   return (printed.find((each) => section.endsWith(each.section)) ?? printed[0])?.rule ?? null;

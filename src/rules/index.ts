@@ -1,26 +1,26 @@
 export {
   book,
-  chapters,
+  ruleChapters,
   rulesFoundIn,
   type BookRule,
   type BookRuleId,
   type RuleFoundIn,
 } from "./book.ts";
 export {
-  cite,
+  citeRule,
   detailsOf,
   exportedFinding,
   harmlessRaftosError,
   hasRaftosViolation,
   importedFinding,
-  raftosExcuse,
+  raftosViolationNotice,
   ruleOfExported,
+  type CausePremise,
   type Certainty,
   type Clue,
   type ExportedFinding,
   type Finding,
   type IndexVariable,
-  type Premise,
   type SourceLocation,
   type SupportingLine,
 } from "./finding.ts";
@@ -28,16 +28,16 @@ export type {
   Cause,
   CauseParts,
   Diagnosis,
-  EndFact,
   RequestHistory,
   ServiceDiagnosis,
+  TestEndFact,
 } from "./diagnosis.ts";
 export {
-  hindranceText,
+  uncheckedReasonText,
   unreadMessagesText,
   type Assumption,
   type AssumptionStrength,
-  type Hindrance,
+  type UncheckedReason,
 } from "./verdict.ts";
-export type { LastLog, LastLogs, Violation, ViolationKind } from "./violation.ts";
+export type { FinalNodeLog, FinalNodeLogs, Violation, ViolationKind } from "./violation.ts";
 export type { OwnNodesProgress, OwnNodesSummary, SummaryRow } from "./own-nodes-summary.ts";

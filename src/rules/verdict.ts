@@ -19,24 +19,27 @@ export interface Assumption<Name extends string = string> {
 export type AssumptionStrength = "given" | "confirmed" | "guessed" | "missing";
 
 /** Why a rule was not checked. */
-export type Hindrance = Pick<Assumption, "text" | "advice" | "about"> & {
+export type UncheckedReason = Pick<Assumption, "text" | "advice" | "about"> & {
   /** Set if it holds only from a restart on. */
   readonly since?: "restart";
 };
 
 /** What may be said about a rule that looks broken. */
-export type Ruling =
+export type FindingDecision =
   | { readonly kind: "error" }
   | { readonly kind: "hint"; readonly guesses: readonly Assumption[] }
-  | { readonly kind: "notJudged"; readonly hindrance: Hindrance };
+  | { readonly kind: "notJudged"; readonly uncheckedReason: UncheckedReason };
 
 /**
  * `assumptions` are those that the rule needs. `unread` is what could not be read in the span that it checks, and
  * may excuse what it has seen.
  */
-export function decide(assumptions: readonly Assumption[], unread: readonly Hindrance[]): Ruling {
-  const hindrance = assumptions.find(({ strength }) => strength === "missing") ?? unread[0];
-  if (hindrance !== undefined) return { kind: "notJudged", hindrance };
+export function classifyFinding(
+  assumptions: readonly Assumption[],
+  unread: readonly UncheckedReason[],
+): FindingDecision {
+  const uncheckedReason = assumptions.find(({ strength }) => strength === "missing") ?? unread[0];
+  if (uncheckedReason !== undefined) return { kind: "notJudged", uncheckedReason };
   const guesses = assumptions.filter(({ strength }) => strength === "guessed");
   return guesses.length > 0 ? { kind: "hint", guesses } : { kind: "error" };
 }
@@ -53,12 +56,12 @@ export function guessesRemark(guesses: readonly Assumption[]): string {
 }
 
 /** The sentences with which a run lists this hindrance as `missing`. */
-export function hindranceText({ text, advice }: Hindrance): string {
+export function uncheckedReasonText({ text, advice }: UncheckedReason): string {
   return advice === undefined ? text : `${text} ${advice}`;
 }
 
 /** The same for messages that were not read, with their number. */
-export function unreadMessagesText(unread: Hindrance & { readonly count: number }): string {
+export function unreadMessagesText(unread: UncheckedReason & { readonly count: number }): string {
   const messages = unread.count === 1 ? "1 message was" : `${unread.count} messages were`;
-  return `${messages} not checked. ${hindranceText(unread)}`;
+  return `${messages} not checked. ${uncheckedReasonText(unread)}`;
 }

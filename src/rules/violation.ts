@@ -9,7 +9,7 @@ export interface Violation {
   /** Only if the diagnosis is certain of a wrong act. */
   readonly mistake?: MarkedStep | undefined;
   /** Only if an entry or a snapshot was seen. */
-  readonly logs?: LastLogs | undefined;
+  readonly logs?: FinalNodeLogs | undefined;
 }
 
 interface MarkedStep {
@@ -21,12 +21,12 @@ interface MarkedStep {
 }
 
 /** The nodes' logs as they were last seen. A node may have other entries in its memory. */
-export interface LastLogs {
+export interface FinalNodeLogs {
   readonly source: "saves" | "messages";
-  readonly nodes: readonly LastLog[];
+  readonly nodes: readonly FinalNodeLog[];
 }
 
-export interface LastLog {
+export interface FinalNodeLog {
   readonly node: number;
   /** The recording has lost track of this log. */
   readonly isUnknown?: boolean | undefined;

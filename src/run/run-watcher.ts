@@ -1,4 +1,4 @@
-import { Checker, checks, type Recorded } from "../rules/checks/index.ts";
+import { Checker, checks, type RecordedEventKinds } from "../rules/checks/index.ts";
 import type { LogIndex, NodeId } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import {
@@ -27,7 +27,7 @@ export class RunWatcher {
   constructor(
     onFinding: (finding: Finding) => void,
     from: Moment = beginning,
-    recorded: Recorded | null = "everything",
+    recorded: RecordedEventKinds | null = "everything",
   ) {
     this.#checker = recorded === null ? undefined : new Checker(checks, onFinding, recorded, from);
     this.#view = from.view;

@@ -1,7 +1,7 @@
 import type { Action, Cluster, Member } from "../cluster/index.ts";
 import type { Millis } from "../raft/index.ts";
 import type { Diagnosis, Finding, OwnNodesSummary } from "../rules/index.ts";
-import type { Recorded } from "../rules/checks/index.ts";
+import type { RecordedEventKinds } from "../rules/checks/index.ts";
 import type { LogSummary, RunOrigin, TraceEvent } from "../trace/index.ts";
 import type { Beat } from "./beat.ts";
 import type { Excerpt } from "./history/index.ts";
@@ -36,7 +36,7 @@ export interface Description {
   /** Null if the source does not know, as in a saved run of version 1. */
   readonly about: RunOrigin | null;
   /** The kinds of events that the source has without gaps. */
-  readonly recorded: Recorded;
+  readonly recorded: RecordedEventKinds;
   /** The only actions that the control takes. If missing, it takes all. */
   readonly offered?: readonly Action["kind"][];
   /** Sentences about what could not be read or checked. Without them, no finding would look like no fault. */

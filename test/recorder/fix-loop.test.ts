@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import {
   labResultOf,
-  shortTest,
+  shortTestName,
   type LabCheck,
   type LabCheckResult,
 } from "../../src/rules/lab-check/index.ts";
@@ -35,7 +35,7 @@ async function studentLab(context: TestContext, stored?: LabCheck) {
   return async (
     edits: readonly Edit[],
     isEnough: (result: LabCheckResult) => boolean,
-    more: Partial<CheckTask> = { only: [shortTest] },
+    more: Partial<CheckTask> = { only: [shortTestName] },
   ) => {
     for (const [piece] of edits) assert(right.includes(piece), piece);
     await writeFile(

@@ -16,7 +16,7 @@ import {
   emptyCheck,
   isViolation,
   labResultOf,
-  shortTest,
+  shortTestName,
   type LabCheck,
 } from "../../src/rules/lab-check/index.ts";
 import {
@@ -118,7 +118,13 @@ async function search(lab: GoLab, maxRuns: number): Promise<LabCheck> {
   const empty = emptyCheck("", []);
   await updateSavedCheck(lab.folder, () => empty);
   const stop = new AbortController();
-  const task = { folder: lab.folder, go, way: "own", millis: 60_000, only: [shortTest] } as const;
+  const task = {
+    folder: lab.folder,
+    go,
+    way: "own",
+    millis: 60_000,
+    only: [shortTestName],
+  } as const;
   // Some mistakes flood the network, so that no run ends.
   const timeoutMillis = 2000 + 30 * maxRuns;
   const end = await worker.check(

@@ -5,7 +5,11 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
-import { labResultOf, shortTest, type LabCheckResult } from "../../src/rules/lab-check/index.ts";
+import {
+  labResultOf,
+  shortTestName,
+  type LabCheckResult,
+} from "../../src/rules/lab-check/index.ts";
 import { Builds, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.ts";
@@ -270,7 +274,7 @@ async function checked(
   );
   const stopping = new AbortController();
   const end = await checkLab(
-    { folder, go, way: "own", millis: 120_000, only: ["TestBasicAgree2B", shortTest] },
+    { folder, go, way: "own", millis: 120_000, only: ["TestBasicAgree2B", shortTestName] },
     {
       signal: stopping.signal,
       send(message) {

@@ -1,4 +1,4 @@
-import { cite, type Finding, type RuleFoundIn } from "../../src/rules/index.ts";
+import { citeRule, type Finding, type RuleFoundIn } from "../../src/rules/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 
 /** A finding as the check of this rule would make it. */
@@ -8,5 +8,5 @@ export function findingOf(
   at: TraceEvent,
   because: readonly TraceEvent[] = [],
 ): Finding {
-  return { ...cite("trace", rule), certainty: "proved", text, at, because };
+  return { ...citeRule("trace", rule), certainty: "proved", text, at, because };
 }

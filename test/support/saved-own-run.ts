@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Entry } from "../../src/raft/index.ts";
-import { observedKinds } from "../../src/rules/checks/index.ts";
-import { cite, type Certainty } from "../../src/rules/index.ts";
+import { observedEventKinds } from "../../src/rules/checks/index.ts";
+import { citeRule, type Certainty } from "../../src/rules/index.ts";
 import { Run } from "../../src/run/index.ts";
 import { openRunIn, runMetadataOf } from "../../src/sources/saved/index.ts";
 import { serializeRun } from "../../src/sources/saved/writing/serialize-run.ts";
@@ -46,14 +46,18 @@ export async function savedOwnRun(plan: OwnRunPlan) {
     observer.at("n2", { kind: "printed", text, file: "", line: 0 });
   const about = { kind: "ownNodes", name: "my-raft", wire: plan.wire ?? "udp" } as const;
   const run = new Run({
-    description: { about, recorded: observedKinds, missing },
+    description: { about, recorded: observedEventKinds, missing },
     members: members.map((id) => ({ id, name: id, address: "" })),
     bringsFindings: true,
     feed(into) {
       for (const event of observer.events) into.take(event);
       if (finding !== undefined) {
         const found = { text: "n1 answered with an old value.", at: 5, because: [] };
-        into.note({ ...cite("clients", "answers-are-linearizable"), certainty: finding, ...found });
+        into.note({
+          ...citeRule("clients", "answers-are-linearizable"),
+          certainty: finding,
+          ...found,
+        });
       }
       return Promise.resolve();
     },

@@ -1,6 +1,6 @@
 import { entryAt, lastIndex, type Entry, type NodeId, type Term } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 import { quotedCommand, quotedEntry } from "./entry-text.ts";
 
 interface Request {
@@ -11,7 +11,7 @@ interface Request {
 /** §8: a response to a client must be true for the whole cluster, not only for the node that gives it. */
 export const acknowledgedIsCommitted: Check = {
   id: "acknowledged-is-committed",
-  needs: [...logKinds, "committed", "requested", "answered"],
+  needs: [...logEventKinds, "committed", "requested", "answered"],
   watch(tracker) {
     /** For each node, the requests that it has not answered yet. */
     const pending = new Map<NodeId, Map<ActionId, Request>>();
@@ -42,7 +42,7 @@ export const acknowledgedIsCommitted: Check = {
             text: `${node} told a client that entry ${index} is committed, but the cluster has committed only up to ${last}.`,
             because: commit === undefined ? requestEvents : [...requestEvents, commit.event],
           });
-        } else if (answer.kind === "committed" && !isThat(entry, answer.term, request)) {
+        } else if (answer.kind === "committed" && !isRequestedEntry(entry, answer.term, request)) {
           const commit = tracker.commitOf(index);
           const what = request === undefined ? "a command" : quotedCommand(request.command);
           report({
@@ -59,7 +59,7 @@ export const acknowledgedIsCommitted: Check = {
 /**
  * Whether `entry` is the one that the client asked for. If the request is unknown, only the term is compared.
  */
-function isThat(entry: Entry, term: Term, request: Request | undefined): boolean {
+function isRequestedEntry(entry: Entry, term: Term, request: Request | undefined): boolean {
   if (entry.kind !== "command" || entry.term !== term) return false;
   return request === undefined || request.command === entry.command;
 }

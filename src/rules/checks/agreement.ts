@@ -7,7 +7,7 @@ import { lastIndex, termAt, type Log, type LogIndex } from "../../raft/index.ts"
  * Log Matching (§5.3) has a check of its own. So this function may assume that equal terms at one index mean
  * equal logs up to there, and it can use a binary search.
  */
-export function lastAgreement(one: Log, other: Log): LogIndex {
+export function lastAgreedIndex(one: Log, other: Log): LogIndex {
   const end = Math.min(lastIndex(one), lastIndex(other));
   let [low, high] = [Math.min(Math.max(one.start, other.start, 1) - 1, end), end];
   let middle = high;
@@ -23,7 +23,7 @@ export function lastAgreement(one: Log, other: Log): LogIndex {
  * Whether `log` lost entries that `before` held up to `index`. False if one of the logs no longer has these
  * entries, because then they cannot be compared.
  */
-export function hasLost(log: Log, before: Log, index: LogIndex): boolean {
+export function hasLostEntries(log: Log, before: Log, index: LogIndex): boolean {
   if (index < Math.max(log.start, before.start)) return false;
   return termAt(log, index) !== termAt(before, index);
 }

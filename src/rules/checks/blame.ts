@@ -5,7 +5,7 @@ import { book, type RuleFoundIn } from "../index.ts";
  * The details of a finding in a run whose nodes leave out rules: they name the rule that caused it.
  * Undefined if none of these rules can have caused it.
  */
-export function blame(
+export function blameOmittedRule(
   broken: RuleFoundIn<"trace">,
   leftOut: ReadonlySet<RuleId>,
 ): string | undefined {

@@ -1,7 +1,7 @@
 import { invariant, type RuleId } from "../../raft/index.ts";
 import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
-import { cite, type Finding, type RuleFoundIn } from "../index.ts";
-import { blame } from "./blame.ts";
+import { citeRule, type Finding, type RuleFoundIn } from "../index.ts";
+import { blameOmittedRule } from "./blame.ts";
 import { ClusterTracker } from "./cluster-tracker.ts";
 
 /**
@@ -11,7 +11,7 @@ import { ClusterTracker } from "./cluster-tracker.ts";
 export interface Check {
   /** The rule of the book that it checks. */
   readonly id: RuleFoundIn<"trace">;
-  /** Without these events the check would miss a broken rule, or accuse falsely. */
+  /** Without these events the check would miss a broken rule, or report a false positive. */
   readonly needs: readonly EventKind[];
   /**
    * True if the check needs data that no single moment contains, such as earlier votes, or what disks have
@@ -19,14 +19,14 @@ export interface Check {
    */
   readonly needsBeginning?: boolean;
   /** Starts to check one trace. `tracker` is the state of the cluster after the current event. */
-  watch(tracker: ClusterTracker): Handlers;
+  watch(tracker: ClusterTracker): CheckEventHandlers;
 }
 
 /** These events together tell the whole log of a node, from its start on. */
-export const logKinds = ["started", "appended", "truncated", "compacted"] as const;
+export const logEventKinds = ["started", "appended", "truncated", "compacted"] as const;
 
 /** One function for each kind of event that a check looks at. The check is not called for other events. */
-export type Handlers = { readonly [K in EventKind]?: Handler<K> };
+export type CheckEventHandlers = { readonly [K in EventKind]?: Handler<K> };
 
 export type EventKind = TraceEvent["kind"];
 type Handler<K extends EventKind> = (event: EventOf<K>, found: ReportCheckFinding) => void;
@@ -46,13 +46,13 @@ export interface CheckFinding {
 /**
  * The kinds of events that a source records completely. A trace that comes from a `Recorder` has everything.
  */
-export type Recorded = "everything" | ReadonlySet<EventKind>;
+export type RecordedEventKinds = "everything" | ReadonlySet<EventKind>;
 
 /**
  * The kinds of events that a recording of a student's program has without gaps. Changes of a log and
  * applied entries are recorded only if the program saves or sends them, so no check can rely on those.
  */
-export const observedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
+export const observedEventKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   "appeared",
   "crashed",
   "linkCut",
@@ -83,14 +83,14 @@ export const findingLimit = 100;
  */
 export class Checker {
   #tracker: ClusterTracker;
-  readonly #kept: number | undefined;
+  readonly #keptEntries: number | undefined;
   /** The `seq` of the first event. */
-  readonly #first: number;
+  readonly #firstSeq: number;
   /** For each check, by its id, the kinds of events that it needs and the trace lacks. */
   readonly #missing: ReadonlyMap<string, readonly EventKind[]>;
   readonly #activeChecks: readonly Check[];
   #watchers: readonly Watcher[];
-  readonly #calls = new Map<EventKind, Call>();
+  readonly #dispatchers = new Map<EventKind, Dispatcher>();
   readonly #onFinding: (finding: Finding) => void;
   readonly #findings: Finding[] = [];
   readonly #counts = new Map<string, number>();
@@ -101,21 +101,23 @@ export class Checker {
   constructor(
     checks: readonly Check[],
     onFinding: (finding: Finding) => void = () => {},
-    recorded: Recorded = "everything",
+    recorded: RecordedEventKinds = "everything",
     from = beginning,
     kept?: number,
   ) {
-    this.#kept = kept;
+    this.#keptEntries = kept;
     this.#tracker = new ClusterTracker(from, kept);
-    this.#first = from.seq;
+    this.#firstSeq = from.seq;
     this.#omittedRules = new Set([...from.states.values()].flatMap(({ ignoring }) => ignoring));
     this.#onFinding = onFinding;
-    this.#missing = new Map(checks.map((check) => [check.id, missingIn(recorded, from, check)]));
+    this.#missing = new Map(
+      checks.map((check) => [check.id, missingEventKinds(recorded, from, check)]),
+    );
     this.#activeChecks = checks.filter(({ id }) => this.#missing.get(id)?.length === 0);
-    this.#watchers = this.#watching();
+    this.#watchers = this.#createWatchers();
   }
 
-  #watching(): readonly Watcher[] {
+  #createWatchers(): readonly Watcher[] {
     return this.#activeChecks.map((check) => {
       const about = new Set<string | number>();
       const found = (finding: CheckFinding) => this.#recordFinding(check, finding, about);
@@ -146,14 +148,14 @@ export class Checker {
     this.#event = event;
     // Each test has a new cluster, in which the same term may have another leader. So the checks begin anew.
     if (event.kind === "testBegan") {
-      this.#tracker = new ClusterTracker(beginning, this.#kept);
-      this.#watchers = this.#watching();
-      this.#calls.clear();
+      this.#tracker = new ClusterTracker(beginning, this.#keptEntries);
+      this.#watchers = this.#createWatchers();
+      this.#dispatchers.clear();
     }
     if (event.kind === "started")
       for (const rule of event.ignoring ?? []) this.#omittedRules.add(rule);
     this.#tracker.take(event);
-    this.#callFor(event.kind)(event);
+    this.#dispatcherFor(event.kind)(event);
   }
 
   #verdict(id: string, missing: readonly EventKind[]): RuleVerdict {
@@ -162,13 +164,13 @@ export class Checker {
     return finding === undefined ? { kind: "holds" } : { kind: "broken", finding };
   }
 
-  #callFor(kind: EventKind): Call {
-    let call = this.#calls.get(kind);
-    if (call === undefined) {
+  #dispatcherFor(kind: EventKind): Dispatcher {
+    let dispatcher = this.#dispatchers.get(kind);
+    if (dispatcher === undefined) {
       const listeners = this.#watchers.flatMap((watcher) => listenersIn(kind, watcher));
-      this.#calls.set(kind, (call = callOf(kind, listeners)));
+      this.#dispatchers.set(kind, (dispatcher = createDispatcher(kind, listeners)));
     }
-    return call;
+    return dispatcher;
   }
 
   #recordFinding(
@@ -183,10 +185,10 @@ export class Checker {
     known.add(about);
     // If the trace begins in the middle of a run, the state before it has no real events. Such events are no
     // proof.
-    const recordedEvents = because.filter(({ seq }) => seq >= this.#first);
+    const recordedEvents = because.filter(({ seq }) => seq >= this.#firstSeq);
     const proof = [...new Set(recordedEvents)].toSorted((one, other) => one.seq - other.seq);
-    const cited = cite("trace", check.id);
-    const details = blame(check.id, this.#omittedRules);
+    const cited = citeRule("trace", check.id);
+    const details = blameOmittedRule(check.id, this.#omittedRules);
     const finding: Finding = {
       ...cited,
       certainty: "proved",
@@ -200,8 +202,8 @@ export class Checker {
   }
 }
 
-function missingIn(
-  recorded: Recorded,
+function missingEventKinds(
+  recorded: RecordedEventKinds,
   from: Moment,
   { needs, needsBeginning = false }: Check,
 ): readonly EventKind[] {
@@ -210,11 +212,11 @@ function missingIn(
 }
 
 interface Watcher {
-  readonly handlers: Handlers;
+  readonly handlers: CheckEventHandlers;
   readonly found: ReportCheckFinding;
 }
 
-type Call = (event: TraceEvent) => void;
+type Dispatcher = (event: TraceEvent) => void;
 
 interface Listener<K extends EventKind> {
   readonly handler: Handler<K>;
@@ -230,7 +232,10 @@ function listenersIn<K extends EventKind>(
   return handler === undefined ? [] : [{ handler, found }];
 }
 
-function callOf<K extends EventKind>(kind: K, listeners: readonly Listener<K>[]): Call {
+function createDispatcher<K extends EventKind>(
+  kind: K,
+  listeners: readonly Listener<K>[],
+): Dispatcher {
   return (event) => {
     if (!isOfKind(event, kind)) return;
     for (const { handler, found } of listeners) handler(event, found);

@@ -13,7 +13,12 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import { beginning, type EventOf, type TraceEvent } from "../../trace/index.ts";
-import { nodeAfter, trackedNodeAt, withoutOld, type TrackedNode } from "./tracked-node.ts";
+import {
+  nodeAfterEvent,
+  trackedNodeAt,
+  withoutForgottenEntries,
+  type TrackedNode,
+} from "./tracked-node.ts";
 
 /**
  * The state of the cluster according to the events so far. It is computed once for all checks.
@@ -33,7 +38,7 @@ export class ClusterTracker {
   #now: TrackedNode | undefined;
   #committed: Log = emptyLog;
   #newCommit: TrackedCommit | undefined;
-  #newEntries = nothing;
+  #newEntries = noEntries;
 
   /**
    * `from` is the moment before the first event. The newest `kept` committed entries are remembered, or
@@ -110,14 +115,14 @@ export class ClusterTracker {
 
   take(event: TraceEvent): void {
     this.#newCommit = undefined;
-    this.#newEntries = nothing;
+    this.#newEntries = noEntries;
     if (event.node === null) {
       this.#before = undefined;
       this.#now = undefined;
       return;
     }
     const before = this.#nodes.get(event.node);
-    const now = nodeAfter(before, event, this.#committed);
+    const now = nodeAfterEvent(before, event, this.#committed);
     this.#before = before;
     this.#now = now;
     if (now !== before) {
@@ -164,7 +169,8 @@ export class ClusterTracker {
 
   #shortenLogs(): void {
     this.#forgotten = this.#committed.start;
-    for (const [id, node] of this.#nodes) this.#nodes.set(id, withoutOld(node, this.#committed));
+    for (const [id, node] of this.#nodes)
+      this.#nodes.set(id, withoutForgottenEntries(node, this.#committed));
   }
 }
 
@@ -174,7 +180,7 @@ const keptEntries = 10_000;
 /** An entry may be forgotten when the commands that were committed after it have this many characters. */
 const keptCharacters = 4_000_000;
 
-const nothing: readonly Entry[] = [];
+const noEntries: readonly Entry[] = [];
 
 /**
  * Entries that this node was the first to commit. They begin after the commit before this one and end at

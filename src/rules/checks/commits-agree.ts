@@ -1,7 +1,7 @@
 import { entryAt, lastIndex, sameEntry, type LogIndex } from "../../raft/index.ts";
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 import { quotedEntry } from "./entry-text.ts";
-import { lastAgreement } from "./agreement.ts";
+import { lastAgreedIndex } from "./agreement.ts";
 
 /**
  * Figure 3 says this about applied entries. But nodes apply only what they have committed. So this check
@@ -9,7 +9,7 @@ import { lastAgreement } from "./agreement.ts";
  */
 export const commitsAgree: Check = {
   id: "commits-agree",
-  needs: [...logKinds, "committed"],
+  needs: [...logEventKinds, "committed"],
   watch(tracker) {
     return {
       committed({ node, index }, report) {
@@ -19,7 +19,7 @@ export const commitsAgree: Check = {
         // cannot differ from it.
         const known = Math.min(index, lastIndex(committed) - newEntries.length);
         if (agreeAt(known)) return;
-        const first = Math.min(lastAgreement(now.log, committed) + 1, known);
+        const first = Math.min(lastAgreedIndex(now.log, committed) + 1, known);
         const [ours, theirs] = [entryAt(now.log, first), entryAt(committed, first)];
         const commit = tracker.commitOf(first);
         if (ours === undefined || theirs === undefined || commit === undefined) return;

@@ -1,6 +1,6 @@
 import { entryAt, termAt, type Log, type LogIndex, type Term } from "../../raft/index.ts";
-import { logKinds, type Check } from "./check.ts";
-import { hasLost, lastAgreement } from "./agreement.ts";
+import { logEventKinds, type Check } from "./check.ts";
+import { hasLostEntries, lastAgreedIndex } from "./agreement.ts";
 import type { TrackedNode } from "./tracked-node.ts";
 
 /**
@@ -12,7 +12,7 @@ import type { TrackedNode } from "./tracked-node.ts";
  */
 export const committedStays: Check = {
   id: "committed-stays",
-  needs: [...logKinds, "termChanged", "committed", "saving", "saved"],
+  needs: [...logEventKinds, "termChanged", "committed", "saving", "saved"],
   needsBeginning: true,
   watch(tracker) {
     return {
@@ -47,9 +47,9 @@ export const committedStays: Check = {
         // The oldest committed entries are forgotten. If this log had others in their place, it cannot be
         // checked.
         if (tracker.forgotten > 0 && !agreesAt(log, tracker.committed)) return;
-        const held = lastAgreement(log, tracker.committed);
-        if (!hasLost(saved.log, log, held)) return;
-        const lost = lastAgreement(saved.log, log) + 1;
+        const held = lastAgreedIndex(log, tracker.committed);
+        if (!hasLostEntries(saved.log, log, held)) return;
+        const lost = lastAgreedIndex(saved.log, log) + 1;
         const commit = tracker.commitOf(lost);
         if (commit === undefined) return;
         const entryTerm = termAt(log, lost);

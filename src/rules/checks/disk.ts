@@ -16,18 +16,18 @@ import type { EventOf } from "../../trace/index.ts";
  * The persistent state of a node. Its log includes the entries that a snapshot has replaced, so it needs no
  * snapshot.
  */
-export type Durable = Omit<Persistent, "snapshot">;
+export type DurableState = Omit<Persistent, "snapshot">;
 
-export interface Unsaved {
+export interface PendingSave {
   readonly changes: readonly Change[];
   /** What the disk will hold when it has written these changes. */
-  readonly after: Durable;
+  readonly after: DurableState;
 }
 
 /** What a node's disk holds, and the changes that it is still writing. */
 interface Disk {
-  readonly durable: Durable;
-  readonly unsaved: readonly Unsaved[];
+  readonly durable: DurableState;
+  readonly unsaved: readonly PendingSave[];
 }
 
 /** The log after a snapshot, including the entries that the snapshot replaces, as far as they are known. */
@@ -51,11 +51,11 @@ export function logAfterWrite(
   return append(truncateFrom(log, first), known);
 }
 
-export function unsavedBy(
+export function createPendingSave(
   { durable, unsaved }: Disk,
   changes: readonly Change[],
   committed: Log,
-): Unsaved {
+): PendingSave {
   let after = unsaved.at(-1)?.after ?? durable;
   for (const { vote, log, snapshot: change } of changes) {
     if (change !== undefined) {

@@ -1,7 +1,7 @@
 import type { NodeId, Term } from "../../raft/index.ts";
 import type { EventOf } from "../../trace/index.ts";
 import type { Check, ReportCheckFinding } from "./check.ts";
-import { Recent, termLimit } from "./recent.ts";
+import { BoundedMap, maxRememberedTerms } from "./bounded-map.ts";
 
 /**
  * Figure 3, Election Safety. A node that sends AppendEntries in a term counts as its leader, even if the
@@ -11,9 +11,9 @@ export const electionSafety: Check = {
   id: "election-safety",
   needs: ["roleChanged"],
   watch() {
-    const leaders = new TermLeaders<Leading>(termLimit);
+    const leaders = new TermLeaders<LeadershipEvent>(maxRememberedTerms);
 
-    function leads(term: Term, event: Leading, report: ReportCheckFinding): void {
+    function checkLeader(term: Term, event: LeadershipEvent, report: ReportCheckFinding): void {
       const first = leaders.rivalOf(event.node, term, event);
       if (first === undefined) return;
       const text = `${first.node} and ${event.node} both lead term ${term}.`;
@@ -22,27 +22,27 @@ export const electionSafety: Check = {
 
     return {
       roleChanged(event, report) {
-        if (event.role === "leader") leads(event.term, event, report);
+        if (event.role === "leader") checkLeader(event.term, event, report);
       },
       sent(event, report) {
         const { kind, term } = event.message;
-        if (kind === "AppendEntries") leads(term, event, report);
+        if (kind === "AppendEntries") checkLeader(term, event, report);
       },
     };
   },
 };
 
-type Leading = EventOf<"roleChanged" | "sent">;
+type LeadershipEvent = EventOf<"roleChanged" | "sent">;
 
 /**
  * Decides whether a term has two leaders, for every kind of evidence. A detector only says what counts as
  * leading in its evidence, and words the finding.
  */
 export class TermLeaders<Proof> {
-  readonly #first: Recent<Term, { readonly node: NodeId | number; readonly proof: Proof }>;
+  readonly #first: BoundedMap<Term, { readonly node: NodeId | number; readonly proof: Proof }>;
 
   constructor(keptTerms = Number.POSITIVE_INFINITY) {
-    this.#first = new Recent(keptTerms);
+    this.#first = new BoundedMap(keptTerms);
   }
 
   /** Notes that the node leads the term. If another node led it first, returns the proof of that. */

@@ -29,16 +29,16 @@ import { termsNeverGoBack } from "./terms-never-go-back.ts";
 export {
   Checker,
   findingLimit,
-  logKinds,
-  observedKinds,
+  logEventKinds,
+  observedEventKinds,
   type Check,
   type EventKind,
-  type Recorded,
+  type RecordedEventKinds,
   type RuleVerdict,
 } from "./check.ts";
 export { TermLeaders } from "./election-safety.ts";
 export { TermVotes } from "./one-vote-per-term.ts";
-export { Recent } from "./recent.ts";
+export { BoundedMap } from "./bounded-map.ts";
 
 /**
  * All checks, in the order in which users see them: first the properties of Figure 3, then the rules behind

@@ -1,6 +1,6 @@
 import { lastIndex } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
+import { logEventKinds, type Check, type ReportCheckFinding } from "./check.ts";
 
 /**
  * Figure 2: a node applies only committed entries, and commits only entries that are in its log.
@@ -10,7 +10,7 @@ import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
  */
 export const indicesInOrder: Check = {
   id: "indices-in-order",
-  needs: [...logKinds, "committed", "applied", "restored"],
+  needs: [...logEventKinds, "committed", "applied", "restored"],
   watch(tracker) {
     function checkIndices(event: TraceEvent, report: ReportCheckFinding): void {
       const { now } = tracker;

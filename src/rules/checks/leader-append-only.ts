@@ -1,4 +1,4 @@
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 
 /**
  * Figure 3, Leader Append-Only. A leader that learns of a newer term becomes a follower before it removes
@@ -6,7 +6,7 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const leaderAppendOnly: Check = {
   id: "leader-append-only",
-  needs: [...logKinds, "termChanged", "roleChanged"],
+  needs: [...logEventKinds, "termChanged", "roleChanged"],
   watch(tracker) {
     return {
       truncated(event, report) {

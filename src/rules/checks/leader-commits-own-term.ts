@@ -1,5 +1,5 @@
 import { entryAt } from "../../raft/index.ts";
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 
 /**
  * §5.4.2 and Figure 8: an entry of an earlier term may still be overwritten, even if a majority holds it.
@@ -9,7 +9,7 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const leaderCommitsOwnTerm: Check = {
   id: "leader-commits-own-term",
-  needs: [...logKinds, "termChanged", "roleChanged", "committed"],
+  needs: [...logEventKinds, "termChanged", "roleChanged", "committed"],
   watch(tracker) {
     return {
       committed(event, report) {

@@ -7,8 +7,8 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { logKinds, type Check } from "./check.ts";
-import { lastAgreement } from "./agreement.ts";
+import { logEventKinds, type Check } from "./check.ts";
+import { lastAgreedIndex } from "./agreement.ts";
 import type { TrackedCommit } from "./cluster-tracker.ts";
 
 interface Election {
@@ -32,7 +32,7 @@ const electionLimit = 16;
  */
 export const leaderCompleteness: Check = {
   id: "leader-completeness",
-  needs: [...logKinds, "termChanged", "roleChanged", "committed"],
+  needs: [...logEventKinds, "termChanged", "roleChanged", "committed"],
   watch(tracker) {
     const elections: Election[] = [];
 
@@ -45,12 +45,17 @@ export const leaderCompleteness: Check = {
         elections.push(election);
         if (elections.length > electionLimit) elections.shift();
 
-        const owed = tracker.commits.findLast((commit) => commit.term < term);
-        const missing = owed === undefined ? undefined : missingIn(election, owed);
-        if (owed === undefined || missing === undefined) return;
+        const requiredCommit = tracker.commits.findLast((commit) => commit.term < term);
+        const missing =
+          requiredCommit === undefined ? undefined : firstMissingIndex(election, requiredCommit);
+        if (requiredCommit === undefined || missing === undefined) return;
         const first = tracker.commitOf(missing);
-        const commit = first !== undefined && first.term < term ? first : owed;
-        report({ about: term, text: lacks(election, missing, commit), because: [commit.event] });
+        const commit = first !== undefined && first.term < term ? first : requiredCommit;
+        report({
+          about: term,
+          text: missingEntryText(election, missing, commit),
+          because: [commit.event],
+        });
       },
 
       committed(_event, report) {
@@ -59,9 +64,9 @@ export const leaderCompleteness: Check = {
         forgetOld();
         for (const election of elections) {
           if (election.term <= commit.term) continue;
-          const missing = missingIn(election, commit);
+          const missing = firstMissingIndex(election, commit);
           if (missing === undefined) continue;
-          const text = lacks(election, missing, commit);
+          const text = missingEntryText(election, missing, commit);
           report({ about: election.term, text, because: [election.event] });
         }
       },
@@ -78,14 +83,18 @@ export const leaderCompleteness: Check = {
      * The first committed entry that was missing when the node won; undefined if it held everything up to
      * this commit.
      */
-    function missingIn({ log }: Election, { index }: TrackedCommit): LogIndex | undefined {
+    function firstMissingIndex({ log }: Election, { index }: TrackedCommit): LogIndex | undefined {
       const { committed } = tracker;
       if (entryAt(log, index)?.term === entryAt(committed, index)?.term) return undefined;
-      return lastAgreement(log, committed) + 1;
+      return lastAgreedIndex(log, committed) + 1;
     }
   },
 };
 
-function lacks({ node, term }: Election, missing: LogIndex, commit: TrackedCommit): string {
+function missingEntryText(
+  { node, term }: Election,
+  missing: LogIndex,
+  commit: TrackedCommit,
+): string {
   return `${node} was elected in term ${term} without entry ${missing}, which ${commit.node} committed in term ${commit.term}.`;
 }

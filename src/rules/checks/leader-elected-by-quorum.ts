@@ -2,7 +2,7 @@ import { getOrInsert } from "../../platform/index.ts";
 import { isQuorum, membersIn, type NodeId, type Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Check } from "./check.ts";
-import { Recent, termLimit } from "./recent.ts";
+import { BoundedMap, maxRememberedTerms } from "./bounded-map.ts";
 
 /**
  * §5.2: a candidate wins with the votes of a majority of the members, in the term that it will lead. While
@@ -25,7 +25,7 @@ export const leaderElectedByQuorum: Check = {
   ],
   needsBeginning: true,
   watch(tracker) {
-    const votes = new Recent<Term, Map<NodeId, Map<NodeId, TraceEvent>>>(termLimit);
+    const votes = new BoundedMap<Term, Map<NodeId, Map<NodeId, TraceEvent>>>(maxRememberedTerms);
 
     function votesFor(candidate: NodeId, term: Term): Map<NodeId, TraceEvent> {
       const ofTerm = getOrInsert(votes, term, () => new Map());
@@ -42,17 +42,17 @@ export const leaderElectedByQuorum: Check = {
         const { now } = tracker;
         if (event.role !== "leader" || now === undefined) return;
         const { id, configuration, durable } = now;
-        const given = votesFor(id, event.term);
-        const own = durable.currentTerm === event.term && durable.votedFor === id;
+        const grantedVotes = votesFor(id, event.term);
+        const hasOwnVote = durable.currentTerm === event.term && durable.votedFor === id;
         // If the trace does not contain the start of a member, this member may have voted.
-        const silent = membersIn(configuration).filter((member) =>
-          member === id ? !own : tracker.nodes.has(member) && !given.has(member),
+        const missingVoters = membersIn(configuration).filter((member) =>
+          member === id ? !hasOwnVote : tracker.nodes.has(member) && !grantedVotes.has(member),
         );
-        if (isQuorum(configuration, (member) => !silent.includes(member))) return;
+        if (isQuorum(configuration, (member) => !missingVoters.includes(member))) return;
         report({
           about: `${id} ${event.term}`,
-          text: `${id} became the leader of term ${event.term} without the votes of ${silent.join(", ")}.`,
-          because: [now.termSince, ...given.values()],
+          text: `${id} became the leader of term ${event.term} without the votes of ${missingVoters.join(", ")}.`,
+          because: [now.termSince, ...grantedVotes.values()],
         });
       },
     };

@@ -8,10 +8,10 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { ByIndex } from "./by-index.ts";
-import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
+import { LogIndexMap } from "./log-index-map.ts";
+import { logEventKinds, type Check, type ReportCheckFinding } from "./check.ts";
 import { quotedEntry } from "./entry-text.ts";
-import { firstChangedAtStart } from "./tracked-node.ts";
+import { firstIndexChangedByRestart } from "./tracked-node.ts";
 
 /**
  * An entry at its index: the term of the entry before it, and the node and the event that showed it first.
@@ -34,30 +34,30 @@ interface IndexedEntry {
  */
 export const logMatching: Check = {
   id: "log-matching",
-  needs: logKinds,
+  needs: logEventKinds,
   watch(tracker) {
-    const entriesByIndex = new ByIndex<IndexedEntry>(tracker);
+    const entriesByIndex = new LogIndexMap<IndexedEntry>(tracker);
 
     function checkEntry(
-      at: Omit<IndexedEntry, "other">,
+      current: Omit<IndexedEntry, "other">,
       index: LogIndex,
       report: ReportCheckFinding,
     ): void {
       const first = entriesByIndex.get(index);
       let known = first;
-      while (known !== undefined && known.entry.term !== at.entry.term) known = known.other;
+      while (known !== undefined && known.entry.term !== current.entry.term) known = known.other;
       if (known === undefined) {
-        entriesByIndex.set(index, { ...at, other: first });
-      } else if (!sameEntry(known.entry, at.entry)) {
+        entriesByIndex.set(index, { ...current, other: first });
+      } else if (!sameEntry(known.entry, current.entry)) {
         report({
           about: index,
-          text: `Entry ${index} is ${quotedEntry(known.entry)} on ${known.node}, but ${quotedEntry(at.entry)} on ${at.node}.`,
+          text: `Entry ${index} is ${quotedEntry(known.entry)} on ${known.node}, but ${quotedEntry(current.entry)} on ${current.node}.`,
           because: [known.event],
         });
-      } else if (known.previousTerm !== at.previousTerm) {
+      } else if (known.previousTerm !== current.previousTerm) {
         report({
           about: index,
-          text: `Entry ${index} of term ${at.entry.term} follows ${predecessor(known)} on ${known.node}, but ${predecessor(at)} on ${at.node}.`,
+          text: `Entry ${index} of term ${current.entry.term} follows ${predecessor(known)} on ${known.node}, but ${predecessor(current)} on ${current.node}.`,
           because: [known.event],
         });
       }
@@ -84,7 +84,11 @@ export const logMatching: Check = {
     return {
       appended: (event, report) => checkEntriesFrom(event.first, event, report),
       started: (event, report) =>
-        checkEntriesFrom(firstChangedAtStart(tracker.before, event.saved.log), event, report),
+        checkEntriesFrom(
+          firstIndexChangedByRestart(tracker.before, event.saved.log),
+          event,
+          report,
+        ),
     };
   },
 };

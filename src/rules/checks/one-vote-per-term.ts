@@ -2,7 +2,7 @@ import { getOrInsert } from "../../platform/index.ts";
 import type { NodeId, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Check, ReportCheckFinding } from "./check.ts";
-import { Recent, termLimit } from "./recent.ts";
+import { BoundedMap, maxRememberedTerms } from "./bounded-map.ts";
 
 interface Vote {
   readonly candidate: NodeId;
@@ -20,9 +20,9 @@ export const oneVotePerTerm: Check = {
   id: "one-vote-per-term",
   needs: ["sent"],
   watch(tracker) {
-    const votes = new TermVotes<Vote>(termLimit);
+    const votes = new TermVotes<Vote>(maxRememberedTerms);
 
-    function gave(node: NodeId, term: Term, vote: Vote, report: ReportCheckFinding): void {
+    function checkVote(node: NodeId, term: Term, vote: Vote, report: ReportCheckFinding): void {
       const first = votes.otherVoteOf(node, term, vote.candidate, vote);
       if (first === undefined) return;
       const both = `${node} voted for ${first.candidate} and for ${vote.candidate} in term ${term}`;
@@ -41,9 +41,9 @@ export const oneVotePerTerm: Check = {
         const { node, message } = event;
         const { term } = message;
         if (message.kind === "RequestVote") {
-          gave(node, term, { candidate: node, event }, report);
+          checkVote(node, term, { candidate: node, event }, report);
         } else if (message.kind === "RequestVoteReply" && message.voteGranted) {
-          gave(node, term, { candidate: message.to, event }, report);
+          checkVote(node, term, { candidate: message.to, event }, report);
         }
       },
     };
@@ -57,7 +57,7 @@ export const oneVotePerTerm: Check = {
 export class TermVotes<Proof> {
   readonly #first = new Map<
     Node,
-    Recent<Term, { readonly candidate: Node; readonly proof: Proof }>
+    BoundedMap<Term, { readonly candidate: Node; readonly proof: Proof }>
   >();
   readonly #keptTerms: number;
 
@@ -67,7 +67,7 @@ export class TermVotes<Proof> {
 
   /** Notes a vote. If the voter's first vote in the term was for another candidate, returns its proof. */
   otherVoteOf(voter: Node, term: Term, candidate: Node, proof: Proof): Proof | undefined {
-    const votes = getOrInsert(this.#first, voter, () => new Recent(this.#keptTerms));
+    const votes = getOrInsert(this.#first, voter, () => new BoundedMap(this.#keptTerms));
     const first = votes.get(term);
     if (first === undefined) votes.set(term, { candidate, proof });
     return first?.candidate === candidate ? undefined : first?.proof;

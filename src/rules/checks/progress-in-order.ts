@@ -1,5 +1,5 @@
 import { lastIndex, membersIn, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
-import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
+import { logEventKinds, type Check, type ReportCheckFinding } from "./check.ts";
 import type { EventOf } from "../../trace/index.ts";
 
 type Sent = EventOf<"sent">;
@@ -19,7 +19,7 @@ interface Acknowledgements {
 }
 
 /** If this many other messages are sent before an acknowledgement arrives, it is forgotten. */
-const flightLimit = 1024;
+const maxInFlight = 1024;
 
 /**
  * Figure 2: a leader's matchIndex for a follower is less than its nextIndex, and both are within the leader's
@@ -30,17 +30,24 @@ const flightLimit = 1024;
  */
 export const progressInOrder: Check = {
   id: "progress-in-order",
-  needs: [...logKinds, "termChanged", "roleChanged", "configurationChanged", "sent", "received"],
+  needs: [
+    ...logEventKinds,
+    "termChanged",
+    "roleChanged",
+    "configurationChanged",
+    "sent",
+    "received",
+  ],
   watch(tracker) {
     /**
      * Acknowledgements that are under way. Their slot is the remainder of their id, divided by
-     * `flightLimit`.
+     * `maxInFlight`.
      */
-    const flights: (Sent | undefined)[] = [];
+    const inFlight: (Sent | undefined)[] = [];
     const byLeader = new Map<NodeId, Acknowledgements>();
 
-    function acknowledges(event: Sent, index: LogIndex, report: ReportCheckFinding): void {
-      flights[event.id % flightLimit] = event;
+    function checkAcknowledgement(event: Sent, index: LogIndex, report: ReportCheckFinding): void {
+      inFlight[event.id % maxInFlight] = event;
       const { node, message } = event;
       const leader = tracker.nodes.get(message.to);
       if (leader?.role !== "leader" || leader.currentTerm !== message.term) return;
@@ -58,7 +65,7 @@ export const progressInOrder: Check = {
         const { node, message } = event;
         if (message.kind === "AppendEntriesReply") {
           const { outcome } = message;
-          if (outcome.success) acknowledges(event, outcome.matchIndex, report);
+          if (outcome.success) checkAcknowledgement(event, outcome.matchIndex, report);
         }
         if (message.kind !== "AppendEntries") return;
         const { term, to, prevLogIndex } = message;
@@ -73,9 +80,9 @@ export const progressInOrder: Check = {
       },
 
       received({ id, node }) {
-        const event = flights[id % flightLimit];
+        const event = inFlight[id % maxInFlight];
         if (event?.id !== id) return;
-        flights[id % flightLimit] = undefined;
+        inFlight[id % maxInFlight] = undefined;
         const { message } = event;
         if (message.kind !== "AppendEntriesReply" || !message.outcome.success) return;
         const { term, from, outcome } = message;

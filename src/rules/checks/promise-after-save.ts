@@ -7,8 +7,8 @@ import {
   type NodeId,
   type Term,
 } from "../../raft/index.ts";
-import { logKinds, type Check, type CheckFinding } from "./check.ts";
-import { hasLost, lastAgreement } from "./agreement.ts";
+import { logEventKinds, type Check, type CheckFinding } from "./check.ts";
+import { hasLostEntries, lastAgreedIndex } from "./agreement.ts";
 import type { TrackedNode } from "./tracked-node.ts";
 import type { ClusterTracker } from "./cluster-tracker.ts";
 
@@ -20,7 +20,7 @@ import type { ClusterTracker } from "./cluster-tracker.ts";
  */
 export const promiseAfterSave: Check = {
   id: "promise-after-save",
-  needs: [...logKinds, "termChanged", "roleChanged", "applied", "sent", "saving", "saved"],
+  needs: [...logEventKinds, "termChanged", "roleChanged", "applied", "sent", "saving", "saved"],
   needsBeginning: true,
   watch(tracker) {
     return {
@@ -119,11 +119,11 @@ function unsavedEntries(
   const isLeading = leader?.role === "leader" && leader.currentTerm === term;
   // Which entry did the node acknowledge? The leader's log tells us, because it only grows while it leads. If
   // the leader is gone, the node's own log tells us, as long as the node is still in the same term.
-  const teller = isLeading ? leader : node;
-  if (teller.currentTerm !== term) return undefined;
-  const meant = termAt(teller.log, matchIndex);
-  if (meant === undefined || meant === saved) return undefined;
-  return `${node.id} acknowledged entry ${matchIndex} of term ${meant} when the entry saved there was from term ${saved}.`;
+  const referenceNode = isLeading ? leader : node;
+  if (referenceNode.currentTerm !== term) return undefined;
+  const acknowledgedTerm = termAt(referenceNode.log, matchIndex);
+  if (acknowledgedTerm === undefined || acknowledgedTerm === saved) return undefined;
+  return `${node.id} acknowledged entry ${matchIndex} of term ${acknowledgedTerm} when the entry saved there was from term ${saved}.`;
 }
 
 /**
@@ -138,11 +138,11 @@ function lostInRestart(
   let kept: LogIndex = lastIndex(durable.log);
   for (const { changes, after } of unsaved) {
     // A snapshot may replace all entries that conflict with it (§7).
-    kept = Math.min(kept, lastAgreement(durable.log, after.log));
+    kept = Math.min(kept, lastAgreedIndex(durable.log, after.log));
     for (const { log } of changes) if (log !== null) kept = Math.min(kept, log.from - 1);
   }
-  if (hasLost(saved.log, durable.log, kept)) {
-    const lost = lastAgreement(saved.log, durable.log) + 1;
+  if (hasLostEntries(saved.log, durable.log, kept)) {
+    const lost = lastAgreedIndex(saved.log, durable.log) + 1;
     const text = `${id} restarted without entry ${lost}, which had been saved.`;
     return { about: id, text, because: [durableSince] };
   }

@@ -1,5 +1,5 @@
 import { entryAt, isQuorum, isVoter, membersIn } from "../../raft/index.ts";
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 
 /**
  * §5.3: an entry is committed when a majority of the members holds it. Only copies on disk count, because a
@@ -9,7 +9,7 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const quorumHoldsCommitted: Check = {
   id: "quorum-holds-committed",
-  needs: [...logKinds, "configurationChanged", "committed", "saving", "saved"],
+  needs: [...logEventKinds, "configurationChanged", "committed", "saving", "saved"],
   needsBeginning: true,
   watch(tracker) {
     return {

@@ -4,14 +4,14 @@ import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import type { Check } from "./check.ts";
 
 /** The last entry that clients know to be committed, and the event that told them. */
-interface Known {
+interface KnownCommit {
   readonly index: LogIndex;
   readonly event: TraceEvent | undefined;
 }
 
 interface Read {
   /** What clients knew when the read was asked for. */
-  readonly floor: Known;
+  readonly floor: KnownCommit;
   readonly event: TraceEvent;
 }
 
@@ -26,7 +26,7 @@ export const readsSeeWhatWasAcknowledged: Check = {
   id: "reads-see-what-was-acknowledged",
   needs: ["started", "readRequested", "answered"],
   watch() {
-    let known: Known = { index: 0, event: undefined };
+    let known: KnownCommit = { index: 0, event: undefined };
     /** For each node, the reads that it has not answered yet. */
     const pending = new Map<NodeId, Map<ActionId, Read>>();
 

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { logKinds, type Check } from "./check.ts";
-import { Recent } from "./recent.ts";
+import { logEventKinds, type Check } from "./check.ts";
+import { BoundedMap } from "./bounded-map.ts";
 
 interface Committed {
   readonly sequence: number;
@@ -21,10 +21,10 @@ const clientLimit = 4096;
  */
 export const repeatedCommandCommitsOnce: Check = {
   id: "repeated-command-commits-once",
-  needs: [...logKinds, "requested", "committed"],
+  needs: [...logEventKinds, "requested", "committed"],
   watch(tracker) {
     /** For each client, its newest command that is committed. */
-    const clients = new Recent<string, Committed>(clientLimit);
+    const clients = new BoundedMap<string, Committed>(clientLimit);
 
     return {
       committed(event, report) {

@@ -1,7 +1,7 @@
 import type { LogIndex, Snapshot } from "../../raft/index.ts";
 import type { NodeEvent } from "../../trace/index.ts";
 import type { Check, ReportCheckFinding } from "./check.ts";
-import { Recent } from "./recent.ts";
+import { BoundedMap } from "./bounded-map.ts";
 
 /**
  * This many snapshots are remembered. Few are enough, because all nodes take them at
@@ -28,7 +28,7 @@ export const sameState: Check = {
   needs: ["started", "snapshotTaken", "saving"],
   watch() {
     /** For each index, the first snapshot that was seen. */
-    const states = new Recent<LogIndex, State>(
+    const states = new BoundedMap<LogIndex, State>(
       rememberedSnapshots,
       ({ data }) => 1 + Math.floor(data.length / charactersPerSlot),
     );

@@ -5,7 +5,7 @@ import {
   type LogIndex,
   type PlacedConfiguration,
 } from "../../raft/index.ts";
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 
 /**
  * §7: a snapshot contains the configuration that was valid at its last entry, because the entry with this
@@ -17,7 +17,7 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const snapshotHoldsMembers: Check = {
   id: "snapshot-holds-members",
-  needs: [...logKinds, "committed", "saving"],
+  needs: [...logEventKinds, "committed", "saving"],
   needsBeginning: true,
   watch(tracker) {
     /** The committed configurations, in order. The first one also counts for all entries before it. */
@@ -52,10 +52,11 @@ export const snapshotHoldsMembers: Check = {
         for (const { snapshot: change } of changes) {
           if (change === undefined || change.snapshot.index > known) continue;
           const { index, configuration } = change.snapshot;
-          const then = configurations.findLast((each) => each.index <= index);
-          if (then === undefined || sameConfiguration(then.configuration, configuration)) continue;
-          if (then === configurations[0] && !hasMembers(change.snapshot)) continue;
-          const commit = then.index === 0 ? undefined : tracker.commitOf(then.index);
+          const expected = configurations.findLast((each) => each.index <= index);
+          if (expected === undefined || sameConfiguration(expected.configuration, configuration))
+            continue;
+          if (expected === configurations[0] && !hasMembers(change.snapshot)) continue;
+          const commit = expected.index === 0 ? undefined : tracker.commitOf(expected.index);
           report({
             about: `${node} ${index}`,
             text: `${node} has a snapshot up to entry ${index} whose configuration is not the one at that entry.`,

@@ -1,5 +1,5 @@
 import { lastIndex, termAt } from "../../raft/index.ts";
-import { logKinds, type Check } from "./check.ts";
+import { logEventKinds, type Check } from "./check.ts";
 
 /**
  * §7: a snapshot contains only committed entries. A node installs one only if it contains more than the node
@@ -7,7 +7,7 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const snapshotIsCommitted: Check = {
   id: "snapshot-is-committed",
-  needs: [...logKinds, "committed", "applied", "restored"],
+  needs: [...logEventKinds, "committed", "applied", "restored"],
   watch(tracker) {
     return {
       compacted(event, report) {

@@ -1,6 +1,6 @@
 import { sameEntry, type Entry, type LogIndex, type NodeId } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { ByIndex } from "./by-index.ts";
+import { LogIndexMap } from "./log-index-map.ts";
 import type { Check } from "./check.ts";
 import { quotedEntry } from "./entry-text.ts";
 
@@ -16,7 +16,7 @@ export const stateMachineSafety: Check = {
   needs: ["applied"],
   watch(tracker) {
     /** For each index, the entry that was applied there first. */
-    const applied = new ByIndex<Applied>(tracker);
+    const applied = new LogIndexMap<Applied>(tracker);
 
     return {
       applied(event, report) {

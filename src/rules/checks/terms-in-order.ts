@@ -1,6 +1,6 @@
 import { slice, termAt, type Entry, type LogIndex } from "../../raft/index.ts";
-import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
-import { firstChangedAtStart } from "./tracked-node.ts";
+import { logEventKinds, type Check, type ReportCheckFinding } from "./check.ts";
+import { firstIndexChangedByRestart } from "./tracked-node.ts";
 
 /**
  * §5.3: a leader appends entries of its own term, and later leaders have later terms. Elections rely on this
@@ -8,7 +8,7 @@ import { firstChangedAtStart } from "./tracked-node.ts";
  */
 export const termsInOrder: Check = {
   id: "terms-in-order",
-  needs: [...logKinds, "termChanged"],
+  needs: [...logEventKinds, "termChanged"],
   watch(tracker) {
     function checkTerms(
       first: LogIndex,
@@ -39,7 +39,7 @@ export const termsInOrder: Check = {
     return {
       appended: ({ first, entries }, report) => checkTerms(first, entries, report),
       started({ saved: { log } }, report) {
-        const first = firstChangedAtStart(tracker.before, log);
+        const first = firstIndexChangedByRestart(tracker.before, log);
         checkTerms(first, slice(log, first), report);
       },
     };

@@ -19,14 +19,14 @@ export const termsNeverGoBack: Check = {
     /** For each node, the newest term that it has saved or sent in a message. */
     const highestTerms = new Map<NodeId, ObservedTerm>();
 
-    function show(node: NodeId, term: Term, event: TraceEvent): void {
+    function recordTerm(node: NodeId, term: Term, event: TraceEvent): void {
       const newest = highestTerms.get(node);
       if (newest === undefined || term > newest.term) highestTerms.set(node, { term, event });
     }
 
     return {
-      sent: (event) => show(event.node, event.message.term, event),
-      saved: (event) => show(event.node, event.currentTerm, event),
+      sent: (event) => recordTerm(event.node, event.message.term, event),
+      saved: (event) => recordTerm(event.node, event.currentTerm, event),
       started(event, report) {
         const { node, saved } = event;
         const newest = highestTerms.get(node);

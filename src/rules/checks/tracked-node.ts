@@ -21,7 +21,13 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import type { EventOf, Moment, NodeEvent, NodeView, TraceEvent } from "../../trace/index.ts";
-import { logAfterWrite, unsavedBy, withSnapshot, type Durable, type Unsaved } from "./disk.ts";
+import {
+  createPendingSave,
+  logAfterWrite,
+  withSnapshot,
+  type DurableState,
+  type PendingSave,
+} from "./disk.ts";
 
 /**
  * What is known about one node. Its log includes the entries that its snapshot has replaced (§7), as far as
@@ -44,10 +50,10 @@ export interface TrackedNode {
   readonly lastApplied: LogIndex;
   readonly appliedSince: TraceEvent;
   /** The data that no crash can remove: the disk held it at the start, or confirmed it with `saved`. */
-  readonly durable: Durable;
+  readonly durable: DurableState;
   readonly durableSince: TraceEvent;
   /** Changes that the disk has got but not confirmed. After a crash, any part of them may be on the disk. */
-  readonly unsaved: readonly Unsaved[];
+  readonly unsaved: readonly PendingSave[];
 }
 
 /**
@@ -93,13 +99,13 @@ export function trackedNodeAt({ seq, time, timing }: Moment, node: NodeView): Tr
  * Shortens the logs of a node: they lose the entries that are forgotten. A log with another entry at that
  * index stays whole. The event `started` loses its entries, too.
  */
-export function withoutOld(node: TrackedNode, committed: Log): TrackedNode {
+export function withoutForgottenEntries(node: TrackedNode, committed: Log): TrackedNode {
   const cut = (log: Log): Log =>
     termAt(log, committed.start) === committed.startTerm ? compacted(log, committed.start) : log;
   const { log, durable, unsaved } = node;
   const durableLog = cut(durable.log);
   return {
-    ...withLightStart(node, committed.start),
+    ...withTrimmedStartEvent(node, committed.start),
     log: log === durable.log ? durableLog : cut(log),
     durable: { ...durable, log: durableLog },
     unsaved: unsaved.map(({ changes, after }) => {
@@ -113,34 +119,35 @@ export function withoutOld(node: TrackedNode, committed: Log): TrackedNode {
  * runs, because it may be part of a proof. A proof shows only the term and the number of entries. So the
  * entries and the snapshot go when the first of the entries is forgotten.
  */
-function withLightStart(node: TrackedNode, forgotten: LogIndex): TrackedNode {
+function withTrimmedStartEvent(node: TrackedNode, forgotten: LogIndex): TrackedNode {
   const { currentTerm, votedFor, log, snapshot } = node.started.saved;
   if (log.start >= forgotten || (log.length === 0 && snapshot === undefined)) return node;
   const saved = { currentTerm, votedFor, log: logAfter(lastIndex(log), lastTerm(log)) };
   const started = { ...node.started, saved };
-  const light = (event: TraceEvent): TraceEvent => (event === node.started ? started : event);
+  const replaceStart = (event: TraceEvent): TraceEvent =>
+    event === node.started ? started : event;
   return {
     ...node,
     started,
-    termSince: light(node.termSince),
-    roleSince: light(node.roleSince),
-    logSince: light(node.logSince),
-    commitSince: light(node.commitSince),
-    appliedSince: light(node.appliedSince),
-    durableSince: light(node.durableSince),
+    termSince: replaceStart(node.termSince),
+    roleSince: replaceStart(node.roleSince),
+    logSince: replaceStart(node.logSince),
+    commitSince: replaceStart(node.commitSince),
+    appliedSince: replaceStart(node.appliedSince),
+    durableSince: replaceStart(node.durableSince),
   };
 }
 
-export function nodeAfter(
+export function nodeAfterEvent(
   node: TrackedNode | undefined,
   event: NodeEvent,
   committed: Log,
 ): TrackedNode | undefined {
-  if (event.kind === "started") return born(event, committed);
-  return node === undefined ? undefined : changed(node, event, committed);
+  if (event.kind === "started") return startedNode(event, committed);
+  return node === undefined ? undefined : applyEvent(node, event, committed);
 }
 
-function changed(
+function applyEvent(
   node: TrackedNode,
   event: Exclude<NodeEvent, { readonly kind: "started" }>,
   committed: Log,
@@ -193,7 +200,10 @@ function changed(
       return { ...node, lastApplied, appliedSince: event };
     }
     case "saving":
-      return { ...node, unsaved: [...node.unsaved, unsavedBy(node, event.changes, committed)] };
+      return {
+        ...node,
+        unsaved: [...node.unsaved, createPendingSave(node, event.changes, committed)],
+      };
     case "compacted": {
       const log = withSnapshot(node.log, event.index, event.term, committed);
       return log === node.log ? node : { ...node, log, logSince: event };
@@ -213,7 +223,7 @@ function changed(
   }
 }
 
-function born(event: EventOf<"started">, committed: Log): TrackedNode {
+function startedNode(event: EventOf<"started">, committed: Log): TrackedNode {
   const { node, members } = event;
   const { start, startTerm } = event.saved.log;
   const before = withSnapshot(emptyLog, start, startTerm, committed);
@@ -241,6 +251,6 @@ function born(event: EventOf<"started">, committed: Log): TrackedNode {
 }
 
 /** The first index at which the log of a started node differs from its log when it stopped. */
-export function firstChangedAtStart(before: TrackedNode | undefined, log: Log): LogIndex {
+export function firstIndexChangedByRestart(before: TrackedNode | undefined, log: Log): LogIndex {
   return before === undefined ? log.start + 1 : firstDifference(before.log, log);
 }

@@ -1,8 +1,8 @@
 import type { Cause } from "../diagnosis.ts";
-import { firstCauseOf, vaguenessOf } from "./causes.ts";
+import { causeVaguenessRank, firstCauseOf } from "./causes.ts";
 import { courseBugsIn, type CourseBug } from "./course-bugs.ts";
-import { shortTest, violationOfBug, type LabCheck } from "./lab-check.ts";
-import { isViolation, type Counterexample, type ShortRecord } from "./short-record.ts";
+import { shortTestName, violationOfBug, type LabCheck } from "./lab-check.ts";
+import { isViolation, type Counterexample, type ShortTestRecord } from "./short-test-record.ts";
 
 /** One row of the result: a kind of failure, with its best example. One mistake may cause several. */
 export type LabBug = (CourseBug & { readonly kind: "course" }) | ShortBug;
@@ -27,14 +27,14 @@ export function bugsIn(check: LabCheck): readonly LabBug[] {
   ].toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-function shortBugsIn({ failures, runs, judged }: ShortRecord): readonly ShortBug[] {
+function shortBugsIn({ failures, runs, judged }: ShortTestRecord): readonly ShortBug[] {
   return failures.flatMap((each): readonly ShortBug[] => {
     const [failure] = each.counterexamples;
     if (failure === undefined) return [];
     const cause = firstCauseOf(failure.diagnosis);
     const example = { failure, cause, isEarlier: cause !== failure.diagnosis.cause };
     const counts = {
-      tests: [shortTest],
+      tests: [shortTestName],
       shown: each.count,
       runs: isViolation(each) ? runs : judged,
     };
@@ -47,13 +47,13 @@ function withTestsOf(ofCourse: readonly LabBug[], bug: ShortBug): ShortBug {
   const same = ofCourse.filter((each) => standsFor(bug, each));
   const { reach } = same.toSorted((one, other) => rankOf(one) - rankOf(other))[0] ?? bug;
   const tests = same.filter((each) => each.reach === reach).flatMap((each) => each.tests);
-  return { ...bug, reach, tests: [...new Set(tests), shortTest] };
+  return { ...bug, reach, tests: [...new Set(tests), shortTestName] };
 }
 
 /** A row that says more about the cause than the counterexample does is not given up for it. */
 function standsFor(violation: LabBug, other: LabBug): boolean {
   const losesLocation = violation.cause?.places.length === 0 && other.cause?.places.length !== 0;
-  const isVaguer = vaguenessOf(violation.cause) > vaguenessOf(other.cause);
+  const isVaguer = causeVaguenessRank(violation.cause) > causeVaguenessRank(other.cause);
   return haveOneCause(violation, other) && !losesLocation && !isVaguer;
 }
 
@@ -61,7 +61,7 @@ function haveOneCause({ cause: one }: LabBug, { cause: other }: LabBug): boolean
   if (one === null || other === null || one.check !== other.check) return false;
   const [here, there] = [one, other].map(({ places }: Cause) => places[0]);
   if (here === undefined || there === undefined) return true;
-  return vaguenessOf(one) === 0
+  return causeVaguenessRank(one) === 0
     ? here.function === there.function
     : here.file === there.file && here.line === there.line;
 }

@@ -1,6 +1,6 @@
 import type { Cause, Diagnosis } from "../diagnosis.ts";
 import { ruleOfExported, type SourceLocation } from "../finding.ts";
-import { isOnlyEffect, isPanic } from "../observed/index.ts";
+import { isOnlySymptom, isPanic } from "../observed/index.ts";
 
 /** The cause, or the certain mistake that has led to it. */
 export function firstCauseOf({ cause, earlier }: Diagnosis): Cause | null {
@@ -8,10 +8,10 @@ export function firstCauseOf({ cause, earlier }: Diagnosis): Cause | null {
 }
 
 /** 0 for a certain mistake, and 2 for no cause. A panic is mostly the effect of a mistake in another function. */
-export function vaguenessOf(cause: Cause | null): number {
+export function causeVaguenessRank(cause: Cause | null): number {
   if (cause === null) return 2;
   const rule = ruleOfExported(cause);
-  return Number(cause.isHint || isOnlyEffect({ rule }) || isPanic({ rule }));
+  return Number(cause.isHint || isOnlySymptom({ rule }) || isPanic({ rule }));
 }
 
 /** Names a cause and its location, without the number of a line, which the next edit would change. */
@@ -37,7 +37,7 @@ export function isSameCause(one: Cause | null, other: Cause | null): boolean {
 export function isSameFailure(before: Diagnosis, now: Diagnosis): boolean {
   const cause = firstCauseOf(before);
   // One certain mistake may end in several kinds of violation.
-  if (vaguenessOf(cause) === 0)
+  if (causeVaguenessRank(cause) === 0)
     return [now.cause, now.earlier ?? null].some((each) => isSameCause(cause, each));
   // The code may have changed before the diagnosis. Then only the violation is known, and a panic can be any.
   const isOnlyKindKnown =

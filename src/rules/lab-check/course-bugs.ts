@@ -1,9 +1,9 @@
 import { groupBy } from "../../platform/index.ts";
 import type { Cause } from "../diagnosis.ts";
-import { causeKeyOf, vaguenessOf } from "./causes.ts";
+import { causeKeyOf, causeVaguenessRank } from "./causes.ts";
 import {
-  runsIn,
-  trueFailures,
+  confirmedFailures,
+  countFailedRuns,
   type CheckedFailure,
   type LabCheck,
   type PastBug,
@@ -18,7 +18,7 @@ export interface CourseBug extends PastBug {
 }
 
 /** A cause in one failure. `isEarlier` if it is the mistake that came before the one that stopped the test. */
-interface Sighting {
+interface Occurrence {
   readonly failure: CheckedFailure;
   readonly cause: Cause | null;
   readonly isEarlier: boolean;
@@ -26,17 +26,17 @@ interface Sighting {
 
 /** In the order of the tests, and then the most frequent first. */
 export function courseBugsIn(check: LabCheck): readonly CourseBug[] {
-  const sightings = trueFailures(check).flatMap(sightingsIn);
-  const keys = joinedKeysOf(sightings);
+  const occurrences = confirmedFailures(check).flatMap(occurrencesIn);
+  const keys = joinedKeysOf(occurrences);
   const rank = ({ tests }: CourseBug) => check.tests.findIndex(({ name }) => name === tests[0]);
-  return [...groupBy(sightings, ({ cause }) => keys.get(causeKeyOf(cause)) ?? "")]
+  return [...groupBy(occurrences, ({ cause }) => keys.get(causeKeyOf(cause)) ?? "")]
     .flatMap(([key, same]) => bugOf(key, same, check) ?? [])
     .toSorted((one, other) => rank(one) - rank(other) || other.shown - one.shown);
 }
 
 const reaches: readonly CourseBug["reach"][] = ["fails", "hidden", "harsh"];
 
-function sightingsIn(failure: CheckedFailure): readonly Sighting[] {
+function occurrencesIn(failure: CheckedFailure): readonly Occurrence[] {
   const { cause, earlier } = failure.diagnosis;
   const own = { failure, cause, isEarlier: false };
   if (earlier?.isHint !== false) return [own];
@@ -45,9 +45,9 @@ function sightingsIn(failure: CheckedFailure): readonly Sighting[] {
 }
 
 /** Gives one key to the causes that show the same bug. */
-function joinedKeysOf(sightings: readonly Sighting[]): ReadonlyMap<string, string> {
-  const keys = new Map(sightings.map(({ cause }) => [causeKeyOf(cause), causeKeyOf(cause)]));
-  for (const same of sameBugsIn(sightings)) {
+function joinedKeysOf(occurrences: readonly Occurrence[]): ReadonlyMap<string, string> {
+  const keys = new Map(occurrences.map(({ cause }) => [causeKeyOf(cause), causeKeyOf(cause)]));
+  for (const same of sameBugsIn(occurrences)) {
     const [first = "", ...others] = same.map((key) => keys.get(key) ?? key);
     for (const [own, key] of keys) if (others.includes(key)) keys.set(own, first);
   }
@@ -55,8 +55,8 @@ function joinedKeysOf(sightings: readonly Sighting[]): ReadonlyMap<string, strin
 }
 
 /** Lists of keys that stand for one bug. The first key of a list names it. */
-function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[])[] {
-  const causes = sightings.flatMap(({ cause }) => cause ?? []);
+function sameBugsIn(occurrences: readonly Occurrence[]): readonly (readonly string[])[] {
+  const causes = occurrences.flatMap(({ cause }) => cause ?? []);
   const withLine = causes.filter(hasLine);
   const byLine = groupBy(
     withLine,
@@ -77,7 +77,7 @@ function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[]
     return line && whole ? [[line, whole].map(causeKeyOf)] : [];
   });
   // Not every run shows the origin of a panic.
-  const withOrigin = sightings.flatMap(({ isEarlier, failure: { diagnosis } }) => {
+  const withOrigin = occurrences.flatMap(({ isEarlier, failure: { diagnosis } }) => {
     const { earlier, cause } = diagnosis;
     return isEarlier && earlier?.isOrigin === true ? [[earlier, cause].map(causeKeyOf)] : [];
   });
@@ -88,20 +88,22 @@ function hasLine({ places: [location] }: Cause): boolean {
   return location !== undefined && location.precision !== "function";
 }
 
-function reachOf({ failure, isEarlier }: Sighting): CourseBug["reach"] {
+function reachOf({ failure, isEarlier }: Occurrence): CourseBug["reach"] {
   if (failure.way === "harsh") return "harsh";
   const hasStoppedTest = !isEarlier || failure.diagnosis.earlier?.isOrigin === true;
   return failure.isRefused && hasStoppedTest ? "fails" : "hidden";
 }
 
-function bugOf(key: string, all: readonly Sighting[], check: LabCheck): CourseBug | undefined {
+function bugOf(key: string, all: readonly Occurrence[], check: LabCheck): CourseBug | undefined {
   const reach = reaches.find((each) => all.some((one) => reachOf(one) === each));
   const own = all.filter((each) => reachOf(each) === reach);
   // Only a run with a seed can be made again.
-  const length = ({ failure }: Sighting) => (failure.seed === null ? Infinity : failure.seconds);
+  const length = ({ failure }: Occurrence) => (failure.seed === null ? Infinity : failure.seconds);
   const [shortest] = own.toSorted(
     (one, other) =>
-      vaguenessOf(one.cause) - vaguenessOf(other.cause) || length(one) - length(other) || 0,
+      causeVaguenessRank(one.cause) - causeVaguenessRank(other.cause) ||
+      length(one) - length(other) ||
+      0,
   );
   if (reach === undefined || shortest === undefined) return undefined;
   const failures = [...new Set(own.map(({ failure }) => failure))];
@@ -114,7 +116,7 @@ function bugOf(key: string, all: readonly Sighting[], check: LabCheck): CourseBu
     key,
     reach,
     tests: tried.map(({ name }) => name),
-    shown: runsIn(failures),
+    shown: countFailedRuns(failures),
     runs: runs.reduce((sum, each) => sum + each, 0),
   };
 }

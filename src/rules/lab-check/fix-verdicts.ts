@@ -1,8 +1,14 @@
 import type { Diagnosis } from "../diagnosis.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
-import { firstCauseOf, isSameCause, isSameFailure, vaguenessOf } from "./causes.ts";
-import { runsIn, trueFailures, type BugExample, type LabCheck, type PastBug } from "./lab-check.ts";
-import type { CounterexampleReplay, FailureRate } from "./short-record.ts";
+import { causeVaguenessRank, firstCauseOf, isSameCause, isSameFailure } from "./causes.ts";
+import {
+  confirmedFailures,
+  countFailedRuns,
+  type BugExample,
+  type LabCheck,
+  type PastBug,
+} from "./lab-check.ts";
+import type { CounterexampleReplay, FailureRate } from "./short-test-record.ts";
 
 /** What has become of a failure after an edit. */
 export interface FixVerdict extends BugExample {
@@ -44,7 +50,7 @@ function replayVerdict(replay: CounterexampleReplay, check: LabCheck): FixVerdic
   };
   // Another script, or a test of the course, may show the mistake that this script no longer reaches.
   const isFoundElsewhere =
-    vaguenessOf(cause) === 0 &&
+    causeVaguenessRank(cause) === 0 &&
     diagnosesIn(check).some((each) => isSameFailure(failure.diagnosis, each));
   if (replay.failure === "same" || isFoundElsewhere) return { ...known, kind: "stillFails" };
   if (replay.failure === "other") return { ...known, kind: "failsInAnotherWay" };
@@ -53,7 +59,7 @@ function replayVerdict(replay: CounterexampleReplay, check: LabCheck): FixVerdic
 
 function diagnosesIn(check: LabCheck): readonly Diagnosis[] {
   const ofShort = check.short?.failures.flatMap(({ counterexamples }) => counterexamples) ?? [];
-  return [...ofShort, ...trueFailures(check)].map(({ diagnosis }) => diagnosis);
+  return [...ofShort, ...confirmedFailures(check)].map(({ diagnosis }) => diagnosis);
 }
 
 /** A run of the course's test is costly. A bug is gone if so many runs would hardly have missed it. */
@@ -64,7 +70,7 @@ function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
   const passed = passedRunsFor(past, check);
   const known = { failure, isEarlier, passed, before: { failed: shown, runs } };
   const cause = (isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause) ?? null;
-  const ofTests = trueFailures(check).filter(({ test }) => tests.includes(test));
+  const ofTests = confirmedFailures(check).filter(({ test }) => tests.includes(test));
   const isSame =
     cause === null
       ? ofTests.some(
@@ -91,7 +97,7 @@ function passedRunsFor({ tests, failure, isEarlier }: PastBug, check: LabCheck):
       const hiding = check.failures.filter(({ test, way, isRefused }) => {
         return test === name && way === failure.way && (isRefused || isHidden);
       });
-      return (isHidden ? judged : runs)[failure.way] - runsIn(hiding);
+      return (isHidden ? judged : runs)[failure.way] - countFailedRuns(hiding);
     });
   return passed.reduce((sum, each) => sum + each, 0);
 }

@@ -2,20 +2,20 @@ import { groupBy } from "../../platform/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
 import { fixVerdictsIn, isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
 import {
-  partOf,
-  runsIn,
-  shortTest,
-  trueFailures,
+  confirmedFailures,
+  countFailedRuns,
+  findBlockingUnwrittenPart,
+  labPartOfTest,
+  shortTestName,
   undecidedTests,
-  unwrittenFor,
   type CheckedFailure,
   type LabCheck,
   type RunMode,
-  type TriedTest,
+  type TestRunTally,
   type UnwrittenPart,
 } from "./lab-check.ts";
-import { isViolation, type ShortRecord } from "./short-record.ts";
-import { shortScopeOf } from "./short-scope.ts";
+import { isViolation, type ShortTestRecord } from "./short-test-record.ts";
+import { shortTestScopeOf } from "./short-test-scope.ts";
 
 /** Answers "Am I done?". Every host shows this one result. */
 export interface LabCheckResult extends Pick<
@@ -33,8 +33,8 @@ export interface LabCheckResult extends Pick<
 }
 
 /** `failed` counts the runs with a safety violation, a panic or a hang. */
-export interface ShortTestResult extends RunCounts, Omit<ShortRecord, "failures"> {
-  readonly scope: ReturnType<typeof shortScopeOf>;
+export interface ShortTestResult extends RunCounts, Omit<ShortTestRecord, "failures"> {
+  readonly scope: ReturnType<typeof shortTestScopeOf>;
 }
 
 export interface LabPartResult {
@@ -67,7 +67,7 @@ export interface RunCounts {
 }
 
 export function labResultOf(check: LabCheck): LabCheckResult {
-  const failures = new Set(trueFailures(check));
+  const failures = new Set(confirmedFailures(check));
   const { before, isReplayOnly, notes, unjudged, unread } = check;
   const inDoubt = new Set([
     ...undecidedTests(check),
@@ -77,8 +77,8 @@ export function labResultOf(check: LabCheck): LabCheckResult {
     return testResult(each, check.failures, failures, inDoubt.has(each.name));
   });
   const short = check.short && shortResult(check.short, check);
-  const parts = [...groupBy(tests, ({ name }) => partOf(name))].map(([name, own]) =>
-    partResult(name, own, unwrittenFor(own[0]?.name ?? "", check) ?? null),
+  const parts = [...groupBy(tests, ({ name }) => labPartOfTest(name))].map(([name, own]) =>
+    partResult(name, own, findBlockingUnwrittenPart(own[0]?.name ?? "", check) ?? null),
   );
   const verdicts = fixVerdictsIn(check);
   const bugs = bugsIn(check).map((bug) => {
@@ -92,14 +92,14 @@ export function labResultOf(check: LabCheck): LabCheckResult {
   return { parts, short, bugs, verdicts, lastSteps, isReplayOnly, notes, unjudged, unread };
 }
 
-function shortResult({ failures, ...record }: ShortRecord, check: LabCheck): ShortTestResult {
-  const failed = runsIn(failures.filter(isViolation));
-  const counts = { failed, broken: runsIn(failures) - failed, doubtful: 0 };
-  return { ...record, ...counts, scope: shortScopeOf(check) };
+function shortResult({ failures, ...record }: ShortTestRecord, check: LabCheck): ShortTestResult {
+  const failed = countFailedRuns(failures.filter(isViolation));
+  const counts = { failed, broken: countFailedRuns(failures) - failed, doubtful: 0 };
+  return { ...record, ...counts, scope: shortTestScopeOf(check) };
 }
 
 /** The check as if the lab had only these tests. */
-export function restrictedTo(names: readonly string[], check: LabCheck): LabCheck {
+export function restrictCheckToTests(names: readonly string[], check: LabCheck): LabCheck {
   const isChosen = (test: string) => names.includes(test);
   return {
     ...check,
@@ -107,18 +107,18 @@ export function restrictedTo(names: readonly string[], check: LabCheck): LabChec
     failures: check.failures.filter(({ test }) => isChosen(test)),
     unread: check.unread.filter(({ test }) => isChosen(test)),
     before: check.before?.filter(({ tests }) => tests.some(isChosen)) ?? null,
-    ...(!isChosen(shortTest) && { short: null, replays: [] }),
+    ...(!isChosen(shortTestName) && { short: null, replays: [] }),
   };
 }
 
 /** Whether nothing is left to write or to fix, as far as the check has seen. */
-export function isLabSound({ parts, bugs, unread }: LabCheckResult): boolean {
+export function isLabPassing({ parts, bugs, unread }: LabCheckResult): boolean {
   const isHolding = parts.length > 0 && parts.every(({ state }) => state === "holds");
   return isHolding && bugs.length === 0 && unread.length === 0;
 }
 
 /** The same for some of the tests. */
-export function areTestsSound(
+export function areTestsPassing(
   names: readonly string[],
   { parts, short, unread }: LabCheckResult,
 ): boolean {
@@ -127,8 +127,8 @@ export function areTestsSound(
     state === "passed" &&
     harsh.failed + harsh.broken === 0 &&
     unread.every(({ test }) => test !== name);
-  const hasShort = names.includes(shortTest) && short !== null && short.runs > 0;
-  const isShortWrong = hasShort && passedRunsIn(short) < short.runs;
+  const hasShort = names.includes(shortTestName) && short !== null && short.runs > 0;
+  const isShortWrong = hasShort && countPassedRuns(short) < short.runs;
   return (chosen.length > 0 || hasShort) && chosen.every(isSound) && !isShortWrong;
 }
 
@@ -153,16 +153,16 @@ export function sumOfCounts(counts: readonly RunCounts[]): RunCounts {
 }
 
 /** The runs of these tests that the course would grade. */
-export function gradedCountOf(tests: readonly LabTestResult[]): RunCounts {
+export function gradedRunCounts(tests: readonly LabTestResult[]): RunCounts {
   return sumOfCounts(tests.flatMap(({ own, race, real }) => [own, race, real]));
 }
 
-export function passedRunsIn({ runs, failed, broken, doubtful }: RunCounts): number {
+export function countPassedRuns({ runs, failed, broken, doubtful }: RunCounts): number {
   return runs - failed - broken - doubtful;
 }
 
 function testResult(
-  { name, runs, judged }: TriedTest,
+  { name, runs, judged }: TestRunTally,
   all: readonly CheckedFailure[],
   trueOnes: ReadonlySet<CheckedFailure>,
   isInDoubt: boolean,
@@ -170,8 +170,11 @@ function testResult(
   const countOf = (mode: RunMode): RunCounts => {
     const here = all.filter((each) => each.test === name && each.way === mode);
     const sure = here.filter((each) => trueOnes.has(each));
-    const failed = runsIn(sure.filter(({ isRefused }) => isRefused));
-    const [broken, doubtful] = [runsIn(sure) - failed, runsIn(here) - runsIn(sure)];
+    const failed = countFailedRuns(sure.filter(({ isRefused }) => isRefused));
+    const [broken, doubtful] = [
+      countFailedRuns(sure) - failed,
+      countFailedRuns(here) - countFailedRuns(sure),
+    ];
     return { runs: runs[mode], judged: judged[mode], failed, broken, doubtful };
   };
   const [own, race, real] = [countOf("own"), countOf("race"), countOf("real")];

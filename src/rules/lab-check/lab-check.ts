@@ -1,6 +1,6 @@
 import type { Diagnosis, ServiceDiagnosis } from "../diagnosis.ts";
 import type { Violation } from "../violation.ts";
-import type { CounterexampleReplay, ShortRecord } from "./short-record.ts";
+import type { CounterexampleReplay, ShortTestRecord } from "./short-test-record.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
 export interface LabCheck {
@@ -8,14 +8,14 @@ export interface LabCheck {
   /** Changes with each edit of the code or of the tests. */
   readonly digest: string;
   /** The course's tests, in their order. */
-  readonly tests: readonly TriedTest[];
+  readonly tests: readonly TestRunTally[];
   readonly failures: readonly CheckedFailure[];
   /** They count as runs only when they have their diagnosis. */
-  readonly unread: readonly UnreadSeed[];
+  readonly unread: readonly UndiagnosedSeed[];
   readonly unjudged: readonly (UncheckedRules & { readonly runs: number })[];
   readonly unwritten: readonly UnwrittenPart[];
   /** Null unless a check has built the short test. */
-  readonly short: ShortRecord | null;
+  readonly short: ShortTestRecord | null;
   /** The bugs in the course's tests before the last edit; null if no earlier code was checked. */
   readonly before: readonly PastBug[] | null;
   /** The counterexamples of the short tests before the last edit. */
@@ -31,12 +31,12 @@ export interface LabCheck {
 }
 
 /** The name of our own short test. */
-export const shortTest = "TestRaftLabShort";
+export const shortTestName = "TestRaftLabShort";
 
 /** How a test has run: in virtual time with the tester's `own` or with `harsh` faults, with `-race`, or in `real` time. */
 export type RunMode = "own" | "harsh" | "race" | "real";
 
-export interface TriedTest {
+export interface TestRunTally {
   readonly name: string;
   readonly runs: Readonly<Record<RunMode, number>>;
   /** The rules have read this many of the runs. Only these can show a hidden bug. */
@@ -62,7 +62,7 @@ export interface CheckedFailure {
 }
 
 /** A seed that has failed, and is not diagnosed yet. If the check is stopped, the next one begins with it. */
-export interface UnreadSeed {
+export interface UndiagnosedSeed {
   readonly test: string;
   readonly way: RunMode;
   readonly seed: string;
@@ -103,7 +103,10 @@ export interface PastBug extends BugExample {
 }
 
 /** Only in a lab on top of Raft. It is about what has stopped the test, and not about an earlier mistake. */
-export function serviceOfBug({ failure, isEarlier }: BugExample): ServiceDiagnosis | undefined {
+export function serviceDiagnosisOfBug({
+  failure,
+  isEarlier,
+}: BugExample): ServiceDiagnosis | undefined {
   return isEarlier ? undefined : failure.diagnosis.service;
 }
 
@@ -139,13 +142,16 @@ export function emptyCheck(digest: string, names: readonly string[]): LabCheck {
 }
 
 /** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */
-export function partOf(test: string): string {
+export function labPartOfTest(test: string): string {
   return /\d[A-D]$/.exec(test)?.[0] ?? "";
 }
 
 /** The unwritten part that keeps this test from running: its own, or an earlier one. */
-export function unwrittenFor(test: string, { unwritten }: LabCheck): UnwrittenPart | undefined {
-  const part = partOf(test);
+export function findBlockingUnwrittenPart(
+  test: string,
+  { unwritten }: LabCheck,
+): UnwrittenPart | undefined {
+  const part = labPartOfTest(test);
   return unwritten.findLast((each) => each.part <= part);
 }
 
@@ -195,17 +201,17 @@ function withFailure(
   if (failure.diagnosis === null && same !== undefined) {
     return failures.map((each) => (each === same ? { ...each, count: each.count + 1 } : each));
   }
-  const diagnosis = failure.diagnosis ?? withoutCause(test, symptom);
+  const diagnosis = failure.diagnosis ?? diagnosisWithoutCause(test, symptom);
   return [...failures, { ...failure, diagnosis, test, way, count: 1 }];
 }
 
 /** The diagnosis of a failure of which only the complaint is known. */
-export function withoutCause(test: string, complaint: string): Diagnosis {
+export function diagnosisWithoutCause(test: string, complaint: string): Diagnosis {
   return { test, cause: null, seq: 0, complaint, lastEvents: [] };
 }
 
 /** How many runs these failures stand for. */
-export function runsIn(failures: readonly { readonly count: number }[]): number {
+export function countFailedRuns(failures: readonly { readonly count: number }[]): number {
   return failures.reduce((sum, { count }) => sum + count, 0);
 }
 
@@ -213,13 +219,13 @@ export function runsIn(failures: readonly { readonly count: number }[]): number 
  * The failures that show a mistake. A seed delays goroutines as a busy computer does, so a doubtful
  * failure is excused unless its test has one in real time, too, or in most seeds.
  */
-export function trueFailures({ tests, failures }: LabCheck): readonly CheckedFailure[] {
+export function confirmedFailures({ tests, failures }: LabCheck): readonly CheckedFailure[] {
   return failures.filter(({ isDoubtful, test, way }) => {
     if (!isDoubtful) return true;
     const doubtful = failures.filter((each) => each.isDoubtful && each.test === test);
     if (doubtful.some(({ seed }) => seed === null)) return true;
     const runs = tests.find(({ name }) => name === test)?.runs[way] ?? 0;
-    const failed = runsIn(doubtful.filter((each) => each.way === way));
+    const failed = countFailedRuns(doubtful.filter((each) => each.way === way));
     return runs >= minRunsToDecide && 2 * failed > runs;
   });
 }
@@ -228,7 +234,7 @@ const minRunsToDecide = 3;
 
 /** The tests that wait for a run in real time, because the tester has failed only seeds that are excused. */
 export function undecidedTests(check: LabCheck): readonly string[] {
-  const sure = new Set(trueFailures(check));
+  const sure = new Set(confirmedFailures(check));
   const graded = check.failures.filter(({ way, isRefused }) => isRefused && way !== "harsh");
   const undecided = check.tests.filter(({ name, runs }) => {
     const own = graded.filter(({ test }) => test === name);

@@ -1,18 +1,18 @@
 import { groupBy } from "../../platform/index.ts";
 import type { Operation } from "./operation.ts";
-import { Allowance } from "./allowance.ts";
+import { StepBudget } from "./step-budget.ts";
 import { isLinearizable } from "./one-key.ts";
 import { shrinkViolation, violationText } from "./violation.ts";
 
 /** The result of checking a history. */
 export type HistoryVerdict =
   | { readonly kind: "linearizable" }
-  | HistoryViolation
+  | LinearizabilityViolation
   /** The budget ran out at this key, and no other key has a violation. */
   | { readonly kind: "unknown"; readonly key: string };
 
 /** No single copy of the data could have given these responses. */
-export interface HistoryViolation {
+export interface LinearizabilityViolation {
   readonly kind: "violation";
   readonly key: string;
   /**
@@ -50,7 +50,7 @@ export function checkHistory(history: readonly Operation[], budget: SearchBudget
     const found = checkKey(operations, budget);
     if (found === undefined) verdict = { kind: "unknown", key };
     if (found !== false) continue;
-    const part = shrinkViolation(operations, allowanceOf(budget));
+    const part = shrinkViolation(operations, stepBudgetOf(budget));
     return { kind: "violation", key, operations: part, text: violationText(key, part) };
   }
   return verdict;
@@ -65,11 +65,11 @@ export function checkHistory(history: readonly Operation[], budget: SearchBudget
 function checkKey(operations: readonly Operation[], budget: SearchBudget): boolean | undefined {
   const others = operations.filter(({ result }) => result !== false);
   if (others.length < operations.length) {
-    if (isLinearizable(others, allowanceOf(budget)) === false) return false;
+    if (isLinearizable(others, stepBudgetOf(budget)) === false) return false;
   }
-  return isLinearizable(operations, allowanceOf(budget));
+  return isLinearizable(operations, stepBudgetOf(budget));
 }
 
-function allowanceOf({ steps, isOver }: SearchBudget): Allowance {
-  return new Allowance(steps, isOver);
+function stepBudgetOf({ steps, isOver }: SearchBudget): StepBudget {
+  return new StepBudget(steps, isOver);
 }

@@ -1,15 +1,15 @@
 import type { TraceEvent } from "../../trace/index.ts";
-import { cite, type Finding } from "../finding.ts";
+import { citeRule, type Finding } from "../finding.ts";
 import { withGuesses, type Assumption } from "../verdict.ts";
 import { checkHistory } from "./check-history.ts";
 import {
-  firmHistoryOf,
+  historyWithoutGuesses,
   keyHistoryOf,
-  type ClientQuestion,
-  type Exchange,
+  type ClientExchange,
+  type KeyValueRequest,
   type OperationOutcome,
 } from "./key-history.ts";
-import { wrongReadOf, type HasLed } from "./wrong-read.ts";
+import { explainWrongRead, type WasLeaderPredicate } from "./wrong-read.ts";
 
 /** What the clients of a run were told. It is plain data. */
 export interface ClientsSummary {
@@ -24,9 +24,9 @@ export interface ClientsSummary {
   readonly missing: readonly string[];
 }
 
-/** The questions about one key. */
+/** The requests about one key. */
 interface KeyRecord {
-  readonly exchanges: Exchange[];
+  readonly exchanges: ClientExchange[];
   /** The time of the last search. */
   checkedAt: number;
 }
@@ -43,7 +43,7 @@ const search = { quickSteps: 3000, lastSteps: 50_000, everyMillis: 500 };
 export class ClientHistoryChecker {
   readonly #nameOf: (node: number) => string;
   readonly #onFinding: (finding: Finding) => void;
-  readonly #hasLed: HasLed;
+  readonly #hasLed: WasLeaderPredicate;
   /** The key that was used longest ago comes first. */
   readonly #keys = new Map<string, KeyRecord>();
   /** These keys are checked no further, because their earlier writes are forgotten. */
@@ -52,7 +52,7 @@ export class ClientHistoryChecker {
   readonly #counts = { writes: 0, reads: 0, refused: 0, unanswered: 0 };
   /** The last reply of a leader that was no success. A follower's reply only says that it does not lead. */
   readonly #complaints = { read: "", write: "" };
-  /** Orders questions and responses exactly, also within one millisecond. */
+  /** Orders requests and responses exactly, also within one millisecond. */
   #ticks = 0;
   #findings = 0;
   /** True once a read has returned a written value. Until then we may be reading the replies wrongly. */
@@ -66,7 +66,7 @@ export class ClientHistoryChecker {
   constructor(
     nameOf: (node: number) => string,
     onFinding: (finding: Finding) => void,
-    hasLed: HasLed,
+    hasLed: WasLeaderPredicate,
   ) {
     this.#hasLed = hasLed;
     this.#nameOf = nameOf;
@@ -74,30 +74,30 @@ export class ClientHistoryChecker {
   }
 
   /**
-   * A client asks a node. Call this before the question leaves, and again for each redirect. Call the result
+   * A client asks a node. Call this before the request leaves, and again for each redirect. Call the result
    * with the response, and with the event that shows it.
    */
   asked(
     node: number,
-    question: ClientQuestion,
+    request: KeyValueRequest,
   ): (outcome: OperationOutcome, at: TraceEvent) => void {
-    const exchange: Exchange = { node, question, call: this.#ticks++ };
-    this.#recordOf(question.key)?.exchanges.push(exchange);
+    const exchange: ClientExchange = { node, request, call: this.#ticks++ };
+    this.#recordOf(request.key)?.exchanges.push(exchange);
     this.#counts.unanswered++;
     return (outcome, at) => {
       const { reply } = outcome;
       if (reply !== undefined && this.#hasLed(node, at))
-        this.#complaints[question.kind] = ` To a ${question.kind}, ${this.#nameOf(node)} ${reply}`;
+        this.#complaints[request.kind] = ` To a ${request.kind}, ${this.#nameOf(node)} ${reply}`;
       if (outcome.kind === "unknown") return;
       this.#counts.unanswered--;
       const differs = outcome.kind === "differs";
-      if (outcome.kind === "ok") this.#counts[question.kind === "read" ? "reads" : "writes"]++;
+      if (outcome.kind === "ok") this.#counts[request.kind === "read" ? "reads" : "writes"]++;
       else this.#counts.refused++;
       if (outcome.kind === "refused" || (differs && !this.#hasCas) || this.#isStopped) return;
-      this.#hasCas ||= "from" in question;
+      this.#hasCas ||= "from" in request;
       exchange.response = { value: outcome.value ?? null, ret: this.#ticks++, at, differs };
       exchange.guess = outcome.guess;
-      if (question.kind === "read") this.#afterRead(question.key, outcome.value, at);
+      if (request.kind === "read") this.#afterRead(request.key, outcome.value, at);
     };
   }
 
@@ -106,7 +106,7 @@ export class ClientHistoryChecker {
     this.#isStopped = true;
   }
 
-  /** Checks what is left. No question may follow. */
+  /** Checks what is left. No request may follow. */
   end(): ClientsSummary {
     for (const key of this.#keys.keys()) this.#close(key);
     const missing = [...this.#gaps].map((gap) => gapTexts[gap]);
@@ -145,7 +145,7 @@ export class ClientHistoryChecker {
     const record = this.#keys.get(key);
     if (record === undefined) return;
     this.#isUnderstood ||= record.exchanges.some(
-      ({ question }) => question.kind === "write" && question.value === value,
+      ({ request }) => request.kind === "write" && request.value === value,
     );
     if (!this.#isUnderstood || time - record.checkedAt < search.everyMillis) return;
     record.checkedAt = time;
@@ -168,7 +168,8 @@ export class ClientHistoryChecker {
     if (typeof wrong === "string") return wrong === "none";
     // An error must hold without the responses whose meaning we guess.
     const guess = [...wrong.part, ...exchanges].find((each) => each.guess)?.guess;
-    const proved = guess === undefined ? wrong : wrongResponsesIn(firmHistoryOf(exchanges), steps);
+    const proved =
+      guess === undefined ? wrong : wrongResponsesIn(historyWithoutGuesses(exchanges), steps);
     if (typeof proved === "string") {
       if (!this.#gaps.has("guessed")) this.#report(wrong, guess);
       this.#gaps.add("guessed");
@@ -181,10 +182,10 @@ export class ClientHistoryChecker {
   }
 
   #report({ part, all }: WrongResponses, guess?: Assumption): void {
-    const found = wrongReadOf(part, all, this.#nameOf, this.#hasLed);
+    const found = explainWrongRead(part, all, this.#nameOf, this.#hasLed);
     const doubt = ". No read has returned a written value, so Raft Lab may misread the replies";
     this.#onFinding({
-      ...cite("clients", "answers-are-linearizable"),
+      ...citeRule("clients", "answers-are-linearizable"),
       ...found,
       ...(this.#isUnderstood
         ? { certainty: "proved" }
@@ -196,8 +197,8 @@ export class ClientHistoryChecker {
 
 /** `part` has a few exchanges that no order explains, and `all` has all that were checked with them. */
 interface WrongResponses {
-  readonly part: readonly Exchange[];
-  readonly all: readonly Exchange[];
+  readonly part: readonly ClientExchange[];
+  readonly all: readonly ClientExchange[];
 }
 
 function wrongResponsesIn(

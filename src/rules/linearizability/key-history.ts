@@ -3,7 +3,7 @@ import type { Assumption } from "../verdict.ts";
 import type { Operation } from "./operation.ts";
 
 /** What a client asks a student's node. */
-export type ClientQuestion =
+export type KeyValueRequest =
   /** With `from`, it is a cas: the write happens only if the key has that value. */
   | { readonly kind: "write"; readonly key: string; readonly value: string; readonly from?: string }
   | { readonly kind: "read"; readonly key: string };
@@ -19,10 +19,10 @@ export interface OperationOutcome {
   readonly reply?: string;
 }
 
-/** A question and its response. `call` and `ret` count all questions and responses in their order. */
-export interface Exchange {
+/** A request and its response. `call` and `ret` count all requests and responses in their order. */
+export interface ClientExchange {
   readonly node: number;
-  readonly question: ClientQuestion;
+  readonly request: KeyValueRequest;
   readonly call: number;
   /** Missing unless the node has confirmed the operation. */
   response?: {
@@ -36,14 +36,14 @@ export interface Exchange {
   guess?: Assumption | undefined;
 }
 
-/** The value that a cas needs; undefined for any other question. */
-export function valueNeeded({ question }: Exchange): string | undefined {
-  return question.kind === "write" ? question.from : undefined;
+/** The value that a cas needs; undefined for any other request. */
+export function expectedCasValue({ request }: ClientExchange): string | undefined {
+  return request.kind === "write" ? request.from : undefined;
 }
 
-/** The value that the question may set; null for a read. */
-export function valueWritten({ question }: Exchange): string | null {
-  return question.kind === "write" ? question.value : null;
+/** The value that the request may set; null for a read. */
+export function valueWritten({ request }: ClientExchange): string | null {
+  return request.kind === "write" ? request.value : null;
 }
 
 /**
@@ -57,28 +57,28 @@ export function valueWritten({ question }: Exchange): string | null {
  *   has an unknown outcome.
  */
 export function keyHistoryOf(
-  exchanges: readonly Exchange[],
+  exchanges: readonly ClientExchange[],
   firstWrite = Math.min(...exchanges.map((each) => confirmedAt(each) ?? Infinity)),
 ): {
-  readonly operations: ReadonlyMap<Operation, Exchange>;
+  readonly operations: ReadonlyMap<Operation, ClientExchange>;
   readonly hasForeignValue: boolean;
 } {
   const written = new Set(exchanges.map(valueWritten));
-  const read = new Set(exchanges.map((each) => valueNeeded(each) ?? each.response?.value));
-  const operations = new Map<Operation, Exchange>();
+  const read = new Set(exchanges.map((each) => expectedCasValue(each) ?? each.response?.value));
+  const operations = new Map<Operation, ClientExchange>();
   let hasForeignValue = false;
-  const isUnseen = (each: Exchange) => {
+  const isUnseen = (each: ClientExchange) => {
     const value = valueWritten(each);
     return value !== null && each.response === undefined && !read.has(value);
   };
   const firstUnseen = exchanges.find(isUnseen)?.call ?? Infinity;
   for (const exchange of exchanges) {
-    const { question, call, response } = exchange;
-    const request = { client: "", key: question.key, call };
+    const { request, call, response } = exchange;
+    const operationBase = { client: "", key: request.key, call };
     const [value, ret] = [valueWritten(exchange), confirmedAt(exchange)];
-    const from = call > firstWrite ? valueNeeded(exchange) : undefined;
+    const from = call > firstWrite ? expectedCasValue(exchange) : undefined;
     if (value !== null && from !== undefined) {
-      const cas = { ...request, op: "cas", value: { from, to: value } } as const;
+      const cas = { ...operationBase, op: "cas", value: { from, to: value } } as const;
       if (response?.differs === true && response.ret < firstUnseen)
         operations.set({ ...cas, ret: response.ret, result: false }, exchange);
       else if (ret !== null || read.has(value))
@@ -86,10 +86,10 @@ export function keyHistoryOf(
     } else if (value !== null) {
       // If nobody has seen a write of unknown outcome, it may as well never happen.
       if (ret === null && !read.has(value)) continue;
-      operations.set({ ...request, op: "put", value, ret, result: null }, exchange);
+      operations.set({ ...operationBase, op: "put", value, ret, result: null }, exchange);
     } else if (response !== undefined && call > firstWrite) {
       const get = {
-        ...request,
+        ...operationBase,
         op: "get",
         value,
         ret: response.ret,
@@ -103,10 +103,12 @@ export function keyHistoryOf(
 }
 
 /** The history without the responses that rest on a guess. There, a write is known to be done once it is read. */
-export function firmHistoryOf(exchanges: readonly Exchange[]): ReturnType<typeof keyHistoryOf> {
-  const firm = exchanges.map((each): Exchange => {
-    const { node, question, call, guess } = each;
-    return guess === undefined ? each : { node, question, call };
+export function historyWithoutGuesses(
+  exchanges: readonly ClientExchange[],
+): ReturnType<typeof keyHistoryOf> {
+  const firm = exchanges.map((each): ClientExchange => {
+    const { node, request, call, guess } = each;
+    return guess === undefined ? each : { node, request, call };
   });
   const sent = new Map(firm.map((each) => [valueWritten(each), each.call]));
   const done = firm.map((each) => {
@@ -117,6 +119,6 @@ export function firmHistoryOf(exchanges: readonly Exchange[]): ReturnType<typeof
   return keyHistoryOf(firm, Math.min(...done));
 }
 
-function confirmedAt({ question, response }: Exchange): number | null {
-  return question.kind === "write" && response?.differs !== true ? (response?.ret ?? null) : null;
+function confirmedAt({ request, response }: ClientExchange): number | null {
+  return request.kind === "write" && response?.differs !== true ? (response?.ret ?? null) : null;
 }

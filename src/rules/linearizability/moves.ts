@@ -1,5 +1,5 @@
 import { groupBy } from "../../platform/index.ts";
-import { partitionPoint, type Value } from "./values.ts";
+import { partitionPoint, type InternedValue } from "./value-table.ts";
 
 /** An operation as the search sees it. */
 export interface SearchMove {
@@ -14,31 +14,37 @@ export interface SearchMove {
    */
   readonly endless: number | null;
   /** The only value on which the move can take effect; null if any value will do. */
-  readonly needs: Value | null;
+  readonly needs: InternedValue | null;
   /** The only value on which the move cannot take effect; null if there is none. */
-  readonly avoids: Value | null;
+  readonly avoids: InternedValue | null;
   /**
    * The value that the move sets, or the text that it appends. Both are null if the value stays as
    * it is.
    */
-  readonly sets: Value | null;
+  readonly sets: InternedValue | null;
   readonly appends: string | null;
 }
 
 /** The members of a move that changes nothing and can take effect on any value. */
-export const idle = { endless: null, needs: null, avoids: null, sets: null, appends: null };
+export const noOpMoveFields = {
+  endless: null,
+  needs: null,
+  avoids: null,
+  sets: null,
+  appends: null,
+};
 
 /**
  * A move that was answered and must still take effect. Such moves are linked in the order of their
  * calls.
  */
-export class Waiting {
+export class PendingMove {
   readonly kind = "waiting";
   readonly move: SearchMove;
   /** Its position in the order of the calls. */
   readonly id: number;
-  before: Waiting = this;
-  after: Waiting = this;
+  before: PendingMove = this;
+  after: PendingMove = this;
   isTaken = false;
 
   constructor(move: SearchMove, id: number) {
@@ -64,24 +70,24 @@ export class Waiting {
  * Moves of unknown outcome that do the same. It does not matter which of them takes effect, so the
  * oldest goes first.
  */
-export interface Spares {
+export interface OptionalMoveGroup {
   readonly kind: "spares";
   readonly move: SearchMove;
   readonly calls: readonly number[];
   /** For endless moves: the latest time at which any move up to this position may take effect. */
   readonly untils: readonly number[];
-  /** The position of their first bit in a set of spares. */
+  /** The position of their first bit in a set of optional moves. */
   readonly firstBit: number;
   used: number;
 }
 
 /**
- * Whether one of the spares can take effect next. It must have been called by `end`.
+ * Whether one of the optional moves can take effect next. It must have been called by `end`.
  *
  * `latest` is the latest call among the answered moves that have changed the value. An endless move
  * whose time ended before `latest` is too late.
  */
-export function isAvailable(spares: Spares, end: number, latest: number): boolean {
+export function hasAvailableMove(spares: OptionalMoveGroup, end: number, latest: number): boolean {
   const { move, calls, untils, used } = spares;
   if (move.endless === null) return (calls[used] ?? Number.POSITIVE_INFINITY) <= end;
   const called = partitionPoint((at) => (calls[at] ?? 0) <= end, 0, calls.length);
@@ -92,11 +98,11 @@ export function isAnswered({ ret }: SearchMove): boolean {
   return ret !== Number.POSITIVE_INFINITY;
 }
 
-export function changes({ sets, appends }: SearchMove): boolean {
+export function changesValue({ sets, appends }: SearchMove): boolean {
   return sets !== null || appends !== null;
 }
 
-export function doSame(one: SearchMove, other: SearchMove): boolean {
+export function haveSameEffect(one: SearchMove, other: SearchMove): boolean {
   return one.needs === other.needs && one.sets === other.sets && one.appends === other.appends;
 }
 
@@ -104,8 +110,8 @@ export function doSame(one: SearchMove, other: SearchMove): boolean {
  * Links the moves in a ring. Returns the marker that stands before the first move and after the
  * last.
  */
-export function ringOf(all: readonly Waiting[]): Waiting {
-  const ends = new Waiting({ ...idle, call: 0, ret: 0 }, -1);
+export function linkMovesInRing(all: readonly PendingMove[]): PendingMove {
+  const ends = new PendingMove({ ...noOpMoveFields, call: 0, ret: 0 }, -1);
   let last = ends;
   for (const each of [...all, ends]) {
     last.after = each;
@@ -116,14 +122,14 @@ export function ringOf(all: readonly Waiting[]): Waiting {
 }
 
 /** Groups the moves that do the same. `moves` must be in the order of their calls. */
-export function sparesOf(moves: readonly SearchMove[]): readonly Spares[] {
+export function groupOptionalMoves(moves: readonly SearchMove[]): readonly OptionalMoveGroup[] {
   const same = groupBy(
     moves,
     ({ endless, needs, sets, appends }) =>
       `${endless === null} ${needs?.id} ${sets?.id} ${appends}`,
   );
   let firstBit = 0;
-  return [...same.values()].flatMap((group): readonly Spares[] => {
+  return [...same.values()].flatMap((group): readonly OptionalMoveGroup[] => {
     const [move] = group;
     if (move === undefined) return [];
     const calls = group.map(({ call }) => call);

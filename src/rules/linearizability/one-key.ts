@@ -1,13 +1,13 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
-import type { Allowance } from "./allowance.ts";
-import { idle, type SearchMove } from "./moves.ts";
+import type { StepBudget } from "./step-budget.ts";
+import { noOpMoveFields, type SearchMove } from "./moves.ts";
 import { hasLinearization } from "./order-search.ts";
-import { Values } from "./values.ts";
+import { ValueTable } from "./value-table.ts";
 
 /**
  * Whether the operations, all on one key, can have taken effect one after another, each between its
- * call and its return. Undefined if the allowance ran out first.
+ * call and its return. Undefined if the step budget ran out first.
  *
  * The call, the return and the response of an operation in `leftOut` do not count. It may have
  * written its value any number of times within its span, or never. If each span covers the time
@@ -15,7 +15,7 @@ import { Values } from "./values.ts";
  */
 export function isLinearizable(
   operations: readonly Operation[],
-  allowance: Allowance,
+  stepBudget: StepBudget,
   leftOut: ReadonlyMap<Operation, WriteSpan> = new Map(),
 ): boolean | undefined {
   const seen: string[] = [];
@@ -23,7 +23,7 @@ export function isLinearizable(
     const text = leftOut.has(operation) ? null : seenBy(operation);
     if (text !== null) seen.push(text);
   }
-  const values = new Values(
+  const values = new ValueTable(
     seen,
     operations.some(({ op }) => op === "append"),
   );
@@ -33,7 +33,7 @@ export function isLinearizable(
     const move = span === undefined ? moveOf(operation, values) : traceOf(operation, values, span);
     if (move !== undefined) moves.push(move);
   }
-  return hasLinearization(moves, values, allowance);
+  return hasLinearization(moves, values, stepBudget);
 }
 
 export interface WriteSpan {
@@ -48,10 +48,10 @@ function seenBy(operation: Operation): string | null {
 }
 
 /** Undefined if the operation neither changes the value nor tells anything about it. */
-function moveOf(operation: Operation, values: Values): SearchMove | undefined {
+function moveOf(operation: Operation, values: ValueTable): SearchMove | undefined {
   const { op, call, value, result } = operation;
   const ret = operation.ret ?? Number.POSITIVE_INFINITY;
-  const move = { ...idle, call, ret };
+  const move = { ...noOpMoveFields, call, ret };
   switch (op) {
     case "get":
       return operation.ret === null ? undefined : { ...move, needs: values.of(result) };
@@ -73,11 +73,11 @@ function moveOf(operation: Operation, values: Values): SearchMove | undefined {
 /** The move that stands for an operation that is left out. */
 function traceOf(
   { op, value }: Operation,
-  values: Values,
+  values: ValueTable,
   { from, until }: WriteSpan,
 ): SearchMove | undefined {
   const move = {
-    ...idle,
+    ...noOpMoveFields,
     call: from,
     ret: Number.POSITIVE_INFINITY,
     endless: until,

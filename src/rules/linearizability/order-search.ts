@@ -1,42 +1,42 @@
 import { groupBy } from "../../platform/index.ts";
-import type { Allowance } from "./allowance.ts";
+import type { StepBudget } from "./step-budget.ts";
 import {
-  changes,
-  doSame,
+  changesValue,
+  groupOptionalMoves,
+  hasAvailableMove,
+  haveSameEffect,
   isAnswered,
-  isAvailable,
-  ringOf,
-  sparesOf,
-  Waiting,
+  linkMovesInRing,
+  PendingMove,
+  type OptionalMoveGroup,
   type SearchMove,
-  type Spares,
 } from "./moves.ts";
 import { ValueUsageTracker } from "./value-usage-tracker.ts";
-import type { Value, Values } from "./values.ts";
+import type { InternedValue, ValueTable } from "./value-table.ts";
 
 /**
  * Whether the moves can be put in an order in which each takes effect between its call and its
- * return, on a value that fits. Undefined if the allowance ran out first.
+ * return, on a value that fits. Undefined if the step budget ran out first.
  */
 export function hasLinearization(
   moves: readonly SearchMove[],
-  values: Values,
-  allowance: Allowance,
+  values: ValueTable,
+  stepBudget: StepBudget,
 ): boolean | undefined {
-  return new OrderSearch(moves, values, allowance).run();
+  return new OrderSearch(moves, values, stepBudget).run();
 }
 
 /** How many sets of spares are compared in the time that a step takes. */
 const comparedInOneStep = 32;
 
-type Choice = Waiting | Spares;
+type Choice = PendingMove | OptionalMoveGroup;
 
 /** A point of the search, and the choices that can be tried from there. */
 interface Fork {
   readonly choices: readonly Choice[];
   tried: number;
   readonly taken: number;
-  readonly value: Value;
+  readonly value: InternedValue;
   readonly used: bigint;
   readonly returned: number;
   readonly latest: number;
@@ -51,28 +51,28 @@ interface Fork {
  * that need not be tried.
  */
 class OrderSearch {
-  readonly #values: Values;
-  readonly #allowance: Allowance;
+  readonly #values: ValueTable;
+  readonly #stepBudget: StepBudget;
   readonly #usages: ValueUsageTracker;
   /** The marker before the first and after the last waiting move. */
-  readonly #ends: Waiting;
-  readonly #byReturn: readonly Waiting[];
+  readonly #ends: PendingMove;
+  readonly #byReturn: readonly PendingMove[];
   /**
    * The moves of unknown outcome. Below they are also grouped by the value that they set and by the
    * text that they append.
    */
-  readonly #spares: readonly Spares[];
+  readonly #spares: readonly OptionalMoveGroup[];
   /**
    * True if some spares can become too late. Then it matters which moves take effect before them.
    */
   readonly #canBeLate: boolean;
-  readonly #setting: ReadonlyMap<Value | null, readonly Spares[]>;
-  readonly #appending: ReadonlyMap<string | null, readonly Spares[]>;
+  readonly #setting: ReadonlyMap<InternedValue | null, readonly OptionalMoveGroup[]>;
+  readonly #appending: ReadonlyMap<string | null, readonly OptionalMoveGroup[]>;
   readonly #lengths: readonly number[];
   /** The states that the search has seen, each with the sets of spares that were used by then. */
   readonly #been = new Map<string, bigint[]>();
 
-  #value: Value;
+  #value: InternedValue;
   readonly #taken: Choice[] = [];
   /** The spares that have taken effect, one bit for each. */
   #used = 0n;
@@ -84,17 +84,17 @@ class OrderSearch {
   #open = 0;
   #avoiding = 0;
 
-  constructor(moves: readonly SearchMove[], values: Values, allowance: Allowance) {
+  constructor(moves: readonly SearchMove[], values: ValueTable, stepBudget: StepBudget) {
     this.#values = values;
     this.#value = values.none;
-    this.#allowance = allowance;
+    this.#stepBudget = stepBudget;
     this.#usages = new ValueUsageTracker(moves, values);
     const byCall = moves.toSorted((one, other) => one.call - other.call);
-    const waiting = byCall.filter(isAnswered).map((move, id) => new Waiting(move, id));
+    const waiting = byCall.filter(isAnswered).map((move, id) => new PendingMove(move, id));
     for (const { move } of waiting) this.#count(move, 1);
-    this.#ends = ringOf(waiting);
+    this.#ends = linkMovesInRing(waiting);
     this.#byReturn = waiting.toSorted((one, other) => one.move.ret - other.move.ret);
-    this.#spares = sparesOf(byCall.filter((move) => !isAnswered(move)));
+    this.#spares = groupOptionalMoves(byCall.filter((move) => !isAnswered(move)));
     this.#canBeLate = this.#spares.some(({ untils }) =>
       untils.some((each) => Number.isFinite(each)),
     );
@@ -106,7 +106,7 @@ class OrderSearch {
   run(): boolean | undefined {
     const forks: Fork[] = [];
     for (;;) {
-      if (!this.#allowance.take(1)) return undefined;
+      if (!this.#stepBudget.take(1)) return undefined;
       this.#takeWhatFits();
       // The remaining moves fit any value, so they can take effect in the order of their calls.
       if (this.#open === 0) return true;
@@ -146,7 +146,7 @@ class OrderSearch {
     let end = this.#end();
     for (let each = this.#ends.after; each !== this.#ends; each = each.after) {
       if (each.move.call > end) return;
-      if (changes(each.move) || !this.#fits(each.move)) continue;
+      if (changesValue(each.move) || !this.#fits(each.move)) continue;
       this.#take(each);
       end = this.#end();
     }
@@ -164,7 +164,7 @@ class OrderSearch {
 
   #choices(): readonly Choice[] {
     const end = this.#end();
-    const next: Waiting[] = [];
+    const next: PendingMove[] = [];
     for (let each = this.#ends.after; each !== this.#ends; each = each.after) {
       if (each.move.call > end) break;
       if (this.#isSafe(each.move, end)) return [each];
@@ -176,20 +176,22 @@ class OrderSearch {
 
     const choices: Choice[] = [];
     for (const each of next) {
-      if (!changes(each.move) || !this.#fits(each.move)) continue;
+      if (!changesValue(each.move) || !this.#fits(each.move)) continue;
       // Of moves that do the same, the one that returned first goes first: the others can wait
       // longer.
-      const twin = this.#canBeLate ? -1 : choices.findIndex(({ move }) => doSame(move, each.move));
+      const twin = this.#canBeLate
+        ? -1
+        : choices.findIndex(({ move }) => haveSameEffect(move, each.move));
       if (twin === -1) choices.push(each);
       else if (each.move.ret < (choices[twin]?.move.ret ?? 0)) choices[twin] = each;
     }
     for (const spares of this.#noticeable(next)) {
       const { move } = spares;
-      if (!isAvailable(spares, end, this.#latest)) continue;
+      if (!hasAvailableMove(spares, end, this.#latest)) continue;
       if (!this.#fits(move) || !this.#isNoticed(move)) continue;
       if (this.#isSafe(move, end)) return [spares];
       // An answered move must take effect, so it goes before a spare that does the same.
-      if (this.#canBeLate || !choices.some((other) => doSame(other.move, move)))
+      if (this.#canBeLate || !choices.some((other) => haveSameEffect(other.move, move)))
         choices.push(spares);
     }
     return choices;
@@ -219,7 +221,7 @@ class OrderSearch {
    * The spares whose effect another move may notice. There can be very many spares, so they are
    * looked up by the value that the other moves need. A cas that must fail notices every change.
    */
-  #noticeable(next: readonly Waiting[]): readonly Spares[] {
+  #noticeable(next: readonly PendingMove[]): readonly OptionalMoveGroup[] {
     if (this.#values.grow) {
       if (this.#avoiding > 0) return this.#spares;
       const texts = this.#lengths.flatMap((each) => this.#values.following(this.#value, each));
@@ -227,12 +229,12 @@ class OrderSearch {
     }
     // If no text is appended, only the moves that can be next, or other spares, can notice a
     // change.
-    const awaited = new Set<Value>();
+    const awaited = new Set<InternedValue>();
     for (const { move } of next) {
       if (move.avoids === this.#value) return this.#spares;
       if (move.needs !== null) awaited.add(move.needs);
     }
-    const spares: Spares[] = [];
+    const spares: OptionalMoveGroup[] = [];
     for (const value of awaited) {
       for (const each of this.#setting.get(value) ?? []) {
         spares.push(each);
@@ -243,7 +245,7 @@ class OrderSearch {
     return spares;
   }
 
-  #after({ sets, appends }: SearchMove): Value {
+  #after({ sets, appends }: SearchMove): InternedValue {
     if (appends !== null) return this.#values.appended(this.#value, appends);
     return sets ?? this.#value;
   }
@@ -258,7 +260,7 @@ class OrderSearch {
       this.#been.set(stateKey, [this.#used]);
       return false;
     }
-    this.#allowance.take(before.length / comparedInOneStep);
+    this.#stepBudget.take(before.length / comparedInOneStep);
     if (before.some((used) => (used & ~this.#used) === 0n)) return true;
     before.push(this.#used);
     return false;
@@ -270,7 +272,7 @@ class OrderSearch {
     this.#taken.push(choice);
     if (choice.kind === "waiting") {
       choice.takeOut();
-      if (changes(move)) this.#latest = Math.max(this.#latest, move.call);
+      if (changesValue(move)) this.#latest = Math.max(this.#latest, move.call);
       this.#count(move, -1);
     } else if (move.endless === null) {
       this.#used |= 1n << BigInt(choice.firstBit + choice.used);

@@ -1,6 +1,6 @@
 import { invariant } from "../../raft/index.ts";
 import { isAnswered, type SearchMove } from "./moves.ts";
-import type { Value, Values } from "./values.ts";
+import type { InternedValue, ValueTable } from "./value-table.ts";
 
 /** How the moves of a history use one of the values that occur in responses. */
 interface ValueUsage {
@@ -18,7 +18,7 @@ interface ValueUsage {
 export class ValueUsageTracker {
   readonly #byNumber: readonly ValueUsage[];
 
-  constructor(moves: readonly SearchMove[], values: Values) {
+  constructor(moves: readonly SearchMove[], values: ValueTable) {
     this.#byNumber = Array.from({ length: values.count }, () => {
       return { needing: 0, leading: 0, changing: 0, lastRead: Number.NEGATIVE_INFINITY };
     });
@@ -44,7 +44,7 @@ export class ValueUsageTracker {
   }
 
   /** Whether a move needs this value or may still change it. Valid only if no text is appended. */
-  isNeeded(value: Value): boolean {
+  isNeeded(value: InternedValue): boolean {
     const { needing, changing } = this.#of(value);
     return needing > 0 || changing > 0;
   }
@@ -53,13 +53,13 @@ export class ValueUsageTracker {
    * Whether all moves that need this value only read it and were called by `time`. Valid only if no
    * text is appended.
    */
-  isReadBy(value: Value, time: number): boolean {
+  isReadBy(value: InternedValue, time: number): boolean {
     const { changing, lastRead } = this.#of(value);
     return changing === 0 && lastRead <= time;
   }
 
   /** Whether a move needs this value, or a value that it can grow into. */
-  isPromising({ start, end }: Value): boolean {
+  isPromising({ start, end }: InternedValue): boolean {
     return this.#some(start, end, ({ needing, changing }) => needing > 0 || changing > 0);
   }
 
@@ -67,7 +67,7 @@ export class ValueUsageTracker {
    * Whether the step from `value` to `next` makes a value unreachable that a waiting move still
    * needs.
    */
-  isGivenUp(value: Value, next: Value): boolean {
+  isGivenUp(value: InternedValue, next: InternedValue): boolean {
     const isLost = ({ needing, leading }: ValueUsage): boolean => needing > 0 && leading === 0;
     return (
       this.#some(value.start, Math.min(value.end, next.start), isLost) ||
@@ -75,7 +75,7 @@ export class ValueUsageTracker {
     );
   }
 
-  #of({ start }: Value): ValueUsage {
+  #of({ start }: InternedValue): ValueUsage {
     const usage = this.#byNumber[start];
     invariant(usage !== undefined, "every value has a number");
     return usage;

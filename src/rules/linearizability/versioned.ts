@@ -17,7 +17,7 @@ export interface VersionedOperation extends Pick<Operation, "client" | "key" | "
 type Part = readonly VersionedOperation[];
 
 /** A few operations that cannot all be true, in the order of their calls; undefined if we find none. */
-export function versionedViolation(history: Part, budget: SearchBudget): Part | undefined {
+export function findVersionedViolation(history: Part, budget: SearchBudget): Part | undefined {
   const keys = [...groupBy(history, ({ key }) => key).values()];
   // The search can show these, too, but it needs more operations for that.
   const part =

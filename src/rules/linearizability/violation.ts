@@ -2,26 +2,26 @@ import { visible } from "../../cluster/index.ts";
 import { groupBy } from "../../platform/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
-import type { Allowance } from "./allowance.ts";
+import type { StepBudget } from "./step-budget.ts";
 import { isLinearizable, type WriteSpan } from "./one-key.ts";
 
 /**
  * Reduces operations that are not linearizable to a few that still are not, in the order of their
- * calls. If any one of these few is left out, the others are linearizable, unless the allowance ran
+ * calls. If any one of these few is left out, the others are linearizable, unless the step budget ran
  * out early.
  */
 export function shrinkViolation(
   operations: readonly Operation[],
-  allowance: Allowance,
+  stepBudget: StepBudget,
 ): readonly Operation[] {
-  const spans = spansOf(operations);
+  const spans = writeSpansOf(operations);
   const allBut = (kept: readonly Operation[]): ReadonlyMap<Operation, WriteSpan> => {
     const leftOut = new Map(spans);
     for (const operation of kept) leftOut.delete(operation);
     return leftOut;
   };
   const isWrong = (kept: readonly Operation[]): boolean =>
-    isLinearizable(operations, allowance, allBut(kept)) === false;
+    isLinearizable(operations, stepBudget, allBut(kept)) === false;
 
   const part: Operation[] = [];
   let rest = operations.toSorted(byUse);
@@ -34,7 +34,7 @@ export function shrinkViolation(
       if (isWrong([...part, ...rest.slice(0, middle)])) many = middle;
       else few = middle + 1;
     }
-    if (allowance.isUsedUp) {
+    if (stepBudget.isUsedUp) {
       part.push(...rest);
       break;
     }
@@ -54,7 +54,7 @@ export function shrinkViolation(
  * call to its return. With more time, a single left-out operation could explain every read of the
  * value, so all operations that write it would have to be kept.
  */
-export function spansOf(operations: readonly Operation[]): ReadonlyMap<Operation, WriteSpan> {
+export function writeSpansOf(operations: readonly Operation[]): ReadonlyMap<Operation, WriteSpan> {
   const spans = new Map<Operation, WriteSpan>();
   for (const same of groupBy(operations, writtenBy).values()) {
     for (const operation of same) {

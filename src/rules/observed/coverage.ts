@@ -1,9 +1,9 @@
 import type { BookRuleId } from "../book.ts";
-import { nothingExercised } from "./model/exercise-counter.ts";
-import type { Coverage, Exercised } from "./model/assumptions.ts";
+import { noActivity } from "./model/activity-counter.ts";
+import type { ActivityCounts, Coverage } from "./model/assumptions.ts";
 
 export const noCoverage: Coverage = {
-  exercised: nothingExercised,
+  exercised: noActivity,
   judged: [],
   idle: [],
   unjudged: [],
@@ -39,7 +39,7 @@ export function joinCoverage(parts: readonly Coverage[]): Coverage {
     ({ text }) => text,
     (first) => first,
   );
-  const exercised = parts.map((part) => part.exercised).reduce(sum, nothingExercised);
+  const exercised = parts.map((part) => part.exercised).reduce(sum, noActivity);
   return { exercised, judged: checked, idle, unjudged: unchecked, unread, guesses };
 }
 
@@ -56,7 +56,7 @@ function merged<Item>(
   return [...byKey.values()];
 }
 
-function sum(a: Exercised, b: Exercised): Exercised {
+function sum(a: ActivityCounts, b: ActivityCounts): ActivityCounts {
   return {
     tests: a.tests + b.tests,
     failedTests: a.failedTests + b.failedTests,

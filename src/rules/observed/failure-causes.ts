@@ -1,7 +1,7 @@
 import type { Millis } from "../../raft/index.ts";
 import type { Finding } from "../finding.ts";
-import { endingFault, firstCause, isOnlyEffect, stallAmong } from "./first-cause.ts";
-import type { NodeNumber, TesterComplaint } from "./model/facts.ts";
+import { findFatalFault, findStallHint, firstCause, isOnlySymptom } from "./first-cause.ts";
+import type { NodeNumber, TesterComplaint } from "./model/indexed-log.ts";
 
 /** Unfinished code has several bugs, and the earliest one is often not the one that has stopped the test. */
 export interface FailureCauses {
@@ -41,9 +41,9 @@ export function selectFailureCauses(
 ): FailureCauses {
   const first = firstCause(findings, restarts);
   const missesProgress = complaints.some(({ kind }) => aboutProgress.includes(kind));
-  const stall = missesProgress ? stallAmong(findings) : undefined;
+  const stall = missesProgress ? findStallHint(findings) : undefined;
   const isStallExplained = first !== undefined && stall !== undefined && isBehind(first, stall);
-  const cause = endingFault(findings) ?? (isStallExplained ? first : (stall ?? first));
+  const cause = findFatalFault(findings) ?? (isStallExplained ? first : (stall ?? first));
   const isFirstEarlier = first !== cause && (first?.at.time ?? 0) <= (cause?.at.time ?? Infinity);
   return { cause, earlier: isFirstEarlier ? first : mistakeBefore(cause, findings) };
 }
@@ -76,7 +76,7 @@ function isBehind(mistake: Finding, stall: Finding): boolean {
 
 function mistakeBefore(cause: Finding | undefined, findings: readonly Finding[]) {
   const mistakes = findings.filter((each) => {
-    const isOther = each.rule !== cause?.rule && !isOnlyEffect(each);
+    const isOther = each.rule !== cause?.rule && !isOnlySymptom(each);
     const isBefore = cause === undefined || each.at.time < cause.at.time;
     return each.certainty === "proved" && isOther && isBefore;
   });

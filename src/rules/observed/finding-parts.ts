@@ -1,5 +1,5 @@
 import type { Cause } from "../diagnosis.ts";
-import type { Finding, FindingParts, Premise } from "../finding.ts";
+import type { CausePremise, Finding, FindingParts } from "../finding.ts";
 import type { ObservedFinding } from "./model/detector.ts";
 
 /** The text of a finding, its parts, and the clues of the fact and of each possible cause. */
@@ -50,7 +50,7 @@ export function formatCauseParts(parts: FindingParts): Pick<Cause, "text" | "fac
  */
 export function withoutExcludedCauses(
   finding: Finding,
-  isContradicted: (premise: Premise) => boolean,
+  isContradicted: (premise: CausePremise) => boolean,
 ): Finding {
   const { parts: before, clues = [] } = finding;
   const all = before?.possibleCauses ?? [];
@@ -71,7 +71,7 @@ export function withoutExcludedCauses(
 }
 
 /** Changes words, such as the names of nodes, in the text and in each of its parts. */
-export function rewordedFinding(finding: Finding, reword: (text: string) => string): Finding {
+export function mapFindingText(finding: Finding, reword: (text: string) => string): Finding {
   const text = reword(finding.text);
   if (finding.parts === undefined) return { ...finding, text };
   const { fact, details, cause, possibleCauses, advice, remarks } = finding.parts;

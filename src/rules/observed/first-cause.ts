@@ -1,10 +1,10 @@
 import type { Millis } from "../../raft/index.ts";
 import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
-import type { NodeNumber } from "./model/facts.ts";
+import type { NodeNumber } from "./model/indexed-log.ts";
 import { progressTimeoutMillis } from "./model/recent-calls.ts";
 import { observedDetectors } from "./observed-checker.ts";
-import { isWrongCount } from "./replication/early-commit.ts";
+import { isWrongMajorityCount } from "./replication/early-commit.ts";
 import { isAboutSafety } from "./safety.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
@@ -84,12 +84,12 @@ export function firstCause(
   );
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
-  const ending = endingFault(proved);
+  const ending = findFatalFault(proved);
   if (ending !== undefined) {
     return earliest(suspects.filter((finding) => leadsToPanic(finding, ending))) ?? ending;
   }
-  const effect = earliest(proved.filter(isOnlyEffect));
-  const cause = earliest(proved.filter((finding) => !isOnlyEffect(finding)));
+  const effect = earliest(proved.filter(isOnlySymptom));
+  const cause = earliest(proved.filter((finding) => !isOnlySymptom(finding)));
   if (effect === undefined) return causeOfStall(proved, likely);
   if (cause !== undefined && leadsTo(cause, effect)) return cause;
   const hint = highest(likely.filter((each) => leadsTo(each, effect)));
@@ -97,12 +97,12 @@ export function firstCause(
 }
 
 /** The panic, hang or data race for which Go has failed the test. */
-export function endingFault(findings: readonly Finding[]): Finding | undefined {
+export function findFatalFault(findings: readonly Finding[]): Finding | undefined {
   return highest(findings.filter((each) => each.certainty === "proved" && hasEndedTest(each)));
 }
 
 /** The hint that says best why the cluster has made no progress. */
-export function stallAmong(findings: readonly Finding[]): Finding | undefined {
+export function findStallHint(findings: readonly Finding[]): Finding | undefined {
   const stalls = findings.filter((each) => each.certainty === "likely" && !isAboutSafety(each));
   return causeOfStall([], stalls);
 }
@@ -118,7 +118,7 @@ function causeOfStall(proved: readonly Finding[], likely: readonly Finding[]): F
 }
 
 /** Groups the findings of one test that show the same mistake: those of one rule at one line. */
-export function repeatsIn(findings: readonly Finding[]): readonly RepeatedFinding[] {
+export function groupRepeatedFindings(findings: readonly Finding[]): readonly RepeatedFinding[] {
   const groups = new Map<string, RepeatedFinding>();
   for (const finding of findings) {
     const { code, certainty, places: [location] = [] } = finding;
@@ -148,9 +148,9 @@ function canCauseViolation(
  */
 function hasBetterCause(finding: Finding, findings: readonly Finding[]): boolean {
   const isCommit = earlyCommits.includes(finding.rule);
-  if (isWrongCount(finding) || !(isCommit || isHighMatchIndex(finding))) return false;
+  if (isWrongMajorityCount(finding) || !(isCommit || isHighMatchIndex(finding))) return false;
   return findings.some((other) => {
-    const isBetter = isWrongCount(other) || (isCommit && isHighMatchIndex(other));
+    const isBetter = isWrongMajorityCount(other) || (isCommit && isHighMatchIndex(other));
     const isInTime = other.at.time <= finding.at.time + sameMoment;
     return isBetter && isInTime && other.certainty === "proved" && other.node === finding.node;
   });
@@ -160,7 +160,7 @@ function isHighMatchIndex({ rule }: Finding): boolean {
   return rule === "match-index-is-acknowledged";
 }
 
-export function isOnlyEffect({ rule }: Pick<Finding, "rule">): boolean {
+export function isOnlySymptom({ rule }: Pick<Finding, "rule">): boolean {
   return effects.includes(rule);
 }
 

@@ -3,21 +3,21 @@ export type {
   ClusterFact,
   IndexedLog,
   NodeNumber,
+  ObservedVariables,
   PersistedState,
-  ReadVariables,
   Reply,
   Request,
   ServiceFact,
   SnapshotDigest,
   TesterComplaint,
   UntimedFact,
-} from "./model/facts.ts";
+} from "./model/indexed-log.ts";
 export type {
+  ActivityCounts,
   AssumptionName,
   ClusterAssumption,
   Coverage,
   EvidenceGap,
-  Exercised,
   FactSubject,
   TranslationFact,
   UnreadMessage,
@@ -25,30 +25,29 @@ export type {
 export { joinCoverage, noCoverage } from "./coverage.ts";
 export {
   formatCauseParts,
-  rewordedFinding,
+  mapFindingText,
   withoutExcludedCauses,
   withParts,
   withRemark,
 } from "./finding-parts.ts";
 export {
-  endingFault,
+  findFatalFault,
   firstCause,
-  isOnlyEffect,
+  groupRepeatedFindings,
+  isOnlySymptom,
   isPanic,
   isPanicOnIndex,
   leadsToPanic,
-  repeatsIn,
 } from "./first-cause.ts";
-export { Highest } from "./model/highest.ts";
+export { MaxByKey } from "./model/max-by-key.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";
 export type {
-  Blockage,
   BlockedService,
-  CallWait,
   EndlessLoop,
+  GoroutineWait,
   Hang,
-  HiddenFields,
+  HangCause,
   LockLeak,
   Panic,
   ProgramFault,
@@ -56,10 +55,11 @@ export type {
   RacingAccess,
   RestartFlaw,
   RpcTypeMismatch,
-  Wait,
+  RpcWaitFault,
+  UnexportedFields,
 } from "./model/program-faults.ts";
-export type { LogOf } from "./model/observed-cluster.ts";
-export { harshFaults, isAboutSafety } from "./safety.ts";
+export type { NodeLogLookup } from "./model/observed-cluster.ts";
+export { harshFaultsUncheckedReason, isAboutSafety } from "./safety.ts";
 export { selectFailureCauses } from "./failure-causes.ts";
 export { isSameCommand } from "./model/log-mistakes.ts";
 export { selectViolationCauses } from "./violation-causes.ts";

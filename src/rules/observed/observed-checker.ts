@@ -1,8 +1,8 @@
 import type { Millis } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { BookRuleId } from "../book.ts";
-import { cite, type Finding } from "../finding.ts";
-import { guessesRemark, type Hindrance } from "../verdict.ts";
+import { citeRule, type Finding } from "../finding.ts";
+import { guessesRemark, type UncheckedReason } from "../verdict.ts";
 import { joinCoverage, noCoverage } from "./coverage.ts";
 import {
   observedElectionSafety,
@@ -20,12 +20,12 @@ import {
 } from "./elections/votes.ts";
 import { formatObservedFinding, withRemark } from "./finding-parts.ts";
 import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
-import { ExerciseCounter } from "./model/exercise-counter.ts";
-import type { ClusterFact } from "./model/facts.ts";
+import { ActivityCounter } from "./model/activity-counter.ts";
+import type { ClusterFact } from "./model/indexed-log.ts";
 import { AssumptionTracker } from "./model/assumption-tracker.ts";
-import type { Needs } from "./model/needs.ts";
-import { ObservedCluster, type LogOf } from "./model/observed-cluster.ts";
-import type { Coverage, Exercised, TranslationFact } from "./model/assumptions.ts";
+import type { DetectorNeeds } from "./model/detector-needs.ts";
+import { ObservedCluster, type NodeLogLookup } from "./model/observed-cluster.ts";
+import type { ActivityCounts, Coverage, TranslationFact } from "./model/assumptions.ts";
 import { lostCallsAreNotAwaited } from "./program/awaited-calls.ts";
 import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
 import { noDeadlock } from "./program/hangs.ts";
@@ -173,18 +173,18 @@ const maxWaitMillis: Millis = 3000;
 const nextRequest: Millis = 200;
 
 /** These show without any message. Other occasions may have been in the messages that were not read. */
-const plainOccasions: readonly (keyof Exercised)[] = ["saves", "restarts"];
+const plainOccasions: readonly (keyof ActivityCounts)[] = ["saves", "restarts"];
 
-const foreignLogs: Hindrance = {
+const foreignLogs: UncheckedReason = {
   text: "The nodes agree with each other about their logs, but Raft Lab could not follow how they count or send entries.",
 };
 
 interface Suspicion {
   readonly finding: Finding;
   readonly rule: BookRuleId;
-  readonly needs: Needs;
+  readonly needs: DetectorNeeds;
   /** The unread messages before it. A later one cannot excuse it. */
-  readonly excuses: readonly Hindrance[];
+  readonly excuses: readonly UncheckedReason[];
   readonly until: Millis;
   /** It waits until then for a finding of these rules at the same node, which replaces it. */
   readonly yields?: { readonly to: readonly BookRuleId[]; readonly until: Millis };
@@ -196,25 +196,29 @@ interface Suspicion {
  */
 export class ObservedChecker {
   readonly #onFinding: (finding: Finding) => void;
-  readonly #logOf: LogOf;
+  readonly #logOf: NodeLogLookup;
   readonly #rules: readonly ObservedDetector[];
   readonly #assumptionTracker = new AssumptionTracker();
   #cluster: ObservedCluster;
-  #exercise = new ExerciseCounter();
+  #exercise = new ActivityCounter();
   #watchers;
   /** The event of the fact that the rules are taking. */
   #at: TraceEvent | undefined;
   #time: Millis = 0;
   #waiting: readonly Suspicion[] = [];
   /** The rules of which a finding was not reported in this test. */
-  #withheld = new Map<BookRuleId, Hindrance>();
+  #withheld = new Map<BookRuleId, UncheckedReason>();
   /** The rule, node and certainty of each finding of this test that can replace another one. */
   #reported = new Set<string>();
   /** The detectors for which this test has ended in the way that they explain. */
   #explaining: readonly ObservedDetector[] = [];
   #earlierTests = noCoverage;
 
-  constructor(onFinding: (finding: Finding) => void, logOf: LogOf, rules = observedDetectors) {
+  constructor(
+    onFinding: (finding: Finding) => void,
+    logOf: NodeLogLookup,
+    rules = observedDetectors,
+  ) {
     this.#rules = rules;
     this.#onFinding = onFinding;
     this.#logOf = logOf;
@@ -273,7 +277,7 @@ export class ObservedChecker {
     this.#withheld = new Map();
     this.#reported = new Set();
     this.#explaining = [];
-    this.#exercise = new ExerciseCounter();
+    this.#exercise = new ActivityCounter();
     this.#cluster = new ObservedCluster(this.#logOf);
     this.#watchers = this.#watch();
   }
@@ -303,15 +307,15 @@ export class ObservedChecker {
     for (const suspicion of suspicions) {
       const { finding, rule, needs, excuses, until, yields } = suspicion;
       if (yields?.to.some((other) => this.#reported.has(keyOf(other, finding)))) continue;
-      const ruling = this.#assumptionTracker.ruling(needs, excuses);
+      const decision = this.#assumptionTracker.decision(needs, excuses);
       if (now < (yields?.until ?? 0)) this.#waiting = [...this.#waiting, suspicion];
-      else if (ruling.kind === "error") {
+      else if (decision.kind === "error") {
         if (yields === undefined) this.#reported.add(keyOf(rule, finding));
         this.#onFinding(finding);
-      } else if (ruling.kind === "notJudged") this.#withheld.set(rule, ruling.hindrance);
+      } else if (decision.kind === "notJudged") this.#withheld.set(rule, decision.uncheckedReason);
       else if (now < until) this.#waiting = [...this.#waiting, suspicion];
       else {
-        const hint = withRemark(finding, guessesRemark(ruling.guesses));
+        const hint = withRemark(finding, guessesRemark(decision.guesses));
         this.#onFinding({ ...hint, certainty: "likely" });
       }
     }
@@ -335,22 +339,22 @@ export class ObservedChecker {
     const isSurelyIdle =
       lacking.some((occasion) => plainOccasions.includes(occasion)) ||
       (needs.ending !== undefined && !this.#explaining.includes(rule));
-    const hindrance =
-      (isSurelyIdle ? undefined : this.#hindranceOf(rule)) ?? this.#assumptionTracker.cut;
-    if (hindrance === undefined) {
+    const uncheckedReason =
+      (isSurelyIdle ? undefined : this.#uncheckedReasonOf(rule)) ?? this.#assumptionTracker.cut;
+    if (uncheckedReason === undefined) {
       return isSurelyIdle || lacking.length > 0 ? { idle: [id] } : { judged: [id] };
     }
-    const { text, advice, since, about } = hindrance;
+    const { text, advice, since, about } = uncheckedReason;
     const more = { ...(advice && { advice }), ...(since && { since }), ...(about && { about }) };
     return { unjudged: [{ text, ...more, rules: [id] }] };
   }
 
-  #hindranceOf({ id, needs }: ObservedDetector): Hindrance | undefined {
-    const ruling = this.#assumptionTracker.ruling(
+  #uncheckedReasonOf({ id, needs }: ObservedDetector): UncheckedReason | undefined {
+    const decision = this.#assumptionTracker.decision(
       needs,
       this.#assumptionTracker.excuses(needs, null),
     );
-    if (ruling.kind === "notJudged") return ruling.hindrance;
+    if (decision.kind === "notJudged") return decision.uncheckedReason;
     const isForeign = this.#cluster.audit.isForeign && needs.assumptions.includes("entries");
     const leftOut = this.#withheld.get(id) ?? this.#assumptionTracker.leftOut(needs);
     return leftOut ?? (isForeign ? foreignLogs : undefined);
@@ -372,5 +376,5 @@ function findingOf({ id }: ObservedDetector, seen: ObservedFinding, at: TraceEve
   const method = call === null ? {} : { method: call.method };
   const blame = { because: proof, ...method, ...(node !== undefined && { node }) };
   const words = { ...formatObservedFinding(seen), ...(panic !== undefined && { panic }) };
-  return { ...cite("observed", id), certainty, ...words, at, ...blame };
+  return { ...citeRule("observed", id), certainty, ...words, at, ...blame };
 }

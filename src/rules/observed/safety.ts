@@ -1,6 +1,6 @@
 import type { RuleFoundIn } from "../book.ts";
 import type { Finding } from "../finding.ts";
-import type { Hindrance } from "../verdict.ts";
+import type { UncheckedReason } from "../verdict.ts";
 
 /**
  * True for a rule that a correct Raft keeps however the network loses, delays and reorders its messages. The
@@ -78,6 +78,6 @@ export function isAboutSafety({ rule }: Pick<Finding, "rule">): boolean {
 }
 
 /** Why the other rules are not checked. */
-export const harshFaults: Hindrance = {
+export const harshFaultsUncheckedReason: UncheckedReason = {
   text: "The rules about progress are not checked for a seed with harsh faults.",
 };

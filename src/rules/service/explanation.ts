@@ -1,6 +1,6 @@
 import type { FindingParts } from "../finding.ts";
 import type { RuleFoundIn } from "../book.ts";
-import type { CodeExit, RequestAttempt, ServiceRequest } from "./history.ts";
+import type { RequestAttempt, ReturnLocation, ServiceRequest } from "./history.ts";
 
 /** Why the tester has rejected a service, in terms of its requests. */
 export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" | "advice"> {
@@ -14,9 +14,9 @@ export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" 
   /** The requests whose histories show it. */
   readonly requests: readonly ServiceRequest[];
   /** The attempt that has given the wrong response, or that waits. */
-  readonly tried: RequestAttempt | undefined;
+  readonly attempt: RequestAttempt | undefined;
   /** Where the wrong response was given. */
-  readonly exit?: CodeExit | undefined;
+  readonly exit?: ReturnLocation | undefined;
   /** True if the servers have answered rightly, and the clerk has made the mistake. */
   readonly isOfClerk?: true;
   /** The goroutine that waits. */

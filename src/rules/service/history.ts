@@ -28,12 +28,12 @@ export interface ServiceRequest {
     readonly time: Millis;
     readonly order: number;
     readonly values: readonly string[];
-    readonly exit: CodeExit;
+    readonly exit: ReturnLocation;
   };
 }
 
 /** The line at which a function has returned. */
-export interface CodeExit {
+export interface ReturnLocation {
   readonly file: string;
   readonly line: number;
   /** Only in virtual time: the number of the last statement that had begun. */
@@ -59,7 +59,7 @@ export interface RequestAttempt {
   /** The handler has returned. */
   reply?: { readonly time: Millis; readonly fields: string };
   /** The first function that has returned for this attempt: `Submit`, or else the handler. */
-  exit?: CodeExit;
+  exit?: ReturnLocation;
   /** The caller has got the reply, or has learnt that none will come. */
   returned?: { readonly time: Millis; readonly isOk: boolean };
   /** Its last event in the trace, as a number of events. The trace has only one group. */
@@ -86,10 +86,10 @@ export interface ServiceGroup {
   /** The last indexes of the snapshots that its services have made. */
   readonly snapshots: Set<LogIndex>;
   /** When a node has moved to a newer term, or has changed its role. */
-  readonly turns: RoleTurn[];
+  readonly turns: ServerRoleChange[];
 }
 
-export interface RoleTurn {
+export interface ServerRoleChange {
   readonly node: number;
   readonly time: Millis;
   readonly term: Term;

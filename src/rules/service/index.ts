@@ -2,11 +2,11 @@
 // checks a test that has passed.
 
 export type { ServiceExplanation } from "./explanation.ts";
-export { entryFateOf } from "./fate.ts";
+export { entryOutcomeOf } from "./entry-outcome.ts";
 export type {
-  CodeExit,
   ProposedEntry,
   RequestAttempt,
+  ReturnLocation,
   ServerLife,
   ServiceGroup,
   ServiceHistory,
@@ -14,5 +14,5 @@ export type {
 } from "./history.ts";
 export { servingGroupsText } from "./serving-groups.ts";
 export { hasReturned, requestHistoryOf } from "./request-history.ts";
-export { waitingCallIn } from "./waiting-call.ts";
+export { explainWaitingCall } from "./waiting-call.ts";
 export { explainMinorityResponse, explainWrongResponse } from "./wrong-response.ts";

@@ -1,6 +1,6 @@
 import {
   checkHistory,
-  versionedViolation,
+  findVersionedViolation,
   type Operation,
   type VersionedOperation,
 } from "../linearizability/index.ts";
@@ -10,7 +10,7 @@ import type { ServiceRequest } from "./history.ts";
 const budget = { steps: 1_000_000 };
 
 /** The fewest requests that we find whose responses cannot all be true, in the order of their calls. */
-export function contradictionIn(
+export function findContradictingRequests(
   requests: readonly ServiceRequest[],
 ): readonly ServiceRequest[] | undefined {
   const keyed = requests.filter(({ clerk, method, response }) => {
@@ -59,7 +59,7 @@ function versionedPart(requests: readonly ServiceRequest[]) {
     if (operation === undefined) return [request];
     origins.set(operation, request);
   }
-  return versionedViolation([...origins.keys()], budget)?.flatMap(
+  return findVersionedViolation([...origins.keys()], budget)?.flatMap(
     (each) => origins.get(each) ?? [],
   );
 }

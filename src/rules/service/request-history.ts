@@ -1,7 +1,7 @@
 import type { Millis } from "../../raft/index.ts";
 import type { RequestHistory } from "../diagnosis.ts";
 import { truncateMiddle } from "../linearizability/index.ts";
-import { appliedTimeOf, entryFateOf, lastAnsweredAttempt, stepDownOf } from "./fate.ts";
+import { appliedTimeOf, entryOutcomeOf, lastAnsweredAttempt, stepDownOf } from "./entry-outcome.ts";
 import type { ProposedEntry, RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 
 /** Of the attempts that became entries, a history lists the first ones and the last. */
@@ -13,15 +13,15 @@ const slowReply: Millis = 100;
 /** What has become of a request until the test failed. Attempts that became no entry are only counted. */
 export function requestHistoryOf(request: ServiceRequest, history: ServiceHistory): RequestHistory {
   const { time, response, omitted } = request;
-  const attempts = request.attempts.filter((tried) => tried.time <= history.end);
+  const attempts = request.attempts.filter((attempt) => attempt.time <= history.end);
   const last = (hasReturned(request, history) && lastAnsweredAttempt(request)) || attempts.at(-1);
-  const proposing = attempts.filter((tried) => tried.entries.length > 0 && tried !== last);
+  const proposing = attempts.filter((attempt) => attempt.entries.length > 0 && attempt !== last);
   const first = new Set(proposing.slice(0, maxAttempts - 1));
-  const listed = attempts.filter((tried) => first.has(tried) || tried === last);
-  const steps = listed.map((tried) => {
-    const number = attempts.length + omitted > 1 ? `try ${tried.number} ` : "";
-    const text = `${number}at ${testTimeText(tried.time)}: ${attemptText(tried, history)}`;
-    return { text, ...(tried.seq !== undefined && { seq: tried.seq }) };
+  const listed = attempts.filter((attempt) => first.has(attempt) || attempt === last);
+  const steps = listed.map((attempt) => {
+    const number = attempts.length + omitted > 1 ? `try ${attempt.number} ` : "";
+    const text = `${number}at ${testTimeText(attempt.time)}: ${attemptText(attempt, history)}`;
+    return { text, ...(attempt.seq !== undefined && { seq: attempt.seq }) };
   });
   const others = attempts.length + omitted - listed.length;
   if (others > 0)
@@ -49,32 +49,32 @@ function othersText(count: number, haveEntries: boolean): string {
     : `no entry is known for ${count} other tries`;
 }
 
-function attemptText(tried: RequestAttempt, history: ServiceHistory): string {
-  const node = serverText(tried);
-  if (tried.life === undefined) return `it did not reach ${node}`;
-  const entries = tried.entries.map((entry) => entryText(entry, tried, history.end));
-  const none = isWithoutEntry(tried, history) ? "got it, and made no entry" : "got it";
-  return `${node} ${entries.join(", and ") || none}; ${replyText(tried, history.end)}`;
+function attemptText(attempt: RequestAttempt, history: ServiceHistory): string {
+  const node = serverText(attempt);
+  if (attempt.life === undefined) return `it did not reach ${node}`;
+  const entries = attempt.entries.map((entry) => entryText(entry, attempt, history.end));
+  const none = isWithoutEntry(attempt, history) ? "got it, and made no entry" : "got it";
+  return `${node} ${entries.join(", and ") || none}; ${replyText(attempt, history.end)}`;
 }
 
 /** Whether the attempt has surely become no entry. */
-export function isWithoutEntry(tried: RequestAttempt, { hasStarts }: ServiceHistory): boolean {
-  return hasStarts && tried.entries.length === 0 && tried.mayHaveEntry !== true;
+export function isWithoutEntry(attempt: RequestAttempt, { hasStarts }: ServiceHistory): boolean {
+  return hasStarts && attempt.entries.length === 0 && attempt.mayHaveEntry !== true;
 }
 
-function entryText(entry: ProposedEntry, tried: RequestAttempt, end: Millis): string {
+function entryText(entry: ProposedEntry, attempt: RequestAttempt, end: Millis): string {
   const made = `${entry.isSure ? "" : "probably "}made it entry ${entry.index} in term ${entry.term}`;
-  const fate = entryFateOf(entry, tried.group);
-  if (fate === "unknown") return made;
-  if (fate === "committed") {
+  const outcome = entryOutcomeOf(entry, attempt.group);
+  if (outcome === "unknown") return made;
+  if (outcome === "committed") {
     // The time matters only if the response has not followed from it.
-    const applied = appliedTimeOf(tried, entry.index) ?? Infinity;
-    const isTold = applied <= end && (tried.reply?.time ?? -1) < applied;
+    const applied = appliedTimeOf(attempt, entry.index) ?? Infinity;
+    const isTold = applied <= end && (attempt.reply?.time ?? -1) < applied;
     return `${made}, which was committed${isTold ? `, and applied there at ${testTimeText(applied)}` : ""}`;
   }
-  const { time = Infinity } = stepDownOf(tried, entry) ?? {};
+  const { time = Infinity } = stepDownOf(attempt, entry) ?? {};
   const down = time <= end ? `; the node stepped down at ${testTimeText(time)}` : "";
-  return `${made}, which was ${fate === "open" ? "not committed" : "replaced"}${down}`;
+  return `${made}, which was ${outcome === "open" ? "not committed" : "replaced"}${down}`;
 }
 
 function replyText({ time, reply, returned, life }: RequestAttempt, end: Millis): string {

@@ -1,4 +1,4 @@
-import { lastAnsweredAttempt } from "./fate.ts";
+import { lastAnsweredAttempt } from "./entry-outcome.ts";
 import type { RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 import { quotedValue, testTimeText } from "./request-history.ts";
 
@@ -19,8 +19,8 @@ export function servingGroupsText(
     .filter(({ group }) => group.name !== "")
     .toSorted((one, other) => replyTime(one) - replyTime(other))
     .filter(({ group }, at, all) => group.name !== all[at - 1]?.group.name);
-  const turns = firsts.slice(-maxGroups).map((tried) => {
-    return `group ${tried.group.name} from ${testTimeText(replyTime(tried))}`;
+  const turns = firsts.slice(-maxGroups).map((attempt) => {
+    return `group ${attempt.group.name} from ${testTimeText(replyTime(attempt))}`;
   });
   return turns.length === 0
     ? undefined

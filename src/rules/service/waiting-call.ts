@@ -1,6 +1,6 @@
 import type { Millis } from "../../raft/index.ts";
 import type { ServiceExplanation } from "./explanation.ts";
-import { appliedTimeOf, committedEntriesOf, entryFateOf, stepDownOf } from "./fate.ts";
+import { appliedTimeOf, committedEntriesOf, entryOutcomeOf, stepDownOf } from "./entry-outcome.ts";
 import type { RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 import { hasReturned, requestText, serverText, testTimeText } from "./request-history.ts";
 
@@ -22,7 +22,7 @@ type Reason = Pick<ServiceExplanation, "fact" | "perhaps" | "advice" | "waitsFor
  * The tester has waited in vain. `awaitsShutdown` is true if it waits for the calls on nodes that it has shut down.
  * Undefined if no call waits.
  */
-export function waitingCallIn(
+export function explainWaitingCall(
   history: ServiceHistory,
   awaitsShutdown: boolean,
 ): ServiceExplanation | undefined {
@@ -36,11 +36,11 @@ export function waitingCallIn(
       const isOpen = Math.min(reply?.time ?? Infinity, returned?.time ?? Infinity) > end;
       return life !== undefined && isHeard && isOpen && time <= end - timeoutMillis;
     });
-    const [tried] = waiting;
-    const reason = tried ? reasonOfHandler(tried, end) : reasonOfClerk(request, end);
+    const [attempt] = waiting;
+    const reason = attempt ? reasonOfHandler(attempt, end) : reasonOfClerk(request, end);
     if (reason === undefined) return [];
-    const goroutine = tried?.goroutine ?? request.goroutine;
-    return [{ ...reason, request, tried: tried ?? request.attempts.at(-1), goroutine }];
+    const goroutine = attempt?.goroutine ?? request.goroutine;
+    return [{ ...reason, request, attempt: attempt ?? request.attempts.at(-1), goroutine }];
   });
   const [first] = found.toSorted((one, other) => one.rank - other.rank);
   if (first === undefined) return undefined;
@@ -55,22 +55,22 @@ export function waitingCallIn(
   };
 }
 
-function reasonOfHandler(tried: RequestAttempt, end: Millis): Reason {
-  const waits = `still waits at ${serverText(tried)}`;
-  const { until = Infinity } = tried.life ?? {};
+function reasonOfHandler(attempt: RequestAttempt, end: Millis): Reason {
+  const waits = `still waits at ${serverText(attempt)}`;
+  const { until = Infinity } = attempt.life ?? {};
   if (until <= end) {
     const advice =
       "After Kill, Raft closes applyCh, and the service must then end all calls that wait";
     return { rank: 3, fact: `${waits}, which was shut down at ${testTimeText(until)}`, advice };
   }
-  const entry = tried.entries.at(-1);
+  const entry = attempt.entries.at(-1);
   if (entry === undefined) return { rank: 4, fact: `${waits}, and no entry is known for it` };
   const its = `its ${entry.isSure ? "" : "probable "}entry ${entry.index}`;
-  const [fate, applied = Infinity] = [
-    entryFateOf(entry, tried.group),
-    appliedTimeOf(tried, entry.index),
+  const [outcome, applied = Infinity] = [
+    entryOutcomeOf(entry, attempt.group),
+    appliedTimeOf(attempt, entry.index),
   ];
-  if (applied <= end - timeoutMillis && tried.life?.applied.has(entry.index) !== true) {
+  if (applied <= end - timeoutMillis && attempt.life?.applied.has(entry.index) !== true) {
     const advice = "A call must also end if a snapshot takes the place of its entry";
     return {
       rank: 1,
@@ -78,20 +78,20 @@ function reasonOfHandler(tried: RequestAttempt, end: Millis): Reason {
       advice,
     };
   }
-  if (applied <= end - timeoutMillis && fate === "committed") {
+  if (applied <= end - timeoutMillis && outcome === "committed") {
     const fact = `${waits}, although the service there got ${its} from applyCh at ${testTimeText(applied)}`;
-    return { rank: 0, fact, perhaps: appliedCausesOf(tried, entry.index) };
+    return { rank: 0, fact, perhaps: appliedCausesOf(attempt, entry.index) };
   }
   const advice = "A call must end when its node is no longer the leader of that term";
-  if (applied <= end - timeoutMillis && fate === "replaced") {
+  if (applied <= end - timeoutMillis && outcome === "replaced") {
     return {
       rank: 1,
       fact: `${waits}, although another leader's entry replaced ${its} at ${testTimeText(applied)}`,
       advice,
     };
   }
-  const { time = Infinity } = stepDownOf(tried, entry) ?? {};
-  if (time <= end - timeoutMillis && fate !== "committed") {
+  const { time = Infinity } = stepDownOf(attempt, entry) ?? {};
+  if (time <= end - timeoutMillis && outcome !== "committed") {
     const fact = `${waits}, which lost its leadership at ${testTimeText(time)}, before ${its} was committed`;
     return { rank: 2, fact, advice };
   }
@@ -101,7 +101,7 @@ function reasonOfHandler(tried: RequestAttempt, end: Millis): Reason {
     replaced: "was replaced on other nodes",
     unknown: "was not seen on applyCh",
   };
-  return { rank: 6, fact: `${waits}: ${its} ${state[fate]}`, waitsForRaft: true };
+  return { rank: 6, fact: `${waits}: ${its} ${state[outcome]}`, waitsForRaft: true };
 }
 
 function appliedCausesOf({ life }: RequestAttempt, index: number): readonly string[] {

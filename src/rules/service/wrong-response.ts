@@ -2,12 +2,12 @@ import type { ServiceExplanation } from "./explanation.ts";
 import {
   appliedTimeOf,
   committedEntriesOf,
-  entryFateOf,
+  entryOutcomeOf,
   lastAnsweredAttempt,
-  type TriedEntry,
-} from "./fate.ts";
+  type AttemptedEntry,
+} from "./entry-outcome.ts";
 import type { RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
-import { contradictionIn } from "./operations.ts";
+import { findContradictingRequests } from "./operations.ts";
 import {
   formatRequestWithResponse,
   hasReturned,
@@ -26,7 +26,7 @@ const list = new Intl.ListFormat("en-GB");
 
 /** The tester has rejected a history or a value. Undefined if we find no requests that contradict each other. */
 export function explainWrongResponse(history: ServiceHistory): ServiceExplanation | undefined {
-  const part = contradictionIn(history.requests) ?? [];
+  const part = findContradictingRequests(history.requests) ?? [];
   const answered = part.filter(({ response }) => response !== undefined);
   const last = answered.toSorted((one, other) => responseOrder(one) - responseOrder(other)).at(-1);
   if (last === undefined) return undefined;
@@ -57,11 +57,11 @@ function responseOrder({ response }: ServiceRequest): number {
 }
 
 function responseOf(wrong: ServiceRequest) {
-  const tried = lastAnsweredAttempt(wrong);
+  const attempt = lastAnsweredAttempt(wrong);
   return {
     rule: "answers-are-linearizable",
-    tried,
-    exit: tried?.exit ?? wrong.response?.exit,
+    attempt,
+    exit: attempt?.exit ?? wrong.response?.exit,
   } as const;
 }
 
@@ -80,12 +80,12 @@ function contradictionText(part: Part, wrong: ServiceRequest): string {
 /** Since 2025 a server keeps no table of duplicates. It refuses a Put that is sent again, and the clerk must know. */
 function retriedPut(part: Part): Insight | undefined {
   for (const wrong of part.filter(({ response }) => response?.values[0] === "ErrVersion")) {
-    const tried = lastAnsweredAttempt(wrong);
-    const earlier = committedEntriesOf(wrong).find((each) => each.tried !== tried);
-    if (wrong.method !== "Put" || earlier === undefined || tried === undefined) continue;
+    const attempt = lastAnsweredAttempt(wrong);
+    const earlier = committedEntriesOf(wrong).find((each) => each.attempt !== attempt);
+    if (wrong.method !== "Put" || earlier === undefined || attempt === undefined) continue;
     return {
       wrong,
-      cause: `try ${earlier.tried.number} of this Put was committed as ${entriesText([earlier])}, and the clerk got the answer to try ${tried.number}`,
+      cause: `try ${earlier.attempt.number} of this Put was committed as ${entriesText([earlier])}, and the clerk got the answer to try ${attempt.number}`,
       advice:
         "After an attempt that may have taken effect, the clerk must turn ErrVersion into ErrMaybe",
       exit: wrong.response?.exit,
@@ -114,12 +114,12 @@ function repeatedWrite(part: Part, wrong: ServiceRequest): Insight | undefined {
   return put && { wrong, ...repetitionOf(put, lastAnsweredAttempt(wrong)) };
 }
 
-function hasWriteBetween([first, ...later]: readonly TriedEntry[], part: Part): boolean {
+function hasWriteBetween([first, ...later]: readonly AttemptedEntry[], part: Part): boolean {
   const last = later.at(-1);
   if (first === undefined || last === undefined) return false;
   const writes = part.filter(({ method }) => method !== "Get").flatMap(committedEntriesOf);
-  return writes.some(({ entry, tried }) => {
-    const isInGroup = tried.group === first.tried.group && tried.group === last.tried.group;
+  return writes.some(({ entry, attempt }) => {
+    const isInGroup = attempt.group === first.attempt.group && attempt.group === last.attempt.group;
     return isInGroup && first.entry.index < entry.index && entry.index < last.entry.index;
   });
 }
@@ -136,8 +136,9 @@ function repetitionOf(write: ServiceRequest, reader: RequestAttempt | undefined)
   }
   const became = `that one ${write.method} became ${entriesText(entries)}`;
   // The groups differ only if the key has moved, and we do not check how it moves.
-  if (entries.some(({ tried }) => tried.group !== first.tried.group)) return { cause: became };
-  if (entries.some(({ tried }) => tried.fields() !== first.tried.fields())) {
+  if (entries.some(({ attempt }) => attempt.group !== first.attempt.group))
+    return { cause: became };
+  if (entries.some(({ attempt }) => attempt.fields() !== first.attempt.fields())) {
     const advice =
       "Its tries have different fields, so check that a retry keeps the number of its request";
     return { cause: became, advice, job: "apply" };
@@ -166,9 +167,9 @@ function unbackedResponse(
   history: ServiceHistory,
 ): Insight | undefined {
   const reader = lastAnsweredAttempt(last);
-  const lags = part.flatMap(committedEntriesOf).some(({ entry, tried }) => {
+  const lags = part.flatMap(committedEntriesOf).some(({ entry, attempt }) => {
     const applied = reader && appliedTimeOf(reader, entry.index);
-    return tried.group === reader?.group && (applied ?? Infinity) > (reader.reply?.time ?? 0);
+    return attempt.group === reader?.group && (applied ?? Infinity) > (reader.reply?.time ?? 0);
   });
   // A right service may read without the log, so a Get is a suspect only if its node lags behind.
   const writes = part.filter(({ method }) => method !== "Get");
@@ -184,24 +185,27 @@ function unbackedResponse(
 /** Says why the response to a request has no committed entry behind it; undefined if it has one, or may have. */
 function unbacked(request: ServiceRequest, history: ServiceHistory) {
   const { method, attempts, response } = request;
-  const tried = lastAnsweredAttempt(request);
-  if (response === undefined || tried?.reply === undefined) return undefined;
-  const [node, entry] = [serverText(tried), tried.entries.at(-1)];
+  const attempt = lastAnsweredAttempt(request);
+  if (response === undefined || attempt?.reply === undefined) return undefined;
+  const [node, entry] = [serverText(attempt), attempt.entries.at(-1)];
   if (entry === undefined) {
     // A right service answers a retry from its table of duplicates, if an earlier attempt is committed.
     const isLost = (each: RequestAttempt) =>
       isWithoutEntry(each, history) ||
       (each.entries.length > 0 &&
-        each.entries.every((own) => ["open", "replaced"].includes(entryFateOf(own, each.group))));
-    if (!isWithoutEntry(tried, history) || !attempts.every(isLost)) return undefined;
+        each.entries.every((own) =>
+          ["open", "replaced"].includes(entryOutcomeOf(own, each.group)),
+        ));
+    if (!isWithoutEntry(attempt, history) || !attempts.every(isLost)) return undefined;
     const cause = `${node} answered this ${method}, but it became no ${attempts.some(({ entries }) => entries.length > 0) ? "committed " : ""}entry`;
     const advice =
       "A leader may be cut off without knowing it, so a read needs the log or a majority, too";
     return { cause, ...(method === "Get" && { advice }) };
   }
-  const fate = entryFateOf(entry, tried.group);
-  const isEarly = (appliedTimeOf(tried, entry.index) ?? Infinity) > tried.reply.time;
-  if (!entry.isSure || fate === "unknown" || (fate === "committed" && !isEarly)) return undefined;
+  const outcome = entryOutcomeOf(entry, attempt.group);
+  const isEarly = (appliedTimeOf(attempt, entry.index) ?? Infinity) > attempt.reply.time;
+  if (!entry.isSure || outcome === "unknown" || (outcome === "committed" && !isEarly))
+    return undefined;
   if (isEarly)
     return {
       cause: `${node} answered this ${method} before it had applied its entry ${entry.index}`,
@@ -220,7 +224,7 @@ function forgottenWrite(part: Part, wrong: ServiceRequest): Insight | undefined 
   const covered = part
     .filter((each) => each !== wrong)
     .flatMap(committedEntriesOf)
-    .filter(({ entry, tried }) => tried.group === reader.group && entry.index <= load.index);
+    .filter(({ entry, attempt }) => attempt.group === reader.group && entry.index <= load.index);
   if (covered.length === 0) return undefined;
   const loaded = `at ${testTimeText(load.time)}, ${serverText(reader)} loaded a snapshot that covers ${entriesText(covered)}`;
   return {
@@ -230,10 +234,10 @@ function forgottenWrite(part: Part, wrong: ServiceRequest): Insight | undefined 
   };
 }
 
-function entriesText(entries: readonly TriedEntry[]): string {
-  const isSpread = entries.some(({ tried }) => tried.group !== entries[0]?.tried.group);
-  const names = entries.map(({ entry, tried }) => {
-    return `${entry.index}${isSpread ? ` of group ${tried.group.name}` : ""}`;
+function entriesText(entries: readonly AttemptedEntry[]): string {
+  const isSpread = entries.some(({ attempt }) => attempt.group !== entries[0]?.attempt.group);
+  const names = entries.map(({ entry, attempt }) => {
+    return `${entry.index}${isSpread ? ` of group ${attempt.group.name}` : ""}`;
   });
   const doubt = entries.every(({ entry }) => entry.isSure) ? "" : " (judging by its key and value)";
   return `${entries.length === 1 ? "entry" : "entries"} ${list.format(names)}${doubt}`;

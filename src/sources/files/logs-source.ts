@@ -1,4 +1,4 @@
-import { observedKinds } from "../../rules/checks/index.ts";
+import { observedEventKinds } from "../../rules/checks/index.ts";
 import { feedEvents, inSteps, type RunSource } from "../../run/index.ts";
 import type { LabLog, LineForm } from "../logs/index.ts";
 import { runIn, type LoggedRun } from "./logged-run.ts";
@@ -20,7 +20,7 @@ export function logsSource({ name, logs, forms, logFiles }: LogsTask): RunSource
   return {
     description: {
       about: { kind: "logs", name },
-      recorded: observedKinds,
+      recorded: observedEventKinds,
       file: { name, problem: null },
       ...(logFiles && { logFiles }),
     },

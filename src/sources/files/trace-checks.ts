@@ -1,7 +1,7 @@
 import {
   Checker,
   checks,
-  logKinds,
+  logEventKinds,
   type Check,
   type EventKind,
   type RuleVerdict,
@@ -145,7 +145,7 @@ function recordedIn({ nodeOutputs, logs }: FolderView): ReadonlySet<EventKind> {
     nodeOutputs.length >= logs.length &&
     nodeOutputs.every(({ lines }) => lines.lines.some(({ term }) => term !== null));
   return new Set([
-    ...(logs.length > 0 ? logKinds : []),
+    ...(logs.length > 0 ? logEventKinds : []),
     ...(haveTerms ? (["started", "roleChanged", "committed"] as const) : []),
   ]);
 }

@@ -1,4 +1,4 @@
-import { observedKinds } from "../../rules/checks/index.ts";
+import { observedEventKinds } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { RunInput, RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
@@ -38,7 +38,7 @@ export function oneRunSource(
 export function recordingDescription(group: string | undefined): RunSource["description"] {
   return {
     about: { kind: "recording", test: "" },
-    recorded: observedKinds,
+    recorded: observedEventKinds,
     date: Date.now(),
     verdict: { outcome: null },
     ...(group !== undefined && { group }),

@@ -1,4 +1,4 @@
-import { shortTest } from "../../rules/lab-check/index.ts";
+import { shortTestName } from "../../rules/lab-check/index.ts";
 import { isHeartbeatExcess } from "../../rules/observed/index.ts";
 import type { RunInput, RunSource } from "../../run/index.ts";
 import { Builds } from "./running/builds.ts";
@@ -136,7 +136,7 @@ class VirtualRun {
       const { seed } = aim;
       const isShort = seed.script !== undefined && program.short?.kind === "built";
       const [test, other] = isShort
-        ? [shortTest]
+        ? [shortTestName]
         : tests.filter((each) => each === (seed.test ?? each));
       if (test === undefined || other !== undefined) return { kind: "whichTest", tests };
       if (ofMemory.includes(test)) return this.#forMemory([test]);

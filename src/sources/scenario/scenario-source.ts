@@ -1,4 +1,4 @@
-import { cite, type Finding } from "../../rules/index.ts";
+import { citeRule, type Finding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
 import { feedEvents, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
@@ -94,7 +94,7 @@ function findingsOf(
 ): readonly Finding<TraceEvent | number>[] {
   const lines = text.split("\n");
   const failures = outcome.failures.map(({ line, text: details, events }): Finding<number> => ({
-    ...cite("scenario", "scenario"),
+    ...citeRule("scenario", "scenario"),
     certainty: "proved",
     text: `Line ${line}: “${lines[line - 1]?.trim() ?? ""}”.`,
     details,

@@ -1,4 +1,4 @@
-import { cite, type Certainty } from "../../rules/index.ts";
+import { citeRule, type Certainty } from "../../rules/index.ts";
 import { byStart, type TextRange } from "./location.ts";
 import { problemLimit, explainedFact, type Problem, type Severity } from "./problem.ts";
 
@@ -78,7 +78,7 @@ function problemOf(
   { range, fact, explanation, because = [] }: Details,
 ): Problem {
   return {
-    ...cite("files", rule),
+    ...citeRule("files", rule),
     severity,
     certainty,
     ...explainedFact(fact, explanation),

@@ -1,5 +1,5 @@
 import type { Term } from "../../raft/index.ts";
-import { Highest, type Call, type Request } from "../../rules/observed/index.ts";
+import { MaxByKey, type Call, type Request } from "../../rules/observed/index.ts";
 
 /** Why a node must refuse a request. */
 export type RefusalReason = "olderTerm" | "hasVoted" | "noMatch";
@@ -17,7 +17,7 @@ export class ReplyPredictor {
   /** By form, node and term: whether the node is a candidate there, or has only been asked. */
   readonly #ballots = new Map<string, "candidate" | "asked">();
   /** By node and term: the last index of that term that the node may hold. */
-  readonly #held = new Highest<string>();
+  readonly #held = new MaxByKey<string>();
   /** The nodes whose logs may have entries, and those whose logs we cannot follow. */
   readonly #filled = new Set<number>();
   readonly #unknown = new Set<number>();

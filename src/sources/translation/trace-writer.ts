@@ -1,5 +1,5 @@
 import { invariant, unreachable, type Millis, type NodeId } from "../../raft/index.ts";
-import type { NodeNumber, ReadVariables } from "../../rules/observed/index.ts";
+import type { NodeNumber, ObservedVariables } from "../../rules/observed/index.ts";
 import {
   recogniseVariables,
   variablesAfter,
@@ -22,7 +22,7 @@ const tester = "tester";
 /** How long we assume that a message takes, if we do not know yet when it arrives. */
 const defaultDelayMillis: Millis = 50;
 
-type OnRead = (node: NodeNumber, variables: ReadVariables, at: TraceEvent) => void;
+type OnRead = (node: NodeNumber, variables: ObservedVariables, at: TraceEvent) => void;
 
 /** Turns the facts about a student's cluster into the events of a trace. */
 export class TraceWriter {

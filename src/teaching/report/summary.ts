@@ -1,4 +1,4 @@
-import { hasRaftosViolation, raftosExcuse } from "../../rules/index.ts";
+import { hasRaftosViolation, raftosViolationNotice } from "../../rules/index.ts";
 import type { RunOrigin } from "../../trace/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
@@ -27,7 +27,7 @@ export function summaryOf(
     ...entryTexts(details, format),
     ...ruleTexts(details, hasRaftosViolation(about, details.history.findings), format),
     ...(details.gaps > 0 ? [format.t("A part of the cluster's history is missing.")] : []),
-    ...(missing.every((each) => each === raftosExcuse)
+    ...(missing.every((each) => each === raftosViolationNotice)
       ? []
       : [format.t("Not everything could be checked.")]),
   ].join(" ");

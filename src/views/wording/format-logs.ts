@@ -1,4 +1,4 @@
-import type { LastLog, LastLogs } from "../../rules/index.ts";
+import type { FinalNodeLog, FinalNodeLogs } from "../../rules/index.ts";
 import type { Translate } from "./translate.ts";
 
 /** The logs at the end of a counterexample, with a row for each node and a column for each index. */
@@ -11,7 +11,7 @@ export interface FormattedLogs {
 const maxColumns = 7;
 const maxCommandLength = 12;
 
-export function formatLogs({ source, nodes }: LastLogs, t: Translate): FormattedLogs {
+export function formatLogs({ source, nodes }: FinalNodeLogs, t: Translate): FormattedLogs {
   const last = nodes.reduce((max, log) => Math.max(max, lastIndexIn(log)), 0);
   const first = firstShownIndex(nodes, last);
   const indexes = Array.from(
@@ -37,7 +37,7 @@ export function formatLogs({ source, nodes }: LastLogs, t: Translate): Formatted
 }
 
 /** A long log shows its end, unless two logs conflict before that. One column stands for what all have compacted. */
-function firstShownIndex(nodes: readonly LastLog[], last: number): number {
+function firstShownIndex(nodes: readonly FinalNodeLog[], last: number): number {
   const seen = new Map<number, string>();
   let first = last - maxColumns + 1;
   for (const { index, term, command } of nodes.flatMap(({ entries }) => entries)) {
@@ -49,11 +49,11 @@ function firstShownIndex(nodes: readonly LastLog[], last: number): number {
   return Math.max(1, first, compacted);
 }
 
-function lastIndexIn({ entries, snapshotIndex }: LastLog): number {
+function lastIndexIn({ entries, snapshotIndex }: FinalNodeLog): number {
   return entries.at(-1)?.index ?? snapshotIndex;
 }
 
-function cellText(log: LastLog, index: number, t: Translate): string {
+function cellText(log: FinalNodeLog, index: number, t: Translate): string {
   if (index <= log.snapshotIndex) return t("snapshot");
   const entry = log.entries.find((each) => each.index === index);
   if (entry === undefined) return index < lastIndexIn(log) ? "?" : "-";

@@ -1,5 +1,5 @@
 import type { Cause } from "../../rules/index.ts";
-import { harshFaults, type Coverage } from "../../rules/observed/index.ts";
+import { harshFaultsUncheckedReason, type Coverage } from "../../rules/observed/index.ts";
 import type { Translate } from "./translate.ts";
 import {
   exercisedIn,
@@ -46,7 +46,9 @@ export function recordingSummary(
     search === null
       ? verdictGapsIn(coverage, t)
       : [
-          ...verdictGapsIn(coverage, t).filter(({ text }) => text !== harshFaults.text),
+          ...verdictGapsIn(coverage, t).filter(
+            ({ text }) => text !== harshFaultsUncheckedReason.text,
+          ),
           ...searchGaps(search, t),
         ];
   return {

@@ -3,11 +3,11 @@ import { test } from "node:test";
 import { checks } from "../../../src/rules/checks/index.ts";
 import {
   book,
-  chapters,
-  cite,
+  citeRule,
   detailsOf,
   exportedFinding,
   importedFinding,
+  ruleChapters,
   rulesFoundIn,
   type ExportedFinding,
 } from "../../../src/rules/index.ts";
@@ -17,7 +17,7 @@ import { findingOf } from "../../support/findings.ts";
 const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
 
 test("every rule has an id, a claim and a consequence of its own", () => {
-  const ids = Object.values(chapters).flatMap((chapter) => Object.keys(chapter));
+  const ids = Object.values(ruleChapters).flatMap((chapter) => Object.keys(chapter));
   assert.deepEqual(Object.keys(book), ids);
   const rules = Object.values(book);
   assert.equal(new Set(rules.map(({ claim }) => claim)).size, ids.length);
@@ -42,7 +42,7 @@ test("a rule has one detector for each kind of evidence that the book names", ()
 test("raft-lab record prints the codes and sections that it was released with", () => {
   const printed = new Set(
     observedDetectors
-      .map(({ id }) => cite("observed", id))
+      .map(({ id }) => citeRule("observed", id))
       .map(({ code, section }) => `${code} ${section}`),
   );
   const released = [

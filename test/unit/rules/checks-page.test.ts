@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { chapters, type BookRule } from "../../../src/rules/index.ts";
+import { ruleChapters, type BookRule } from "../../../src/rules/index.ts";
 
 // The end of docs/checks.md is written from the book. UPDATE=1 writes it again.
 
@@ -13,7 +13,7 @@ const mark =
 test("docs/checks.md says of each rule what the book says", () => {
   const read = () => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
   const [head = ""] = read().split(mark);
-  const page = [head + mark, ...Object.entries(chapters).map(chapterText)].join("\n");
+  const page = [head + mark, ...Object.entries(ruleChapters).map(chapterText)].join("\n");
   if (process.env["UPDATE"] === "1") writeFileSync(path, page);
   assert.equal(read(), page, "UPDATE=1 writes the page again");
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { observedKinds } from "../../../src/rules/checks/index.ts";
-import { cite } from "../../../src/rules/index.ts";
+import { observedEventKinds } from "../../../src/rules/checks/index.ts";
+import { citeRule } from "../../../src/rules/index.ts";
 import { excerptOf } from "../../../src/run/history/index.ts";
 import { feedEvents, Run, stopped, type RunSource } from "../../../src/run/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
@@ -45,7 +45,7 @@ async function rulesBrokenIn(source: Partial<RunSource>): Promise<readonly unkno
 
 test("the checks run over the events of a source, as far as it records what they need", async () => {
   assert((await rulesBrokenIn({})).includes("leader-completeness"));
-  const description = { about: null, recorded: observedKinds };
+  const description = { about: null, recorded: observedEventKinds };
   assert(!(await rulesBrokenIn({ description })).includes("leader-completeness"));
 });
 
@@ -55,7 +55,7 @@ test("no check runs over a source that brings its own findings", async () => {
 
 test("a source can begin at a later moment, and name the events of a finding by number", async () => {
   const { events: later, ...beginning } = excerptOf(historyOf(events), 20, []);
-  const finding = { ...cite("scenario", "scenario"), certainty: "proved", text: "" } as const;
+  const finding = { ...citeRule("scenario", "scenario"), certainty: "proved", text: "" } as const;
   const run = runOf({
     bringsFindings: true,
     async feed(into, signal) {
@@ -88,7 +88,7 @@ test("an action that has not ended when its run ends is answered as stopped", as
 });
 
 test("a test whose source fails has ended without a verdict", async () => {
-  const description = { about: null, recorded: observedKinds, verdict: { outcome: null } };
+  const description = { about: null, recorded: observedEventKinds, verdict: { outcome: null } };
   const run = runOf({ description, feed: () => Promise.reject(new Error("no Go")) });
   const { source } = sessionOptionsOf(run);
   assert.deepEqual([source().state, source().verdict], ["running", { outcome: null }]);

@@ -1,10 +1,10 @@
 import {
-  areTestsSound,
-  isLabSound,
+  areTestsPassing,
+  isLabPassing,
+  labPartOfTest,
   labResultOf,
-  partOf,
-  restrictedTo,
-  serviceOfBug,
+  restrictCheckToTests,
+  serviceDiagnosisOfBug,
   testsWithoutResult,
   violationOfBug,
   type LabCheck,
@@ -38,7 +38,7 @@ export function isCheckPassed(
   { isOld = false, chosen }: CheckReportOptions,
 ): boolean {
   if (isOld) return false;
-  return chosen === undefined ? isLabSound(result) : areTestsSound(chosen, result);
+  return chosen === undefined ? isLabPassing(result) : areTestsPassing(chosen, result);
 }
 
 const oldSentence =
@@ -87,14 +87,14 @@ export function labResultText(
 function chosenResultOf(check: LabCheck, { chosen }: CheckReportOptions): LabCheckResult {
   const whole = labResultOf(check);
   if (chosen === undefined) return whole;
-  const result = labResultOf(restrictedTo(chosen, check));
+  const result = labResultOf(restrictCheckToTests(chosen, check));
   const parts = result.parts.flatMap((part) => {
     const isWhole = check.tests.every(
-      ({ name }) => partOf(name) !== part.name || chosen.includes(name),
+      ({ name }) => labPartOfTest(name) !== part.name || chosen.includes(name),
     );
     if (isWhole && part.name !== "") return [part];
     return part.tests.flatMap(({ name }) =>
-      labResultOf(restrictedTo([name], check)).parts.map((each) => ({ ...each, name })),
+      labResultOf(restrictCheckToTests([name], check)).parts.map((each) => ({ ...each, name })),
     );
   });
   // The other tests decide which parts the short tests leave out.
@@ -187,7 +187,7 @@ export function labResultJson(check: LabCheck, options: CheckReportOptions = {})
   return {
     sentence: isOld ? oldSentence : sentence,
     isBuilt: true,
-    isSound: !isOld && isLabSound(result),
+    isSound: !isOld && isLabPassing(result),
     isOld,
     chosen:
       chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(result, options) },
@@ -211,7 +211,7 @@ export function labResultJson(check: LabCheck, options: CheckReportOptions = {})
         seed,
         seconds,
         harm: violationOfBug(bug) ?? null,
-        service: serviceOfBug(bug) ?? null,
+        service: serviceDiagnosisOfBug(bug) ?? null,
       };
     }),
     verdicts: result.verdicts.map(({ kind, passed, before, failure: { seed } }, at) => {

@@ -5,7 +5,7 @@ import {
   type Finding,
   type SourceLocation,
 } from "../../../rules/index.ts";
-import { repeatsIn } from "../../../rules/observed/index.ts";
+import { groupRepeatedFindings } from "../../../rules/observed/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { RecordedTests, SearchCount } from "../../../sources/go-tests/index.ts";
 import { toTerminalSafeJson } from "../../../sources/text/index.ts";
@@ -80,7 +80,9 @@ export function listedFindings(
 ): readonly ListedFinding[] {
   const testOf = (finding: Finding): string => momentOf(finding, chapters).test;
   return [...new Set(findings.map(testOf))]
-    .flatMap((test) => repeatsIn(findings.filter((finding) => testOf(finding) === test)))
+    .flatMap((test) =>
+      groupRepeatedFindings(findings.filter((finding) => testOf(finding) === test)),
+    )
     .map(({ first, repeats }) => ({ ...findingJson(first, chapters), repeats }));
 }
 

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { labResultOf, shortTest } from "../../../rules/lab-check/index.ts";
+import { labResultOf, shortTestName } from "../../../rules/lab-check/index.ts";
 import {
   checkLab,
   testsInSource,
@@ -73,7 +73,7 @@ export async function runLabCheck(
 
 async function testsChosenBy(run: TestPattern, folder: string): Promise<readonly string[]> {
   const all = await testsInSource(folder);
-  const chosen = [...all, shortTest].filter((test) => run.matches(test));
+  const chosen = [...all, shortTestName].filter((test) => run.matches(test));
   if (chosen.length > 0) return chosen;
   throw new UsageError(`--run matches no test of this lab. Its first test is ${all[0]}`);
 }

@@ -1,6 +1,6 @@
 import { l10n, type Uri } from "vscode";
 import { argumentFields, type PickItem } from "../../../commands/index.ts";
-import { partOf } from "../../../rules/lab-check/index.ts";
+import { labPartOfTest } from "../../../rules/lab-check/index.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
@@ -34,12 +34,12 @@ export async function promptForLab(
 }
 
 function itemsOfLab(all: readonly LabTest[]): readonly TestsItem[] {
-  const parts = groupTestsBy(all, ({ name }) => partOf(name));
+  const parts = groupTestsBy(all, ({ name }) => labPartOfTest(name));
   const items = parts.flatMap((tests): readonly TestsItem[] => {
     const [first] = tests;
     if (first === undefined) return [];
     const description = first.lab.name;
-    const part = partOf(first.name);
+    const part = labPartOfTest(first.name);
     const each = tests.map((test) => ({ label: test.name, description, tests: [test] }));
     if (part === "" || tests.length === 1) return each;
     return [{ label: l10n.t("All tests of part {0}", part), description, tests }, ...each];
@@ -66,7 +66,7 @@ export function testsFromArguments(
   const [only] = all;
   return all.filter(({ lab, name }) => {
     const isInLab = path === null ? lab === only?.lab : lab.uri.fsPath === path;
-    return isInLab && (test === undefined || name === test || partOf(name) === test);
+    return isInLab && (test === undefined || name === test || labPartOfTest(name) === test);
   });
 }
 
@@ -81,7 +81,7 @@ export function commandArgumentsForTests(tests: readonly [LabTest, ...LabTest[]]
   const [{ lab, name }] = tests;
   const folder = lab.uri.toString();
   if (tests.length === 1) return { folder, test: name };
-  const part = partOf(name);
-  const isOnePart = part !== "" && tests.every((each) => partOf(each.name) === part);
+  const part = labPartOfTest(name);
+  const isOnePart = part !== "" && tests.every((each) => labPartOfTest(each.name) === part);
   return isOnePart ? { folder, test: part } : { folder };
 }

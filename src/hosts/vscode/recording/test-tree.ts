@@ -7,7 +7,7 @@ import {
   type TestRunRequest,
 } from "vscode";
 import { groupBy } from "../../../platform/index.ts";
-import { partOf, shortTest } from "../../../rules/lab-check/index.ts";
+import { labPartOfTest, shortTestName } from "../../../rules/lab-check/index.ts";
 import { testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
@@ -41,12 +41,12 @@ export class TestTree {
       .map(({ lab, item: { uri } }) => {
         // A problem without a line of its own is shown at the top of the course's tests.
         const item = this.controller.createTestItem(
-          `${lab.uri.toString()}#${shortTest}`,
-          shortTest,
+          `${lab.uri.toString()}#${shortTestName}`,
+          shortTestName,
           uri,
         );
         item.range = new Range(0, 0, 0, 0);
-        return { lab, name: shortTest, item };
+        return { lab, name: shortTestName, item };
       });
   }
 
@@ -79,7 +79,7 @@ export class TestTree {
       for (const { name, line, character } of testsOfFile(text)) {
         const test = controller.createTestItem(`${lab.uri.toString()}#${name}`, name, uri);
         test.range = new Range(line, character, line, character + name.length);
-        this.#partOf(item, partOf(name)).children.add(test);
+        this.#partOf(item, labPartOfTest(name)).children.add(test);
         found.push({ lab, name, item: test });
       }
     }

@@ -1,25 +1,25 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Term } from "../../../raft/index.ts";
 import { TermLeaders } from "../../checks/index.ts";
-import type { Allegation } from "../model/allegation.ts";
-import { callIn, grantedBy } from "../model/calls.ts";
-import { callerClue, maybe, replyClue } from "../model/clues.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
+import { callInFact, requestsGrantedBy } from "../model/calls.ts";
+import { callerClue, possibleCause, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
-import { ofMessages } from "../model/needs.ts";
-import { writeClue, type MissedStepDown } from "../model/node-variables.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
+import { needsMessages } from "../model/detector-needs.ts";
+import { variableWriteClue, type MissedStepDown } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
 export const observedElectionSafety: ObservedDetector = {
   id: "election-safety",
-  needs: ofMessages({ occasions: ["leaderships"] }),
+  needs: needsMessages({ occasions: ["leaderships"] }),
   watch(cluster) {
     const leaders = new TermLeaders<Call>();
     return (fact, found) => {
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = callInFact(fact, "called", "AppendEntries");
       if (call === undefined || cluster.lacksTerm(call)) return;
       const { from, request } = call;
       const before = leaders.rivalOf(from, request.term, call);
@@ -60,7 +60,7 @@ export const anyLeaderElectedByQuorum = electedByQuorum(
 function electedByQuorum(unchecked: string): ObservedDetector {
   return {
     id: "leader-elected-by-quorum",
-    needs: ofMessages({
+    needs: needsMessages({
       assumptions: ["voteGranted"],
       all: ["votes"],
       occasions: ["elections", "leaderships"],
@@ -108,7 +108,7 @@ function electedByQuorum(unchecked: string): ObservedDetector {
       return (fact, found) => {
         received.take(fact);
         elections.take(fact);
-        const call = callIn(fact, "called", "AppendEntries");
+        const call = callInFact(fact, "called", "AppendEntries");
         if (call === undefined) return;
         const finding = cluster.lacksTerm(call) ? termNotSet(call, cluster) : unelectedLeader(call);
         if (finding !== undefined) found(finding);
@@ -140,7 +140,7 @@ export const roleFollowsVotes: ObservedDetector = {
       const { clues = [], ...reason } = withoutMajority(node, term, election, cluster.members);
       const because = [...election.votes.values()].map(({ replyEvent }) => replyEvent);
       const blame = { about: `${node} ${term}`, call: null, because, node };
-      found({ ...blame, ...reason, clues: [writeClue(step.now.role.name, at), ...clues] });
+      found({ ...blame, ...reason, clues: [variableWriteClue(step.now.role.name, at), ...clues] });
     };
   },
 };
@@ -176,13 +176,13 @@ class Elections {
   }
 
   take(fact: ClusterFact): void {
-    const asked = callIn(fact, "called", "RequestVote");
+    const asked = callInFact(fact, "called", "RequestVote");
     if (asked !== undefined) this.#electionOf(asked);
     if (fact.kind !== "returned" || fact.call.returned?.isOk !== true) return;
     const { call } = fact;
     // Some candidates call themselves. Their own vote is counted anyway.
     if (call.from === call.to) return;
-    for (const vote of grantedBy(call, "RequestVote"))
+    for (const vote of requestsGrantedBy(call, "RequestVote"))
       this.#electionOf(vote).votes.set(vote.to, call);
     if (call.request.kind === "RequestVote") this.#onMessage(call);
   }
@@ -227,7 +227,7 @@ function termNotSet(call: Call, cluster: ObservedCluster): ObservedFinding {
 
 /** The newest term that each node has got from another one, in a request or a reply. */
 class ReceivedTerms {
-  readonly newest = new Highest<NodeNumber>();
+  readonly newest = new MaxByKey<NodeNumber>();
   /** False once a node has got a reply whose term we cannot read. */
   isComplete = true;
 
@@ -246,15 +246,15 @@ function withoutElection(
   received: ReceivedTerms,
   before: Election | undefined,
   unchecked: string,
-): Allegation {
+): MistakeDescription {
   const { from, method, request } = call;
   const text = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
   const mayHaveAdoptedTerm = received.newest.of(from) >= request.term;
   if (mayHaveAdoptedTerm) {
     const readsTerm = callerClue(call);
     const possibleCauses = [
-      maybe(unchecked, readsTerm),
-      maybe("it stays leader when it adopts a newer term"),
+      possibleCause(unchecked, readsTerm),
+      possibleCause("it stays leader when it adopts a newer term"),
     ];
     return { text, possibleCauses };
   }
@@ -274,20 +274,26 @@ function withoutMajority(
   term: Term,
   election: Election,
   members: number,
-): Allegation {
+): MistakeDescription {
   const { method, votes, refusals, lateVotes } = election;
   const needed = majorityOf(members);
   const lacking = needed - votes.size - 1;
   const text = `node ${node} leads term ${term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
-  const late = maybe(
+  const late = possibleCause(
     `it counts ${counted(lateVotes, "late vote")} of an earlier term`,
     replyClue({ method }),
   );
-  const refused = maybe(`it counts ${counted(refusals, "refusal")}, too`, replyClue({ method }));
+  const refused = possibleCause(
+    `it counts ${counted(refusals, "refusal")}, too`,
+    replyClue({ method }),
+  );
   const miscounts = [
     ...(lateVotes >= lacking ? [late] : []),
     ...(refusals >= lacking ? [refused] : []),
   ];
   if (miscounts.length === 0) return { text, clues: [replyClue({ method })] };
-  return { text, possibleCauses: [...miscounts, maybe("it becomes leader with too few votes")] };
+  return {
+    text,
+    possibleCauses: [...miscounts, possibleCause("it becomes leader with too few votes")],
+  };
 }

@@ -1,12 +1,12 @@
 import type { Term } from "../../../raft/index.ts";
-import { callIn, type CallOf } from "../model/calls.ts";
+import { callInFact, type CallOf } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
-import { ofMessages } from "../model/needs.ts";
-import { logEndText } from "../model/quotes.ts";
-import { isNewer, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
+import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
+import { needsMessages } from "../model/detector-needs.ts";
+import { logEndText } from "../model/sent-value-text.ts";
+import { isMoreUpToDate, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
 /** The ways in which a candidate's log can be at least as up-to-date as a voter's, and why each must do. */
@@ -36,14 +36,14 @@ const maxRefusals = 50;
  */
 export const upToDateLogGetsVote: ObservedDetector = {
   id: "up-to-date-log-gets-vote",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["votes"],
     ending: isFailedTest,
   }),
   watch(cluster) {
     /** The newest term in which each node was a candidate or has voted. */
-    const used = new Highest<NodeNumber>();
+    const used = new MaxByKey<NodeNumber>();
     const granted = new Set<Advantage>();
     let refusals: readonly Refusal[] = [];
 
@@ -65,13 +65,13 @@ export const upToDateLogGetsVote: ObservedDetector = {
     }
 
     return (fact, found) => {
-      const asked = callIn(fact, "called", "RequestVote");
+      const asked = callInFact(fact, "called", "RequestVote");
       if (asked !== undefined) useVote(asked.from, asked.request.term);
-      const led = callIn(fact, "called", "AppendEntries")?.request.term;
+      const led = callInFact(fact, "called", "AppendEntries")?.request.term;
       if (led !== undefined && refusals.length > 0) {
         refusals = refusals.filter(({ call }) => call.request.term > led);
       }
-      const answered = callIn(fact, "answered", "RequestVote");
+      const answered = callInFact(fact, "answered", "RequestVote");
       if (answered !== undefined) noteReply(answered);
       if (!isFailedTest(fact) || !cluster.audit.isSound) return;
       const refusal = neverGranted(refusals, granted);
@@ -128,7 +128,7 @@ function advantageOf(theirs: LogEnd, log: RebuiltLog): Advantage | undefined {
   if (term === undefined || maxLastIndex === Infinity) return undefined;
   // A node that has led may have any number of entries that it has never sent.
   const newestEnd = { index: ownTerm === undefined ? maxLastIndex : Infinity, term };
-  if (isNewer(newestEnd, theirs)) return undefined;
+  if (isMoreUpToDate(newestEnd, theirs)) return undefined;
   if (theirs.term === term) return theirs.index > maxLastIndex ? "longer" : log.end && "equal";
   if (theirs.index < minLastIndex) return "newerButShorter";
   return theirs.index >= maxLastIndex ? "newer" : undefined;

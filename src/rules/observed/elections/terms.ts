@@ -1,15 +1,15 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Allegation } from "../model/allegation.ts";
-import { handlerClue, maybe, mustSave, restartClues } from "../model/clues.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
+import { handlerClue, persistenceAdvice, possibleCause, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 
 /** Figure 2, both RPCs: reply false if term < currentTerm. */
 export const oldTermsAreRefused: ObservedDetector = {
   id: "old-terms-are-refused",
-  needs: ofMessages({ assumptions: ["voteGranted", "success"] }),
+  needs: needsMessages({ assumptions: ["voteGranted", "success"] }),
   watch(cluster) {
     const restarts = new RestartedTerms();
     return (fact, found) => {
@@ -32,7 +32,10 @@ export const oldTermsAreRefused: ObservedDetector = {
 /** Figure 2: currentTerm is persistent state. */
 export const observedTermsNeverGoBack: ObservedDetector = {
   id: "terms-never-go-back",
-  needs: ofMessages({ assumptions: ["voteGranted", "success"], occasions: ["restarts", "saves"] }),
+  needs: needsMessages({
+    assumptions: ["voteGranted", "success"],
+    occasions: ["restarts", "saves"],
+  }),
   watch(cluster) {
     const restarts = new RestartedTerms();
     /** What each node had saved when it crashed. A program that saves nothing yet need not keep its term. */
@@ -51,15 +54,15 @@ export const observedTermsNeverGoBack: ObservedDetector = {
 };
 
 /** The saved numbers have no names, so they can only show that the term is not among them. */
-function whyForgotten(term: Term, numbers: readonly number[]): Omit<Allegation, "text"> {
+function whyForgotten(term: Term, numbers: readonly number[]): Omit<MistakeDescription, "text"> {
   const save = { kind: "save" } as const;
   const read = { kind: "restart" } as const;
   const isUnsaved = numbers.length > 0 && !numbers.includes(term);
   if (isUnsaved) return { cause: "it had not saved that term", clues: [save] };
   return {
     possibleCauses: [
-      maybe("it does not read its term back", read),
-      maybe("it had not saved that term", save),
+      possibleCause("it does not read its term back", read),
+      possibleCause("it had not saved that term", save),
     ],
   };
 }
@@ -67,7 +70,7 @@ function whyForgotten(term: Term, numbers: readonly number[]): Omit<Allegation, 
 /** The same rule for nodes whose saves we do not see. They must keep their term at every restart. */
 export const restartKeepsTerm: ObservedDetector = {
   id: "terms-never-go-back",
-  needs: ofMessages({ assumptions: ["voteGranted", "success"], occasions: ["restarts"] }),
+  needs: needsMessages({ assumptions: ["voteGranted", "success"], occasions: ["restarts"] }),
   watch(cluster) {
     const restarts = new RestartedTerms();
     return (fact, found) => {
@@ -75,7 +78,15 @@ export const restartKeepsTerm: ObservedDetector = {
       if (forgotten === undefined) return;
       const { node, call, text } = forgotten;
       const cause = "it has forgotten its term";
-      found({ about: `${node}`, text, cause, advice: mustSave, call, node, clues: restartClues });
+      found({
+        about: `${node}`,
+        text,
+        cause,
+        advice: persistenceAdvice,
+        call,
+        node,
+        clues: restartClues,
+      });
     };
   },
 };

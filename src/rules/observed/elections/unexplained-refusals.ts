@@ -1,14 +1,14 @@
 import type { Term } from "../../../raft/index.ts";
 import type { PossibleCause } from "../../finding.ts";
-import { callIn, type CallOf } from "../model/calls.ts";
-import { handlerClue, maybe } from "../model/clues.ts";
+import { callInFact, type CallOf } from "../model/calls.ts";
+import { handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/facts.ts";
-import { complaint, ofMessages } from "../model/needs.ts";
+import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedEndOf } from "../model/placed-log.ts";
-import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
-import { complains } from "../model/test-end.ts";
+import { savedLogEnd } from "../model/placed-log.ts";
+import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
+import { hasTesterComplaint } from "../model/test-end.ts";
 
 /**
  * If the tester complains that no node leads, or that nothing was agreed on, looks for a vote that was
@@ -16,10 +16,10 @@ import { complains } from "../model/test-end.ts";
  */
 export const refusalHasReason: ObservedDetector = {
   id: "refusal-has-reason",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted", "lastLog", "entries"],
     occasions: ["votes"],
-    ending: complaint("noLeader", "noAgreement"),
+    ending: endsWithComplaint("noLeader", "noAgreement"),
   }),
   watch(cluster) {
     /** The terms in which a node stood for election or voted. */
@@ -37,9 +37,9 @@ export const refusalHasReason: ObservedDetector = {
     let hasEntries = false;
     return (fact, found) => {
       hasEntries ||= bringsEntries(fact);
-      const asked = callIn(fact, "called", "RequestVote");
+      const asked = callInFact(fact, "called", "RequestVote");
       if (asked !== undefined) use(asked.from, asked.request.term);
-      const answered = callIn(fact, "answered", "RequestVote");
+      const answered = callInFact(fact, "answered", "RequestVote");
       if (answered !== undefined) {
         const { to, request, reply } = answered;
         refusals.delete(to);
@@ -54,13 +54,13 @@ export const refusalHasReason: ObservedDetector = {
           }
         }
       }
-      const led = callIn(fact, "called", "AppendEntries");
+      const led = callInFact(fact, "called", "AppendEntries");
       if (led !== undefined) {
         for (const [node, { call }] of refusals) {
           if (call.request.term <= led.request.term) refusals.delete(node);
         }
       }
-      if (!complains(fact, "noLeader", "noAgreement")) return;
+      if (!hasTesterComplaint(fact, "noLeader", "noAgreement")) return;
       const last = [...refusals.values()]
         .filter(({ call }) => !used.has(`${call.to} ${call.request.term}`))
         .toSorted((one, other) => one.call.request.term - other.call.request.term)
@@ -85,13 +85,13 @@ function causesOf(
   const compares = handlerClue(call);
   const remembers = handlerClue(call);
   const vote = hasVoted
-    ? maybe("it does not reset votedFor in a new term", remembers)
-    : maybe("it treats the initial value of votedFor as a vote", remembers);
+    ? possibleCause("it does not reset votedFor in a new term", remembers)
+    : possibleCause("it treats the initial value of votedFor as a vote", remembers);
   const isLongerButOlder = own.index > lastLogIndex && own.term < lastLogTerm;
   if (isLongerButOlder)
-    return [maybe("it compares the lengths before the last terms", compares), vote];
+    return [possibleCause("it compares the lengths before the last terms", compares), vote];
   const isEqual = own.index === lastLogIndex && own.term === lastLogTerm;
-  const log = maybe(
+  const log = possibleCause(
     isEqual ? "it refuses a log that is equal to its own" : "it compares the logs wrongly",
     compares,
   );
@@ -106,7 +106,7 @@ function isFreeToVote(call: CallOf<"RequestVote">, own: LogEnd, cluster: Observe
   if (reply?.isGranted !== false || reply.term === undefined || reply.term === 0) return false;
   const isInNewerTerm = reply.term > term || cluster.termBefore(call) > term;
   if (isInNewerTerm || lastLogIndex === undefined || lastLogTerm === undefined) return false;
-  return !isNewer(own, { index: lastLogIndex, term: lastLogTerm });
+  return !isMoreUpToDate(own, { index: lastLogIndex, term: lastLogTerm });
 }
 
 /**
@@ -120,7 +120,7 @@ function newestEndOf(
 ): LogEnd | undefined {
   const saved = cluster
     .statesDuring(call)
-    .flatMap(({ placed }) => (placed ? [savedEndOf(placed)] : []));
+    .flatMap(({ placed }) => (placed ? [savedLogEnd(placed)] : []));
   const rebuilt = cluster.audit.isSound
     ? cluster.logs.settled(call.to, call)?.newestEnd
     : undefined;
@@ -129,7 +129,7 @@ function newestEndOf(
   const ends = [shown ?? cluster.logs.of(call.to).oldestEnd, ...saved].filter(
     (end) => end !== undefined,
   );
-  return ends.reduce((newest, end) => (isNewer(end, newest) ? end : newest));
+  return ends.reduce((newest, end) => (isMoreUpToDate(end, newest) ? end : newest));
 }
 
 function bringsEntries(fact: ClusterFact): boolean {

@@ -1,23 +1,23 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import { TermVotes } from "../../checks/index.ts";
-import type { Allegation } from "../model/allegation.ts";
-import { callIn, type CallOf } from "../model/calls.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
+import { callInFact, type CallOf } from "../model/calls.ts";
+import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedEndOf } from "../model/placed-log.ts";
-import { sentFieldText } from "../model/quotes.ts";
-import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
+import { savedLogEnd } from "../model/placed-log.ts";
+import { sentFieldText } from "../model/sent-value-text.ts";
+import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 
 /**
  * The call in which a node grants its vote. A request may arrive when its sender already leads the term. A
  * vote then decides nothing, and many programs grant it because they keep the leader in votedFor.
  */
 function voteIn(fact: ClusterFact, cluster: ObservedCluster): CallOf<"RequestVote"> | undefined {
-  const call = callIn(fact, "answered", "RequestVote");
+  const call = callInFact(fact, "answered", "RequestVote");
   return call?.reply?.isGranted === true && !cluster.knowsAsLeader(call) ? call : undefined;
 }
 
@@ -27,7 +27,7 @@ function voteIn(fact: ClusterFact, cluster: ObservedCluster): CallOf<"RequestVot
  */
 export const observedOneVotePerTerm: ObservedDetector = {
   id: "one-vote-per-term",
-  needs: ofMessages({ assumptions: ["voteGranted"], occasions: ["votes"] }),
+  needs: needsMessages({ assumptions: ["voteGranted"], occasions: ["votes"] }),
   watch(cluster) {
     const votes = new TermVotes<Call>();
     /** The nodes that have restarted since their last vote. */
@@ -45,9 +45,9 @@ export const observedOneVotePerTerm: ObservedDetector = {
       const blame = { about, call, because: [before.requestEvent, before.replyEvent], node: to };
       if (!hasRestarted) return found({ ...blame, text, clues: [handlerClue(call)] });
       const possibleCauses = [
-        maybe("it does not read its vote back", { kind: "restart" }),
-        maybe("it had not saved its vote", { kind: "save" }),
-        maybe("it votes twice even without a restart"),
+        possibleCause("it does not read its vote back", { kind: "restart" }),
+        possibleCause("it had not saved its vote", { kind: "save" }),
+        possibleCause("it votes twice even without a restart"),
       ];
       found({ ...blame, text: `${text}, with a restart in between`, possibleCauses });
     };
@@ -61,7 +61,7 @@ export const observedOneVotePerTerm: ObservedDetector = {
  */
 export const candidateVotesForItself: ObservedDetector = {
   id: "candidate-votes-for-itself",
-  needs: ofMessages({ assumptions: ["voteGranted"], occasions: ["votes"] }),
+  needs: needsMessages({ assumptions: ["voteGranted"], occasions: ["votes"] }),
   watch(cluster) {
     const votes = new Map<string, Call>();
     const candidacies = new Map<string, Call>();
@@ -71,7 +71,7 @@ export const candidateVotesForItself: ObservedDetector = {
         for (const calls of [votes, candidacies]) {
           for (const key of calls.keys()) if (key.startsWith(`${fact.node} `)) calls.delete(key);
         }
-      const asked = callIn(fact, "called", "RequestVote");
+      const asked = callInFact(fact, "called", "RequestVote");
       const voted = voteIn(fact, cluster);
       if (asked !== undefined) candidacies.set(`${asked.from} ${asked.request.term}`, asked);
       // Some candidates call themselves like any other node.
@@ -98,7 +98,7 @@ export const candidateVotesForItself: ObservedDetector = {
  */
 export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted", "savedVote"],
     all: ["saved", "savedVote"],
     occasions: ["votes", "saves"],
@@ -169,7 +169,7 @@ function positionsOfVote(
 /** Figure 2: a node grants its vote only if the candidate's log is at least as up-to-date as its own. */
 export const voteForUpToDateLog: ObservedDetector = {
   id: "vote-for-up-to-date-log",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["votes", "entries"],
   }),
@@ -182,7 +182,9 @@ export const voteForUpToDateLog: ObservedDetector = {
       const ends = voterEnds(call, cluster);
       const own = ends.at(-1);
       if (theirs === undefined || own === undefined) return;
-      const wasNewerThroughout = ends.every((end) => end !== undefined && isNewer(end, theirs));
+      const wasNewerThroughout = ends.every(
+        (end) => end !== undefined && isMoreUpToDate(end, theirs),
+      );
       if (!wasNewerThroughout) return;
       // The voter cannot know that a candidate with an empty log has named a wrong term.
       const claimsNewerTerm = (request.lastLogTerm ?? 0) > own.term;
@@ -206,7 +208,7 @@ function comparison(call: Call, theirs: LogEnd, own: LogEnd, cluster: ObservedCl
   const candidate = `node ${call.from}`;
   const log = cluster.logs.of(call.to);
   // Unless the messages show the same, we know only the saved log, and the one in memory may differ.
-  const isOnlySaved = log.oldestEnd === undefined || isNewer(own, log.oldestEnd);
+  const isOnlySaved = log.oldestEnd === undefined || isMoreUpToDate(own, log.oldestEnd);
   const ownLog = isOnlySaved ? "its own saved log" : "its own";
   const ownEntries = `${!isOnlySaved && log.maxLastIndex > own.index ? "at least " : ""}${counted(own.index, "entry", "entries")}`;
   if (theirs.index === 0) return `${candidate}'s log is empty and ${ownLog} has ${ownEntries}`;
@@ -224,20 +226,20 @@ function whyGranted(
   theirs: LogEnd,
   own: LogEnd,
   { logs }: ObservedCluster,
-): Omit<Allegation, "text"> {
+): Omit<MistakeDescription, "text"> {
   if (logs.claimIn(call) === undefined) {
     const advice = `${call.method} must carry LastLogIndex and LastLogTerm`;
     return { advice, clues: [{ kind: "handler", method: call.method }] };
   }
   const compares = handlerClue(call);
-  const skips = maybe("it grants this vote without comparing the logs", handlerClue(call));
+  const skips = possibleCause("it grants this vote without comparing the logs", handlerClue(call));
   const restarts = logs.historyOf(call.to).hasRestarted
-    ? [maybe("it has not read its log back after its restart", { kind: "restart" })]
+    ? [possibleCause("it has not read its log back after its restart", { kind: "restart" })]
     : [];
   const isLongEnough = theirs.index >= own.index;
   const commonCauses = isLongEnough
-    ? [maybe("it compares the lengths before the last terms", compares), skips]
-    : [skips, maybe("it compares them wrongly", compares)];
+    ? [possibleCause("it compares the lengths before the last terms", compares), skips]
+    : [skips, possibleCause("it compares them wrongly", compares)];
   return { possibleCauses: [...commonCauses, ...restarts] };
 }
 
@@ -251,7 +253,7 @@ function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | und
   const { snapshotIndex } = cluster.services.of(call.to);
   if (states.some(({ placed }) => placed?.entries.length === 0 && placed.start > snapshotIndex))
     return [];
-  const saved = states.map(({ placed }) => placed && savedEndOf(placed));
+  const saved = states.map(({ placed }) => placed && savedLogEnd(placed));
   if (saved.some((end) => end !== undefined)) return saved;
   // A voter that has lost or kept the wrong entries may compare the logs rightly. Other rules name that.
   const { hasRestarted, mayBeEmptied, short, replaced } = cluster.logs.historyOf(call.to);

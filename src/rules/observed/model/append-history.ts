@@ -1,9 +1,9 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
-import type { Call } from "./facts.ts";
-import { lastIndexOfSlice, type LogStretch, type RebuiltLog } from "./rebuilt-log.ts";
+import type { Call } from "./indexed-log.ts";
+import { lastIndexOfSlice, type LogSlice, type RebuiltLog } from "./rebuilt-log.ts";
 
 /** A request that a follower has handled, and the index at which it mattered. */
-export interface Handled {
+export interface HandledAppend {
   readonly call: Call;
   readonly index: LogIndex;
 }
@@ -14,20 +14,20 @@ export interface Handled {
  */
 export class AppendHistory {
   /** The request brought new entries, from `first` to `index`. */
-  extended: (Handled & { readonly first: LogIndex }) | undefined;
+  extended: (HandledAppend & { readonly first: LogIndex }) | undefined;
   /**
    * The log had the entry at `index` already. `count` sums up such entries over all requests, and the log
    * ended at `since` after the first of these requests.
    */
-  repeated: (Handled & { readonly count: number; readonly since: LogIndex }) | undefined;
+  repeated: (HandledAppend & { readonly count: number; readonly since: LogIndex }) | undefined;
   /** The request ended at `index`, before the end of the log. */
-  short: Handled | undefined;
+  short: HandledAppend | undefined;
   /** The last accepted request named no entry. A handler that always cuts the log has emptied it then. */
   mayBeEmptied = false;
   /** The request conflicted with the log at `index`. `removed` are the entries from there on. */
-  replaced: (Handled & { readonly removed: readonly (Entry | undefined)[] }) | undefined;
+  replaced: (HandledAppend & { readonly removed: readonly (Entry | undefined)[] }) | undefined;
   /** The node refused entries up to `index`. */
-  refused: Handled | undefined;
+  refused: HandledAppend | undefined;
   /** The node accepted a request that carried the leader's placeholder. */
   withPlaceholder: Call | undefined;
   /** The last index that the node has accepted as prevLogIndex. So it has really stored that entry. */
@@ -35,9 +35,9 @@ export class AppendHistory {
   hasRestarted = false;
 
   /** `log` is the log before the request. */
-  accept(call: Call, stretch: LogStretch, log: RebuiltLog): void {
-    const [first, end] = [stretch.prevLogIndex + 1, lastIndexOfSlice(stretch)];
-    const conflict = log.conflictIn(stretch);
+  accept(call: Call, slice: LogSlice, log: RebuiltLog): void {
+    const [first, end] = [slice.prevLogIndex + 1, lastIndexOfSlice(slice)];
+    const conflict = log.conflictIn(slice);
     if ("hasPlaceholder" in call.request) this.withPlaceholder ??= call;
     this.mayBeEmptied = end === 0;
     if (conflict === undefined && end < log.minLastIndex) {
@@ -69,8 +69,8 @@ export class AppendHistory {
     }
   }
 
-  refuse(call: Call, stretch: LogStretch): void {
-    if (stretch.entries.length > 0) this.refused = { call, index: lastIndexOfSlice(stretch) };
+  refuse(call: Call, slice: LogSlice): void {
+    if (slice.entries.length > 0) this.refused = { call, index: lastIndexOfSlice(slice) };
   }
 
   crash(): void {

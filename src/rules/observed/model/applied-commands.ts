@@ -1,6 +1,6 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import { wrongCommand, type LogMistake, type Suspect } from "./log-mistakes.ts";
-import { remembered } from "./remembered.ts";
+import { wrongCommand, type LogMistake, type SuspectNode } from "./log-mistakes.ts";
+import { createBoundedMap } from "./create-bounded-map.ts";
 
 interface Applied {
   readonly command: string;
@@ -14,13 +14,13 @@ interface Applied {
  */
 export class AppliedCommands {
   /** The first command that was applied at each index. */
-  readonly #first = remembered<LogIndex, Applied>();
+  readonly #first = createBoundedMap<LogIndex, Applied>();
   /** Whether any node has applied a command that reads like the one in its log. */
   #areAlike = false;
 
   /** `wanted` is the command that the node's rebuilt log has at this index, if we know it. */
   take(
-    suspect: Suspect,
+    suspect: SuspectNode,
     index: LogIndex,
     command: string,
     wanted: string | undefined,

@@ -1,7 +1,7 @@
-import { decide, type Hindrance, type Ruling } from "../../verdict.ts";
-import { callIn, isHeartbeat } from "./calls.ts";
-import type { Call, ClusterFact } from "./facts.ts";
-import type { Needs } from "./needs.ts";
+import { classifyFinding, type FindingDecision, type UncheckedReason } from "../../verdict.ts";
+import { callInFact, isHeartbeat } from "./calls.ts";
+import type { Call, ClusterFact } from "./indexed-log.ts";
+import type { DetectorNeeds } from "./detector-needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 import type {
   AssumptionName,
@@ -21,11 +21,11 @@ const otherNames = { name: "…", text: "Messages with further names were not re
 export class AssumptionTracker {
   readonly #assumptions = new Map<string, ClusterAssumption>();
   /** The rules have taken wrong facts in this test, and remember them until it ends. */
-  readonly #revised = new Map<AssumptionName, Hindrance>();
+  readonly #revised = new Map<AssumptionName, UncheckedReason>();
   /** The first gap of each kind in this test. */
   readonly #gaps = new Map<string, EvidenceGap>();
   readonly #unread = new Map<string, Coverage["unread"][number]>();
-  #cut: Hindrance | undefined;
+  #cut: UncheckedReason | undefined;
 
   get guesses(): readonly ClusterAssumption[] {
     return [...this.#assumptions.values()].filter(({ strength }) => strength === "guessed");
@@ -37,7 +37,7 @@ export class AssumptionTracker {
   }
 
   /** Why the rules have not got the facts to the end, if they have not. */
-  get cut(): Hindrance | undefined {
+  get cut(): UncheckedReason | undefined {
     return this.#cut;
   }
 
@@ -65,7 +65,7 @@ export class AssumptionTracker {
   }
 
   /** What was not read so far, and could excuse the node that seems to break the rule with this call. */
-  excuses({ all }: Needs, call: Call | null): readonly Hindrance[] {
+  excuses({ all }: DetectorNeeds, call: Call | null): readonly UncheckedReason[] {
     const gaps = [...(call?.unseen ?? []), ...this.#gaps.values()].filter(({ mayBe }) => {
       return mayBe.some((subject) => all.includes(subject));
     });
@@ -73,16 +73,19 @@ export class AssumptionTracker {
   }
 
   /** A gap that has kept values from the rule. The rule has checked the rest. */
-  leftOut({ assumptions }: Needs): Hindrance | undefined {
+  leftOut({ assumptions }: DetectorNeeds): UncheckedReason | undefined {
     return [...this.#gaps.values()].find((gap) => {
       return gap.assumptions?.some((name) => assumptions.includes(name));
     });
   }
 
-  ruling({ assumptions: names }: Needs, excuses: readonly Hindrance[]): Ruling {
+  decision(
+    { assumptions: names }: DetectorNeeds,
+    excuses: readonly UncheckedReason[],
+  ): FindingDecision {
     const assumptions = [...this.#assumptions.values()].filter(({ name }) => names.includes(name));
     const revised = names.flatMap((name) => this.#revised.get(name) ?? []);
-    return decide(assumptions, [...revised, ...excuses]);
+    return classifyFinding(assumptions, [...revised, ...excuses]);
   }
 
   #read(assumption: ClusterAssumption, isRevised: boolean): void {
@@ -112,7 +115,7 @@ function hasUnreadReply({ reply }: Call): boolean {
 }
 
 function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
-  const call = callIn(fact, "returned", "RequestVote");
+  const call = callInFact(fact, "returned", "RequestVote");
   if (call?.returned?.isOk !== true || !hasUnreadReply(call)) return undefined;
   const text = `Raft Lab could not read whether some replies to ${call.method} grant the vote.`;
   return { text, about: call.method, mayBe: ["votes"], assumptions: ["voteGranted"] };
@@ -120,7 +123,7 @@ function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
 
 /** A node may have accepted entries, and we cannot tell which ones. */
 function hiddenEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
-  const call = callIn(fact, "answered", "AppendEntries");
+  const call = callInFact(fact, "answered", "AppendEntries");
   if (call === undefined || isHeartbeat(call)) return undefined;
   if (hasUnreadReply(call)) {
     const text = `Raft Lab could not read whether some replies to ${call.method} accept the entries.`;
@@ -141,7 +144,7 @@ function hiddenVoteIn(fact: ClusterFact): EvidenceGap | undefined {
 
 /** A node accepts entries, and we cannot tell which ones it has saved. */
 function unplacedLogIn(fact: ClusterFact, cluster: ObservedCluster): EvidenceGap | undefined {
-  const call = callIn(fact, "answered", "AppendEntries");
+  const call = callInFact(fact, "answered", "AppendEntries");
   if (call?.reply?.isGranted !== true || isHeartbeat(call)) return undefined;
   const state = cluster.savedBy(call.to);
   if (state === undefined || state.placed !== undefined) return undefined;

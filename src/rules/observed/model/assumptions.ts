@@ -1,5 +1,5 @@
 import type { BookRuleId } from "../../book.ts";
-import type { Assumption, Hindrance } from "../../verdict.ts";
+import type { Assumption, UncheckedReason } from "../../verdict.ts";
 
 /** What a source decides about a program's messages and states. */
 export type AssumptionName =
@@ -38,11 +38,11 @@ export type TranslationFact =
   /** The facts of this test lack something that is no single message. */
   | { readonly kind: "leftOut"; readonly gap: EvidenceGap }
   /** The facts are incomplete from here on, also in later tests. */
-  | { readonly kind: "cut"; readonly why: Hindrance };
+  | { readonly kind: "cut"; readonly why: UncheckedReason };
 
 /** Something that the rules do not get. `text` says why, and has no count in it. */
-export interface EvidenceGap extends Hindrance {
-  /** What it may hide. A rule that needs all of that accuses nobody from then on. */
+export interface EvidenceGap extends UncheckedReason {
+  /** What it may hide. A rule that needs all of that reports nothing from then on. */
   readonly mayBe: readonly FactSubject[];
   /** The values that some facts lack. A rule that needs them still checks the other facts. */
   readonly assumptions?: readonly AssumptionName[];
@@ -74,7 +74,7 @@ export type FactSubject =
   | "savedVote";
 
 /** How much the nodes have done, as far as it was read. */
-export interface Exercised {
+export interface ActivityCounts {
   readonly tests: number;
   readonly failedTests: number;
   /** Requests from one node to another. */
@@ -100,15 +100,15 @@ export interface Exercised {
  * about variables is in none unless these were recorded and recognised.
  */
 export interface Coverage {
-  readonly exercised: Exercised;
+  readonly exercised: ActivityCounts;
   /** These rules had something to check, and have checked all of it. */
   readonly judged: readonly BookRuleId[];
   /** Nothing happened that these rules are about. */
   readonly idle: readonly BookRuleId[];
-  /** These rules could not check all that happened. A rule is listed with its first hindrance. */
-  readonly unjudged: readonly (Hindrance & { readonly rules: readonly BookRuleId[] })[];
+  /** These rules could not check all that happened. A rule is listed with its first reason. */
+  readonly unjudged: readonly (UncheckedReason & { readonly rules: readonly BookRuleId[] })[];
   /** The messages that were not read, by name, each with its first example. */
-  readonly unread: readonly (Hindrance & {
+  readonly unread: readonly (UncheckedReason & {
     readonly name: string;
     readonly count: number;
     readonly example: string;

@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import type { Call, ClusterFact, Request } from "./facts.ts";
+import type { Call, ClusterFact, Request } from "./indexed-log.ts";
 
 /** A call with a request of this kind. */
 export type CallOf<K extends Request["kind"]> = Call & {
@@ -7,7 +7,7 @@ export type CallOf<K extends Request["kind"]> = Call & {
 };
 
 /** The call in the fact; undefined if the fact or the request is of another kind. */
-export function callIn<K extends Request["kind"]>(
+export function callInFact<K extends Request["kind"]>(
   fact: ClusterFact,
   happened: "called" | "arrived" | "answered" | "returned",
   kind: K,
@@ -25,25 +25,28 @@ export type IndexedAppend = CallOf<"AppendEntries"> & {
   readonly request: { readonly prevLogIndex: LogIndex };
 };
 
-/** Like `callIn` for AppendEntries, but also undefined if the request's position in the log is not known. */
+/** Like `callInFact` for AppendEntries, but also undefined if the request's position in the log is not known. */
 export function indexedAppendIn(
   fact: ClusterFact,
   happened: "called" | "arrived" | "answered" | "returned",
 ): IndexedAppend | undefined {
-  const call = callIn(fact, happened, "AppendEntries");
+  const call = callInFact(fact, happened, "AppendEntries");
   return call !== undefined && isIndexedAppend(call) ? call : undefined;
 }
 
 /** The requests of this kind to which the reply of the call says yes, or may say yes. */
-export function grantedBy<K extends Request["kind"]>(call: Call, kind: K): readonly CallOf<K>[] {
+export function requestsGrantedBy<K extends Request["kind"]>(
+  call: Call,
+  kind: K,
+): readonly CallOf<K>[] {
   const calls = call.reply?.mayGrant ?? (call.reply?.isGranted === true ? [call] : []);
   return calls.filter((each) => isOf(each, kind));
 }
 
 /** The requests whose entries the node may have accepted, if the fact is its reply. */
-export function acceptedIn(fact: ClusterFact): readonly IndexedAppend[] {
+export function acceptedAppendsIn(fact: ClusterFact): readonly IndexedAppend[] {
   return fact.kind === "answered"
-    ? grantedBy(fact.call, "AppendEntries").filter(isIndexedAppend)
+    ? requestsGrantedBy(fact.call, "AppendEntries").filter(isIndexedAppend)
     : [];
 }
 

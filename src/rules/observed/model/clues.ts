@@ -1,10 +1,10 @@
 import type { Clue, IndexVariable, PossibleCause } from "../../finding.ts";
-import type { Call } from "./facts.ts";
+import type { Call } from "./indexed-log.ts";
 
 type Variables = readonly IndexVariable[];
 
 /** A cause that the evidence leaves open, and where to look for it. */
-export function maybe(text: string, ...clues: readonly Clue[]): PossibleCause {
+export function possibleCause(text: string, ...clues: readonly Clue[]): PossibleCause {
   return { text, clues };
 }
 
@@ -26,5 +26,5 @@ export function replyClue({ method }: Pick<Call, "method">, variables: Variables
 /** Where a node that has lost state at a restart may be wrong, if we do not see what it saves. */
 export const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
 
-export const mustSave =
+export const persistenceAdvice =
   "A node must save its term, its vote and its log, and read them when it starts";

@@ -1,9 +1,9 @@
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RuleFoundIn } from "../../book.ts";
 import type { Certainty } from "../../finding.ts";
-import type { Allegation } from "./allegation.ts";
-import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
-import type { Needs } from "./needs.ts";
+import type { MistakeDescription } from "./mistake-description.ts";
+import type { Call, ClusterFact, NodeNumber } from "./indexed-log.ts";
+import type { DetectorNeeds } from "./detector-needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
@@ -11,7 +11,7 @@ export interface ObservedDetector {
   /** The rule of the book that it detects. */
   readonly id: RuleFoundIn<"observed">;
   /** The checker decides from this whether a finding is an error, a hint, or not reported. */
-  readonly needs: Needs;
+  readonly needs: DetectorNeeds;
   /** If one of these rules has a finding as sure at the same node, or gets one soon, only that one is reported. */
   readonly yieldsTo?: readonly RuleFoundIn<"observed">[];
   /**
@@ -25,7 +25,7 @@ export interface ObservedDetector {
 
 export type ReportFinding = (finding: ObservedFinding) => void;
 
-export interface ObservedFinding extends Allegation {
+export interface ObservedFinding extends MistakeDescription {
   /** What the finding is about, such as a node and a term. A rule reports each of these only once. */
   readonly about: string;
   /** The call that broke the rule; null if no call did. */

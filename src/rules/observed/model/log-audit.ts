@@ -2,15 +2,15 @@ import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { AppliedCommands } from "./applied-commands.ts";
 import { isHeartbeat } from "./calls.ts";
-import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "./indexed-log.ts";
 import { ShiftedEntryTracker } from "./shifted-entry-tracker.ts";
 import {
   appendedAgain,
   appliedButLost,
+  explainMissedEntry,
+  explainShortLogPanic,
+  findMovedEntry,
   isSameCommand,
-  missedEntry,
-  movedEntry,
-  shortList,
   unsavedByLeader,
   wrongEntrySent,
   wrongLastEntry,
@@ -19,17 +19,17 @@ import {
   wrongSuccess,
   type LogMistake,
   type RevealedLogMistake,
-  type Suspect,
+  type SuspectNode,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
 import {
-  isNewer,
+  isMoreUpToDate,
   lastIndexOfSlice,
   type LogEnd,
-  type LogStretch,
+  type LogSlice,
   type RebuiltLog,
 } from "./rebuilt-log.ts";
-import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
+import { logSliceOfCall, type RebuiltLogs } from "./rebuilt-logs.ts";
 import { faultsIn } from "./test-end.ts";
 
 /** A reply that contradicts the log, but may have a harmless reason. */
@@ -125,10 +125,10 @@ export class LogAudit {
     for (const panic of faultsIn(fact, "panic")) this.#checkPanic(panic);
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { call } = fact;
-    const stretch = stretchIn(call);
+    const slice = logSliceOfCall(call);
     if (fact.kind === "called" && call.request.kind === "RequestVote") this.#checkCandidate(call);
-    else if (stretch !== undefined && fact.kind === "called") this.#checkLeader(call, stretch);
-    else if (stretch !== undefined) this.#checkFollower(call, stretch);
+    else if (slice !== undefined && fact.kind === "called") this.#checkLeader(call, slice);
+    else if (slice !== undefined) this.#checkFollower(call, slice);
   }
 
   /** A node that has committed its own entries may crash before any message shows that it has not saved them. */
@@ -153,7 +153,9 @@ export class LogAudit {
     // Each node that has got a request may be the one, if the stack does not tell.
     const nodes = node === undefined ? [...this.#committed.keys()] : [node];
     if (nodes.some((each) => this.#logs.isChanging(each))) return;
-    const [mistake] = nodes.flatMap((each) => shortList(this.#suspect(each), length) ?? []);
+    const [mistake] = nodes.flatMap(
+      (each) => explainShortLogPanic(this.#suspect(each), length) ?? [],
+    );
     if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
   }
 
@@ -188,52 +190,52 @@ export class LogAudit {
   ): void {
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { from, to, reply } = fact.call;
-    const stretch = stretchIn(fact.call);
-    if (stretch === undefined || (fact.kind === "called" ? from : to) !== mistake.node) return;
+    const slice = logSliceOfCall(fact.call);
+    if (slice === undefined || (fact.kind === "called" ? from : to) !== mistake.node) return;
     if (fact.kind === "answered" && reply?.isGranted !== true) return;
-    if (stretch.prevLogIndex > index) this.#mistake = mistake;
-    if (lastIndexOfSlice(stretch) > index || fact.kind === "called") this.#otherwise = undefined;
+    if (slice.prevLogIndex > index) this.#mistake = mistake;
+    if (lastIndexOfSlice(slice) > index || fact.kind === "called") this.#otherwise = undefined;
   }
 
-  #checkLeader(call: Call, stretch: LogStretch): void {
-    const { term, prevLogIndex, entries } = stretch;
+  #checkLeader(call: Call, slice: LogSlice): void {
+    const { term, prevLogIndex, entries } = slice;
     const at = call.requestEvent;
     if (entries.length > 0) this.#lastSent.set(call.from, at);
-    const reach = { index: lastIndexOfSlice(stretch), term };
-    if (isNewer(reach, this.#reach)) this.#reach = reach;
+    const reach = { index: lastIndexOfSlice(slice), term };
+    if (isMoreUpToDate(reach, this.#reach)) this.#reach = reach;
     this.#hasSentEntries ||= entries.length > 0;
     this.#hasEmptyEntries ||= entries.some((entry) => entry.kind !== "command" && entry.term > 0);
     const log = this.#logs.settled(call.from, call);
     if (log?.ownTerm !== term) return;
-    this.#firstEntries.send(call, stretch);
-    const lacked = log.firstLacked(stretch);
+    this.#firstEntries.send(call, slice);
+    const lacked = log.firstLacked(slice);
     if (lacked === undefined) {
-      this.#checkCommands(call, stretch, log);
+      this.#checkCommands(call, slice, log);
       return;
     }
     // A leader cannot name the term of an entry that its snapshot has replaced.
     const mayBeInSnapshot = lacked.term === 0 && lacked.index <= log.promised;
     if (isHeartbeat(call) && mayBeInSnapshot) return;
-    const mistake = { ...wrongEntrySent(this.#suspect(call.from), call, stretch, lacked), at };
+    const mistake = { ...wrongEntrySent(this.#suspect(call.from), call, slice, lacked), at };
     const namesEntryOfEmptyLog = log.maxLastIndex === 0 && lacked.index === prevLogIndex;
     if (isHeartbeat(call) || namesEntryOfEmptyLog) this.#careless.set(call, mistake);
     else this.#mistake ??= mistake;
   }
 
   /** The terms of the entries fit the leader's log. Their commands may still be those of other indexes. */
-  #checkCommands(call: Call, { prevLogIndex, entries }: LogStretch, log: RebuiltLog): void {
+  #checkCommands(call: Call, { prevLogIndex, entries }: LogSlice, log: RebuiltLog): void {
     const position = entries.findIndex((entry, each) => {
       return !isSameCommand(entry, log.entryAt(prevLogIndex + 1 + each) ?? entry);
     });
     const entry = entries[position];
     const moved =
-      entry && movedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + position, entry);
+      entry && findMovedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + position, entry);
     if (moved !== undefined) this.#mistake ??= { ...moved, at: call.requestEvent };
   }
 
-  #checkFollower(call: Call, stretch: LogStretch): void {
+  #checkFollower(call: Call, slice: LogSlice): void {
     const { to, request, reply } = call;
-    const { term, prevLogIndex, prevLogTerm } = stretch;
+    const { term, prevLogIndex, prevLogTerm } = slice;
     const committed = this.#committed.get(to) ?? 0;
     const heard = request.kind === "AppendEntries" ? (request.leaderCommit ?? 0) : 0;
     this.#committed.set(to, Math.max(committed, heard));
@@ -248,8 +250,8 @@ export class LogAudit {
       return;
     }
     if (isAccepted) {
-      this.#settleOddReply(to, stretch);
-      this.#checkCopies(call, stretch);
+      this.#settleOddReply(to, slice);
+      this.#checkCopies(call, slice);
     }
     const log = this.#logs.settled(to, call);
     if (log === undefined || prevLogTerm === undefined) return;
@@ -277,15 +279,15 @@ export class LogAudit {
     const isEarly = previous.index < committed;
     if (isEarly && this.#hasSnapshots) return;
     const suspect = this.#suspect(call.to);
-    const loss = isEarly ? undefined : missedEntry(suspect, call, previous);
+    const loss = isEarly ? undefined : explainMissedEntry(suspect, call, previous);
     const mistake = loss ?? wrongRefusal(suspect, call, previous);
     this.#noteOddReply(call, previous, mistake, { isLoss: loss !== undefined });
   }
 
   /** A leader may hold a command twice. So a saved copy counts only beyond all that the leader has sent. */
-  #checkCopies(call: Call, stretch: LogStretch): void {
+  #checkCopies(call: Call, slice: LogSlice): void {
     const saved = this.#saved.get(call.to)?.placed;
-    const { term, prevLogIndex, entries } = stretch;
+    const { term, prevLogIndex, entries } = slice;
     const [first] = entries;
     if (saved?.start !== 0 || this.#hasSnapshots || first?.kind !== "command") return;
     const { length } = saved.entries;
@@ -315,8 +317,8 @@ export class LogAudit {
   }
 
   /** The node accepts a request, which shows whether its odd reply has done any harm. */
-  #settleOddReply(node: NodeNumber, stretch: LogStretch): void {
-    const { prevLogIndex, prevLogTerm, entries } = stretch;
+  #settleOddReply(node: NodeNumber, slice: LogSlice): void {
+    const { prevLogIndex, prevLogTerm, entries } = slice;
     const isMatch = this.#logs.of(node).holds(prevLogIndex, prevLogTerm ?? 0);
     // Some followers say success only to a heartbeat that does not match, to make the leader read the reply.
     this.#acceptsHeartbeats ||= entries.length === 0 && isMatch;
@@ -326,7 +328,7 @@ export class LogAudit {
     const takesEntries = entries.length > 0;
     const wasHarmless = hasEntry || (!oddReply.isLoss && takesEntries);
     const neededEntryAgain =
-      oddReply.isLoss && takesEntries && lastIndexOfSlice(stretch) >= oddReply.prevLogIndex;
+      oddReply.isLoss && takesEntries && lastIndexOfSlice(slice) >= oddReply.prevLogIndex;
     if (wasHarmless) this.#oddReplies.delete(node);
     else if (neededEntryAgain) this.#mistake ??= oddReply.mistake;
   }
@@ -358,7 +360,7 @@ export class LogAudit {
     if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
   }
 
-  #suspect(node: NodeNumber): Suspect {
+  #suspect(node: NodeNumber): SuspectNode {
     const [log, history] = [this.#logs.of(node), this.#logs.historyOf(node)];
     return {
       node,

@@ -1,11 +1,11 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { IndexVariable, PossibleCause } from "../../finding.ts";
-import type { Allegation } from "./allegation.ts";
-import type { AppendHistory, Handled } from "./append-history.ts";
+import type { MistakeDescription } from "./mistake-description.ts";
+import type { AppendHistory, HandledAppend } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
-import { callerClue, handlerClue, maybe, restartClues } from "./clues.ts";
-import type { Call, NodeNumber, PersistedState } from "./facts.ts";
+import { callerClue, handlerClue, possibleCause, restartClues } from "./clues.ts";
+import type { Call, NodeNumber, PersistedState } from "./indexed-log.ts";
 import { lastIndexOf } from "./placed-log.ts";
 import {
   logEndText,
@@ -13,11 +13,11 @@ import {
   sentFieldText,
   sentPreviousText,
   sentValue,
-} from "./quotes.ts";
-import type { LogEnd, LogStretch, RebuiltLog } from "./rebuilt-log.ts";
+} from "./sent-value-text.ts";
+import type { LogEnd, LogSlice, RebuiltLog } from "./rebuilt-log.ts";
 
 /** Why a node's messages contradict its rebuilt log. */
-export interface LogMistake extends Allegation {
+export interface LogMistake extends MistakeDescription {
   readonly rule:
     | "log-is-what-was-accepted"
     | "log-survives-restart"
@@ -32,7 +32,7 @@ export interface LogMistake extends Allegation {
 export type RevealedLogMistake = LogMistake & { readonly at: TraceEvent | undefined };
 
 /** A node at the moment when it contradicts its rebuilt log. */
-export interface Suspect {
+export interface SuspectNode {
   readonly node: NodeNumber;
   readonly log: RebuiltLog;
   readonly history: AppendHistory;
@@ -45,7 +45,7 @@ export interface Suspect {
 }
 
 /** A candidate names an entry with which its log cannot end. */
-export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): LogMistake {
+export function wrongLastEntry(suspect: SuspectNode, call: Call, claim: LogEnd): LogMistake {
   const { node, log, history } = suspect;
   const { term } = call.request;
   const shown = `it asks for votes in term ${term} with ${sentFieldText(call, "lastLogIndex")} and ${sentFieldText(call, "lastLogTerm")}`;
@@ -64,18 +64,18 @@ export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): Log
   const lost = lostEntry(suspect, claim.index + 1, shown);
   if (lost === undefined) return wrongIndex;
   if (lost.rule === "log-survives-restart" || endsWithLateRequest) return lost;
-  return orElse(lost, maybe("its LastLogIndex is wrong", callerClue(call)));
+  return orElse(lost, possibleCause("its LastLogIndex is wrong", callerClue(call)));
 }
 
 /** The evidence leaves another cause open, so the mistake's own cause is only a possible one. */
 function orElse(mistake: LogMistake, other: PossibleCause): LogMistake {
   const { cause, possibleCauses = [] } = mistake;
-  const own = cause === undefined ? possibleCauses : [maybe(cause)];
+  const own = cause === undefined ? possibleCauses : [possibleCause(cause)];
   return { ...mistake, cause: undefined, possibleCauses: [...own, other] };
 }
 
 /** A candidate names another index than that of its last entry. */
-export function wrongLastIndex({ node, log }: Suspect, call: Call): LogMistake {
+export function wrongLastIndex({ node, log }: SuspectNode, call: Call): LogMistake {
   return wrongCandidacy(node, log, call, "lastLogIndex");
 }
 
@@ -99,9 +99,9 @@ function wrongCandidacy(
 
 /** A leader names or sends an entry that its log cannot have. */
 export function wrongEntrySent(
-  suspect: Suspect,
+  suspect: SuspectNode,
   call: Call,
-  { term, prevLogIndex, entries }: LogStretch,
+  { term, prevLogIndex, entries }: LogSlice,
   lacked: LogEnd,
 ): LogMistake {
   const { node, log } = suspect;
@@ -122,20 +122,20 @@ export function wrongEntrySent(
     const text = `${sends} with entry ${index} stamped as term ${term}, but that entry is of term ${held}`;
     return wrongRequest(node, call, { text, advice: keepsTerm });
   }
-  const kept = extraEntry(suspect, lacked, shown) ?? movedEntry(suspect, call, index, entry);
+  const kept = extraEntry(suspect, lacked, shown) ?? findMovedEntry(suspect, call, index, entry);
   if (kept !== undefined) return kept;
   if (index > log.maxLastIndex) {
     const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}`;
     const possibleCauses = [
-      maybe("it does not give a new entry its currentTerm", { kind: "start" }),
-      maybe("it has stored an entry that it did not accept"),
+      possibleCause("it does not give a new entry its currentTerm", { kind: "start" }),
+      possibleCause("it has stored an entry that it did not accept"),
     ];
     return { rule: "request-describes-own-log", node, text, possibleCauses, call };
   }
   const text = `${sends} with ${loggedEntryText(lacked)}, but its entry ${index} is of term ${held}`;
   const possibleCauses = [
-    maybe(`${sentFieldText(call, "prevLogIndex")} does not fit the entries`),
-    maybe("its log has changed"),
+    possibleCause(`${sentFieldText(call, "prevLogIndex")} does not fit the entries`),
+    possibleCause("its log has changed"),
   ];
   return wrongRequest(node, call, { text, possibleCauses });
 }
@@ -143,7 +143,7 @@ export function wrongEntrySent(
 const keepsTerm = "An entry must keep the term in which it was created";
 
 /** A leader names a previous entry that its log cannot have. */
-function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
+function wrongPreviousEntry(suspect: SuspectNode, call: Call, previous: LogEnd): LogMistake {
   const { node, log } = suspect;
   const { term } = call.request;
   const isBeyondLog = previous.index > log.maxLastIndex;
@@ -162,8 +162,8 @@ function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): Log
 const farthestMove = 100;
 
 /** A leader sends an entry of its log at another index; undefined if its log has no such entry. */
-export function movedEntry(
-  { node, log }: Suspect,
+export function findMovedEntry(
+  { node, log }: SuspectNode,
   call: Call,
   index: LogIndex,
   entry: Entry,
@@ -187,7 +187,7 @@ export function misplacedEntry(
 }
 
 /** A follower says success, although its log lacks the entry before the new ones. */
-export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
+export function wrongSuccess(suspect: SuspectNode, call: Call, previous: LogEnd): LogMistake {
   const { node, log } = suspect;
   const { index } = previous;
   const isShort = index > log.maxLastIndex;
@@ -205,12 +205,14 @@ export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): Lo
 }
 
 /** A follower refuses, although its log has the entry before the new ones. */
-export function wrongRefusal({ node }: Suspect, call: Call, previous: LogEnd): LogMistake {
+export function wrongRefusal({ node }: SuspectNode, call: Call, previous: LogEnd): LogMistake {
   const reason =
     previous.index === 0 ? "every log matches there" : "its messages show that it holds that entry";
   const text = `node ${node} refuses ${call.method} from node ${call.from} with ${sentPreviousText(call)} again and again, although ${reason}`;
   if (call.reply?.term === 0) {
-    const possibleCauses = [maybe("the handler does not fill in the reply that it is given")];
+    const possibleCauses = [
+      possibleCause("the handler does not fill in the reply that it is given"),
+    ];
     return wrongCheck(node, call, {
       text: `${text}, and its reply has the term 0`,
       possibleCauses,
@@ -220,8 +222,8 @@ export function wrongRefusal({ node }: Suspect, call: Call, previous: LogEnd): L
 }
 
 /** Why a node refuses a request after an entry that it has accepted; undefined if its past gives no reason. */
-export function missedEntry(
-  suspect: Suspect,
+export function explainMissedEntry(
+  suspect: SuspectNode,
   refused: Call,
   previous: LogEnd,
 ): LogMistake | undefined {
@@ -248,15 +250,15 @@ export function missedEntry(
     return { ...lost, text, cause: "it has not replaced its entries with the new ones" };
   }
   const mayBeStampedAnew = call.request.term !== previous.term;
-  if (mayBeStampedAnew) return orElse(lost, maybe("it has stored it with another term"));
+  if (mayBeStampedAnew) return orElse(lost, possibleCause("it has stored it with another term"));
   const hasAcceptedPreviousEntry = history.shown !== 0;
   if (hasAcceptedPreviousEntry) return lost;
   const checks = handlerClue(call);
-  return orElse(lost, maybe("it checks the previous entry wrongly", checks));
+  return orElse(lost, possibleCause("it checks the previous entry wrongly", checks));
 }
 
 /** Why a node has panicked at the end of a list of this length; undefined if the list need not be its log. */
-export function shortList(suspect: Suspect, length: number): LogMistake | undefined {
+export function explainShortLogPanic(suspect: SuspectNode, length: number): LogMistake | undefined {
   const { log, history } = suspect;
   // The list may begin with a placeholder. Even if it does not, it lacks the entry `length` + 1.
   const isTooShort = length < log.minLastIndex;
@@ -267,7 +269,7 @@ export function shortList(suspect: Suspect, length: number): LogMistake | undefi
 }
 
 /** A node applies another command than the one that it has accepted at this index. */
-export function wrongCommand(suspect: Suspect, index: LogIndex, command: string): LogMistake {
+export function wrongCommand(suspect: SuspectNode, index: LogIndex, command: string): LogMistake {
   const { node, log, history } = suspect;
   const { replaced, repeated, extended } = history;
   const shown = `it applies ${command} as entry ${index}`;
@@ -287,8 +289,8 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
   const stores =
     extended === undefined
       ? []
-      : [maybe("it stores entries at the wrong index", handlerClue(extended.call))];
-  const applies = maybe("it applies entries with the wrong index", { kind: "apply" });
+      : [possibleCause("it stores entries at the wrong index", handlerClue(extended.call))];
+  const applies = possibleCause("it applies entries with the wrong index", { kind: "apply" });
   const possibleCauses = [...stores, applies];
   return {
     rule: "log-is-what-was-accepted",
@@ -301,7 +303,7 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
 
 /** Why the log has an entry that it should lack; undefined if its past gives no reason. */
 function extraEntry(
-  suspect: Suspect,
+  suspect: SuspectNode,
   { index, term }: LogEnd,
   shown: string,
 ): LogMistake | undefined {
@@ -337,7 +339,7 @@ function extraEntry(
 }
 
 /** Why the log lacks an entry that it should have; undefined if its past gives no reason. */
-function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake | undefined {
+function lostEntry(suspect: SuspectNode, index: LogIndex, shown: string): LogMistake | undefined {
   const { short, extended, hasRestarted, mayBeEmptied } = suspect.history;
   if (hasRestarted) return lostAtRestart(suspect, index, shown);
   if (short !== undefined && short.index < index) {
@@ -353,11 +355,15 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
   const text = `node ${call.to} replies with success to ${entries} from node ${call.from}, but later ${shown}`;
   const cause = `it has not stored entry ${index}`;
   if (!mayBeEmptied) return wrongStore(call, { text, cause });
-  const cut = maybe("a heartbeat has cut its log although no entry conflicts");
-  return wrongStore(call, { text, possibleCauses: [cut, maybe(cause)] });
+  const cut = possibleCause("a heartbeat has cut its log although no entry conflicts");
+  return wrongStore(call, { text, possibleCauses: [cut, possibleCause(cause)] });
 }
 
-function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {
+function lostAtRestart(
+  { node, log, saved }: SuspectNode,
+  index: LogIndex,
+  shown: string,
+): LogMistake {
   const placed = saved?.placed;
   const last = placed && lastIndexOf(placed);
   const text = `node ${node} had entries up to ${log.minLastIndex} before it crashed, but after the restart ${shown}`;
@@ -367,8 +373,8 @@ function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: st
   if (saved === undefined) return { ...mistake, cause: "it has saved nothing", clues: [save] };
   if (last === undefined) {
     const possibleCauses = [
-      maybe("it does not save its log", save),
-      maybe("it does not read its log back", read),
+      possibleCause("it does not save its log", save),
+      possibleCause("it does not read its log back", read),
     ];
     return { ...mistake, possibleCauses };
   }
@@ -403,12 +409,12 @@ export function unsavedByLeader(
 
 /** Some followers write the leader's placeholder over their own. Others append it, which shifts their log. */
 function placeholderStored(
-  { history: { withPlaceholder: call }, survivesPlaceholder }: Suspect,
+  { history: { withPlaceholder: call }, survivesPlaceholder }: SuspectNode,
   shown: string,
 ): LogMistake | undefined {
   if (call === undefined || survivesPlaceholder) return undefined;
   const text = `node ${call.to} gets the placeholder at index 0 from node ${call.from}, with PrevLogIndex -1, and later ${shown}`;
-  const possibleCauses = [maybe(`node ${call.to} stores the placeholder as an entry`)];
+  const possibleCauses = [possibleCause(`node ${call.to} stores the placeholder as an entry`)];
   const advice = "The leader's nextIndex must begin at its last index + 1, and never go below 1";
   return wrongRequest(call.from, call, { text, possibleCauses, advice }, ["nextIndex"]);
 }
@@ -418,31 +424,31 @@ export function appliedButLost(call: Call, applied: LogIndex): LogMistake {
   const { from: node } = call;
   const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with ${sentFieldText(call, "lastLogIndex")}`;
   const possibleCauses = [
-    maybe("it does not save its log after each change", added),
-    maybe("it does not read its log back", { kind: "restart" }),
-    maybe("only its LastLogIndex is wrong"),
+    possibleCause("it does not save its log after each change", added),
+    possibleCause("it does not read its log back", { kind: "restart" }),
+    possibleCause("only its LastLogIndex is wrong"),
   ];
   return { rule: "log-survives-restart", node, text, possibleCauses, call: null };
 }
 
-function conflictKept({ call, index }: Handled, shown: string): LogMistake {
+function conflictKept({ call, index }: HandledAppend, shown: string): LogMistake {
   const text = `node ${call.to} replies with success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
   const advice = "It must remove the conflicting entry and all that follow it";
   return wrongStore(call, { text, advice });
 }
 
-export function appendedAgain({ call, index }: Handled, shown: string): LogMistake {
+export function appendedAgain({ call, index }: HandledAppend, shown: string): LogMistake {
   const text = `node ${call.to} gets entry ${index} again from node ${call.from}, and later ${shown}`;
   const cause = "it appends entries that its log already has";
   return wrongStore(call, { text, cause });
 }
 
-function wrongStore(call: Call, words: Allegation): LogMistake {
+function wrongStore(call: Call, words: MistakeDescription): LogMistake {
   const clues = [handlerClue(call)];
   return { rule: "log-is-what-was-accepted", node: call.to, ...words, call, clues };
 }
 
-function wrongCheck(node: NodeNumber, call: Call, words: Allegation): LogMistake {
+function wrongCheck(node: NodeNumber, call: Call, words: MistakeDescription): LogMistake {
   const clues = [handlerClue(call)];
   return { rule: "previous-entry-is-checked", node, ...words, call, clues };
 }
@@ -450,7 +456,7 @@ function wrongCheck(node: NodeNumber, call: Call, words: Allegation): LogMistake
 function wrongRequest(
   node: NodeNumber,
   call: Call,
-  words: Allegation,
+  words: MistakeDescription,
   variables: readonly IndexVariable[] = [],
 ): LogMistake {
   const clues = [callerClue(call, variables)];

@@ -1,20 +1,20 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
-import type { ClusterFact, NodeNumber, ReadVariables } from "./facts.ts";
-import { remembered } from "./remembered.ts";
+import type { ClusterFact, NodeNumber, ObservedVariables } from "./indexed-log.ts";
+import { createBoundedMap } from "./create-bounded-map.ts";
 
 export type CheckedVariable = "role" | "currentTerm" | "votedFor" | "commitIndex" | "matchIndex";
 
 /** The variables of a node at two readings in a row, in one life. */
-export interface VariableStep {
+export interface VariableTransition {
   readonly node: NodeNumber;
-  readonly before: ReadVariables;
-  readonly now: ReadVariables;
+  readonly before: ObservedVariables;
+  readonly now: ObservedVariables;
 }
 
 /** The indexes are the paper's. */
-export interface CommitStep {
+export interface CommitIndexChange {
   readonly name: string;
   readonly from: LogIndex;
   readonly to: LogIndex;
@@ -23,7 +23,7 @@ export interface CommitStep {
 }
 
 /** lastApplied has risen by more than one. */
-interface AppliedJump extends Omit<CommitStep, "name"> {
+interface AppliedJump extends Omit<CommitIndexChange, "name"> {
   readonly clue: Clue;
 }
 
@@ -44,10 +44,10 @@ const keptJumps = 8;
 export class NodeVariables {
   /** The highest index that any node has called committed, before the present fact. */
   committed: LogIndex = 0;
-  readonly #nodes = new Map<NodeNumber, ReadVariables>();
+  readonly #nodes = new Map<NodeNumber, ObservedVariables>();
   readonly #jumps = new Map<NodeNumber, readonly AppliedJump[]>();
   readonly #missedStepDowns = new Map<NodeNumber, MissedStepDown>();
-  readonly #leads = remembered<string, true>();
+  readonly #leads = createBoundedMap<string, true>();
   /** The variable whose value a node has sent as its term. */
   #termName: string | undefined;
   /** The value of commitIndex while nothing was committed. */
@@ -61,18 +61,18 @@ export class NodeVariables {
   }
 
   /** Undefined unless the fact is a reading, and not the first one since the node has started. */
-  stepIn(fact: ClusterFact): VariableStep | undefined {
+  stepIn(fact: ClusterFact): VariableTransition | undefined {
     if (fact.kind !== "variablesRead") return undefined;
     const before = this.#nodes.get(fact.node);
     return before && { node: fact.node, before, now: fact.variables };
   }
 
-  termIn({ currentTerm }: ReadVariables): number | undefined {
+  termIn({ currentTerm }: ObservedVariables): number | undefined {
     return currentTerm?.name === this.#termName ? currentTerm?.value : undefined;
   }
 
   /** Undefined if commitIndex has not changed, or may count in its own way. */
-  commitIn({ before, now }: VariableStep): CommitStep | undefined {
+  commitIn({ before, now }: VariableTransition): CommitIndexChange | undefined {
     const [from, to] = [this.#commitOf(before), this.#commitOf(now)];
     if (from === undefined || to === undefined || from === to) return undefined;
     const { name = "", value = 0 } = now.commitIndex ?? {};
@@ -113,7 +113,7 @@ export class NodeVariables {
   }
 
   /** The same for a reading. `at` is the event that shows it. */
-  read(node: NodeNumber, variables: ReadVariables, at: TraceEvent): void {
+  read(node: NodeNumber, variables: ObservedVariables, at: TraceEvent): void {
     this.#noteJump(node, variables, at);
     this.#noteLead(node, variables, at);
     this.#nodes.set(node, variables);
@@ -128,17 +128,25 @@ export class NodeVariables {
     if (variables.matchIndex !== undefined) this.#sure.add("matchIndex");
   }
 
-  #noteLead(node: NodeNumber, now: ReadVariables, at: TraceEvent): void {
+  #noteLead(node: NodeNumber, now: ObservedVariables, at: TraceEvent): void {
     const before = this.#nodes.get(node) ?? {};
     const term = this.termIn(now) ?? 0;
     if (now.role?.value === "leader") this.#leads.set(`${node} ${term}`, true);
     const staysLeader = before.role?.value === "leader" && now.role?.value === "leader";
     if (!staysLeader) return void this.#missedStepDowns.delete(node);
     if (now.currentTerm === undefined || term <= (this.termIn(before) ?? term)) return;
-    this.#missedStepDowns.set(node, { term, at, clue: writeClue(now.currentTerm.name, at) });
+    this.#missedStepDowns.set(node, {
+      term,
+      at,
+      clue: variableWriteClue(now.currentTerm.name, at),
+    });
   }
 
-  #noteJump(node: NodeNumber, { lastApplied, indexShift }: ReadVariables, at: TraceEvent): void {
+  #noteJump(
+    node: NodeNumber,
+    { lastApplied, indexShift }: ObservedVariables,
+    at: TraceEvent,
+  ): void {
     const before = this.#nodes.get(node)?.lastApplied;
     if (before === undefined || lastApplied === undefined || indexShift === undefined) return;
     const [{ name, value }, from] = [lastApplied, before.value + indexShift];
@@ -148,7 +156,7 @@ export class NodeVariables {
       from,
       to,
       text: `${name} to ${indexText(value, to)}`,
-      clue: writeClue(name, at),
+      clue: variableWriteClue(name, at),
     };
     this.#jumps.set(node, [...this.jumpsOf(node).slice(1 - keptJumps), jump]);
   }
@@ -157,7 +165,10 @@ export class NodeVariables {
     this.committed = Math.max(this.committed, index);
   }
 
-  #commitOf({ commitIndex, indexShift = this.#indexShift }: ReadVariables): LogIndex | undefined {
+  #commitOf({
+    commitIndex,
+    indexShift = this.#indexShift,
+  }: ObservedVariables): LogIndex | undefined {
     if (commitIndex === undefined || indexShift === undefined) return undefined;
     // A variable that begins at another value is a length, or names the next entry.
     const beginsAtNoEntry = (this.#firstCommit ?? commitIndex.value) + indexShift === 0;
@@ -171,6 +182,6 @@ export function indexText(value: number, index: LogIndex): string {
 }
 
 /** Points at the statement that has changed the variable in this event. `item` is its position in a list. */
-export function writeClue(name: string, { seq }: TraceEvent, item?: number): Clue {
+export function variableWriteClue(name: string, { seq }: TraceEvent, item?: number): Clue {
   return { kind: "write", name, seq, ...(item !== undefined && { item }) };
 }

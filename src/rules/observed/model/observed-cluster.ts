@@ -1,12 +1,12 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
-import { callIn } from "./calls.ts";
-import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
-import { Highest } from "./highest.ts";
+import { callInFact } from "./calls.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "./indexed-log.ts";
+import { MaxByKey } from "./max-by-key.ts";
 import { LogAudit } from "./log-audit.ts";
 import { NodeVariables } from "./node-variables.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentCalls } from "./recent-calls.ts";
-import { Services } from "./services.ts";
+import { ServiceTracker } from "./service-tracker.ts";
 
 /** A time in which some handler of a node is always running. In a flood, thousands wait for the lock at once. */
 interface BusyInterval {
@@ -18,11 +18,11 @@ interface BusyInterval {
 
 /** What the rules need to know about the cluster. */
 export class ObservedCluster {
-  readonly logOf: LogOf;
+  readonly logOf: NodeLogLookup;
   /** What the messages show of each node's log, even if the nodes save nothing. */
   readonly logs = new RebuiltLogs();
   readonly past = new RecentCalls();
-  readonly services = new Services();
+  readonly services = new ServiceTracker();
   readonly variables = new NodeVariables();
   /** Whether the nodes contradict these logs. */
   readonly audit = new LogAudit(this.logs);
@@ -31,7 +31,7 @@ export class ObservedCluster {
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
   hasSaved = false;
   readonly #saved = new Map<NodeNumber, PersistedState>();
-  readonly #terms = new Highest<NodeNumber>();
+  readonly #terms = new MaxByKey<NodeNumber>();
   /** For each node: the last term and leader from which it has got entries or a heartbeat. */
   readonly #leaders = new Map<NodeNumber, { readonly term: Term; readonly leader: NodeNumber }>();
   /** The first election is in term 0 if a program begins with the term -1. */
@@ -40,7 +40,7 @@ export class ObservedCluster {
   readonly #open = new Map<Call, { readonly first: number; readonly term: Term }>();
   readonly #busy = new Map<NodeNumber, BusyInterval>();
 
-  constructor(logOf: LogOf) {
+  constructor(logOf: NodeLogLookup) {
     this.logOf = logOf;
   }
 
@@ -112,8 +112,8 @@ export class ObservedCluster {
     this.logs.take(fact);
     this.services.settle(fact);
     this.variables.settle(fact);
-    this.#hasTermZero ||= callIn(fact, "called", "RequestVote")?.request.term === 0;
-    const led = callIn(fact, "arrived", "AppendEntries");
+    this.#hasTermZero ||= callInFact(fact, "called", "RequestVote")?.request.term === 0;
+    const led = callInFact(fact, "arrived", "AppendEntries");
     if (led !== undefined && led.request.term >= (this.#leaders.get(led.to)?.term ?? 0)) {
       this.#leaders.set(led.to, { term: led.request.term, leader: led.from });
     }
@@ -131,7 +131,7 @@ export class ObservedCluster {
 }
 
 /** The log of a node, as far as it is known. */
-export type LogOf = (node: NodeNumber) => KnownLog | undefined;
+export type NodeLogLookup = (node: NodeNumber) => KnownLog | undefined;
 
 interface KnownLog {
   readonly lastIndex: LogIndex;

@@ -1,12 +1,12 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import type { IndexedLog } from "./facts.ts";
+import type { IndexedLog } from "./indexed-log.ts";
 import type { LogEnd } from "./rebuilt-log.ts";
 
 export function lastIndexOf({ start, entries }: IndexedLog): LogIndex {
   return start + entries.length;
 }
 
-export function savedEndOf(log: IndexedLog): LogEnd {
+export function savedLogEnd(log: IndexedLog): LogEnd {
   return { index: lastIndexOf(log), term: log.entries.at(-1)?.term ?? log.startTerm };
 }
 

@@ -8,8 +8,8 @@ export type ProgramFault =
   | Exit
   | Race
   | RpcTypeMismatch
-  | HiddenFields
-  | CallWait;
+  | UnexportedFields
+  | RpcWaitFault;
 
 /** A line of the observed program. `name` is its function. */
 export interface ProgramLine {
@@ -21,7 +21,7 @@ export interface ProgramLine {
 export interface Hang {
   readonly kind: "hang";
   readonly node: number | undefined;
-  readonly blockage: Blockage;
+  readonly blockage: HangCause;
   /** False if the wait has lasted only a few seconds, and might have ended. */
   readonly isCertain: boolean;
 }
@@ -35,14 +35,14 @@ export interface EndlessLoop {
 }
 
 /** Why a node does not go on. `waiter` waits for the lock, which was `taken` at that line. */
-export type Blockage =
+export type HangCause =
   | {
       readonly kind: "held";
       readonly holder: ProgramLine;
       /** True if only some ways through the holder's code reach its line with the lock. */
       readonly isGuess: boolean;
       readonly taken: ProgramLine;
-      readonly wait: Wait;
+      readonly wait: GoroutineWait;
       readonly waiter: ProgramLine;
       readonly service?: BlockedService;
     }
@@ -71,9 +71,9 @@ export type Blockage =
   /** The service will read applyCh only after `call` has returned, and that call waits for the sender. */
   | { readonly kind: "unread"; readonly sender: ProgramLine; readonly call: ProgramLine }
   /** The goroutine of the service that reads applyCh waits for something else. */
-  | { readonly kind: "stopped"; readonly holder: ProgramLine; readonly wait: Wait }
+  | { readonly kind: "stopped"; readonly holder: ProgramLine; readonly wait: GoroutineWait }
   /** A call of the tester waits, but not for a lock. */
-  | { readonly kind: "alone"; readonly holder: ProgramLine; readonly wait: Wait };
+  | { readonly kind: "alone"; readonly holder: ProgramLine; readonly wait: GoroutineWait };
 
 /** Why the service on top of Raft does not read applyCh, while one of its calls waits for Raft's lock. */
 export interface BlockedService {
@@ -83,21 +83,21 @@ export interface BlockedService {
   readonly caller?: ProgramLine;
 }
 
-export type Wait =
+export type GoroutineWait =
   /** `name` is the channel or the other lock. */
   | { readonly kind: "send" | "receive" | "lock"; readonly name: string }
-  /** `work`: it runs, or waits for the processor. */
+  /** `work`: it runs, or waits for the CPU. */
   | { readonly kind: "select" | "reply" | "goroutines" | "signal" | "sleep" | "work" | "panic" };
 
 /**
  * When the test failed, a loop of the node was waiting for goroutines that make calls. This is a fault only if the
  * node has fallen silent, too.
  */
-export interface CallWait {
+export interface RpcWaitFault {
   readonly kind: "callWait";
   readonly node: number;
   readonly at: ProgramLine;
-  readonly wait: Wait;
+  readonly wait: GoroutineWait;
 }
 
 /** A path through a function that takes the lock and does not release it. */
@@ -156,7 +156,7 @@ export interface RpcTypeMismatch {
 }
 
 /** A struct that is sent or saved has fields in lower case, which Go leaves out. */
-export interface HiddenFields {
+export interface UnexportedFields {
   readonly kind: "hiddenFields";
   readonly type: string;
   /** Their declarations. Here `name` is the field. */

@@ -7,7 +7,7 @@ export interface LogEnd {
 }
 
 /** Entries at their position in a log, as AppendEntries carries them. */
-export interface LogStretch {
+export interface LogSlice {
   /** The term of the leader that sends the entries. */
   readonly term: Term;
   readonly prevLogIndex: LogIndex;
@@ -87,7 +87,7 @@ export class RebuiltLog {
   }
 
   /** The first entry that the request names or carries, and that the log surely lacks. */
-  firstLacked({ prevLogIndex, prevLogTerm, entries }: LogStretch): LogEnd | undefined {
+  firstLacked({ prevLogIndex, prevLogTerm, entries }: LogSlice): LogEnd | undefined {
     if (prevLogTerm !== undefined && this.lacks(prevLogIndex, prevLogTerm)) {
       return { index: prevLogIndex, term: prevLogTerm };
     }
@@ -133,8 +133,8 @@ export class RebuiltLog {
   }
 
   /** The node sends these entries of its own log. */
-  send(stretch: LogStretch): void {
-    this.#write(stretch);
+  send(slice: LogSlice): void {
+    this.#write(slice);
   }
 
   /** The node shows that the entries up to this index are committed. */
@@ -146,26 +146,26 @@ export class RebuiltLog {
    * The node accepts entries, as in Figure 2. `reach` is the last index that this leader has sent to the
    * node so far.
    */
-  accept(stretch: LogStretch, reach: LogIndex): void {
-    const { term, prevLogIndex, prevLogTerm, entries } = stretch;
+  accept(slice: LogSlice, reach: LogIndex): void {
+    const { term, prevLogIndex, prevLogTerm, entries } = slice;
     const isPlaced = prevLogIndex <= this.#minLastIndex || this.termAt(prevLogIndex) !== undefined;
     const isMatch = prevLogTerm === undefined || !this.lacks(prevLogIndex, prevLogTerm);
     if (!isMatch) this.forget();
     // Entries that the log only may have had need not be the ones before this request.
     else if (!isPlaced) this.#known.fill(undefined, this.#minLastIndex + 1, prevLogIndex);
-    const conflict = this.conflictIn(stretch);
+    const conflict = this.conflictIn(slice);
     if (conflict !== undefined) this.#cutAfter(conflict - 1);
     const last = entries.at(-1)?.term;
-    if (lastIndexOfSlice(stretch) > this.#maxLastIndex && last !== this.#ownTerm)
+    if (lastIndexOfSlice(slice) > this.#maxLastIndex && last !== this.#ownTerm)
       this.#ownTerm = undefined;
-    this.#write(stretch);
+    this.#write(slice);
     this.#saved = Infinity;
     // Only this leader can have sent the entries after an entry of its own term.
     if (last === term) this.#cutAfter(Math.min(this.#maxLastIndex, reach));
   }
 
   /** The first index at which the log may have an entry that conflicts with these. */
-  conflictIn({ prevLogIndex, entries }: LogStretch): LogIndex | undefined {
+  conflictIn({ prevLogIndex, entries }: LogSlice): LogIndex | undefined {
     const at = entries.findIndex(({ term }, each) => {
       return (this.termAt(prevLogIndex + 1 + each) ?? term) !== term;
     });
@@ -190,12 +190,12 @@ export class RebuiltLog {
     this.mayCutAfter(this.#saved);
   }
 
-  #write(stretch: LogStretch): void {
-    const { prevLogIndex, prevLogTerm, entries } = stretch;
+  #write(slice: LogSlice): void {
+    const { prevLogIndex, prevLogTerm, entries } = slice;
     if (prevLogTerm !== undefined) this.#know(prevLogIndex, prevLogTerm);
     let index = prevLogIndex;
     for (const entry of entries) this.#known[++index] = entry;
-    this.#minLastIndex = Math.max(this.#minLastIndex, lastIndexOfSlice(stretch));
+    this.#minLastIndex = Math.max(this.#minLastIndex, lastIndexOfSlice(slice));
     this.#maxLastIndex = Math.max(this.#maxLastIndex, this.#minLastIndex);
   }
 
@@ -222,11 +222,11 @@ export class RebuiltLog {
 export function lastIndexOfSlice({
   prevLogIndex,
   entries,
-}: Pick<LogStretch, "prevLogIndex" | "entries">): LogIndex {
+}: Pick<LogSlice, "prevLogIndex" | "entries">): LogIndex {
   return prevLogIndex + entries.length;
 }
 
 /** Whether the first log is more up-to-date than the second (§5.4.1). */
-export function isNewer(one: LogEnd, other: LogEnd): boolean {
+export function isMoreUpToDate(one: LogEnd, other: LogEnd): boolean {
   return one.term > other.term || (one.term === other.term && one.index > other.index);
 }

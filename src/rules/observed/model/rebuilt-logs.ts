@@ -1,8 +1,8 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { AppendHistory } from "./append-history.ts";
-import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
-import { lastIndexOfSlice, RebuiltLog, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "./indexed-log.ts";
+import { lastIndexOfSlice, RebuiltLog, type LogEnd, type LogSlice } from "./rebuilt-log.ts";
 
 /** The log of one node, and the messages that may still change it. */
 class Replica {
@@ -149,26 +149,26 @@ export class RebuiltLogs {
     const { from, request } = call;
     const replica = this.#replica(from);
     this.#lead(replica, request.term);
-    const stretch = stretchIn(call);
-    if (stretch === undefined || request.kind !== "AppendEntries") return;
+    const slice = logSliceOfCall(call);
+    if (slice === undefined || request.kind !== "AppendEntries") return;
     this.#queue(replica, request.term, positions.sentOrRefused, () => {
       const { log, term, snapshot } = replica;
       if (term > request.term || snapshot !== undefined) return;
       log.commit(request.leaderCommit ?? 0);
       // Some programs fill in a heartbeat carelessly, and their followers do not look at it.
-      if (stretch.entries.length === 0) return;
-      if (log.firstLacked(stretch) !== undefined) log.forget();
-      log.send(stretch);
+      if (slice.entries.length === 0) return;
+      if (log.firstLacked(slice) !== undefined) log.forget();
+      log.send(slice);
     });
   }
 
   #open(call: Call): void {
     const replica = this.#replica(call.to);
     replica.open.add(call);
-    const stretch = stretchIn(call);
-    if (stretch === undefined || stretch.term < replica.reach.term) return;
-    const before = stretch.term === replica.reach.term ? replica.reach.index : 0;
-    replica.reach = { term: stretch.term, index: Math.max(before, lastIndexOfSlice(stretch)) };
+    const slice = logSliceOfCall(call);
+    if (slice === undefined || slice.term < replica.reach.term) return;
+    const before = slice.term === replica.reach.term ? replica.reach.index : 0;
+    replica.reach = { term: slice.term, index: Math.max(before, lastIndexOfSlice(slice)) };
   }
 
   #close(call: Call, isAnswered: boolean): void {
@@ -178,7 +178,7 @@ export class RebuiltLogs {
     const reply = isAnswered ? call.reply : undefined;
     const isAccepted = reply?.isGranted;
     const position =
-      isAccepted === true ? (stretchIn(call)?.prevLogIndex ?? 0) : positions.sentOrRefused;
+      isAccepted === true ? (logSliceOfCall(call)?.prevLogIndex ?? 0) : positions.sentOrRefused;
     this.#queue(replica, request.term, position, () => {
       const isOld = request.term < Math.max(replica.term, reply?.term ?? 0);
       if (isOld && isAccepted !== true) return;
@@ -190,29 +190,29 @@ export class RebuiltLogs {
   #handle(replica: Replica, call: Call, isAccepted: boolean | undefined): void {
     const { log, history } = replica;
     const { request } = call;
-    const stretch = stretchIn(call);
+    const slice = logSliceOfCall(call);
     const hasEntries = request.kind === "AppendEntries" && request.entries.length > 0;
     if (request.kind === "InstallSnapshot") {
       replica.snapshot = Math.max(replica.snapshot ?? 0, request.lastIncludedIndex ?? Infinity);
       log.forget();
-    } else if (stretch === undefined || isAccepted === undefined || request.term < replica.term) {
+    } else if (slice === undefined || isAccepted === undefined || request.term < replica.term) {
       if (hasEntries) log.forget();
-      else if (stretch !== undefined) this.#refuse(replica, call, stretch);
+      else if (slice !== undefined) this.#refuse(replica, call, slice);
     } else if (!isAccepted) {
-      history.refuse(call, stretch);
-      this.#refuse(replica, call, stretch);
-    } else if (lastIndexOfSlice(stretch) >= (replica.snapshot ?? 0)) {
-      history.accept(call, stretch, log);
+      history.refuse(call, slice);
+      this.#refuse(replica, call, slice);
+    } else if (lastIndexOfSlice(slice) >= (replica.snapshot ?? 0)) {
+      history.accept(call, slice, log);
       if (hasEntries) {
         replica.snapshot = undefined;
-        log.accept(stretch, replica.reach.term === request.term ? replica.reach.index : Infinity);
+        log.accept(slice, replica.reach.term === request.term ? replica.reach.index : Infinity);
       }
-      this.#trim(log, call, lastIndexOfSlice(stretch));
+      this.#trim(log, call, lastIndexOfSlice(slice));
     }
   }
 
   /** Many followers remove the entries that do not match as soon as they refuse. */
-  #refuse({ log }: Replica, call: Call, { prevLogIndex, prevLogTerm }: LogStretch): void {
+  #refuse({ log }: Replica, call: Call, { prevLogIndex, prevLogTerm }: LogSlice): void {
     if (prevLogTerm !== undefined && log.holds(prevLogIndex, prevLogTerm)) {
       this.#trim(log, call, prevLogIndex);
     } else log.mayCutTermAt(prevLogIndex);
@@ -259,7 +259,7 @@ export class RebuiltLogs {
 }
 
 /** The entries of a call of AppendEntries; undefined for other calls, and if their position is not known. */
-export function stretchIn({ request }: Call): LogStretch | undefined {
+export function logSliceOfCall({ request }: Call): LogSlice | undefined {
   if (request.kind !== "AppendEntries") return undefined;
   const { term, prevLogIndex, prevLogTerm, entries } = request;
   if (prevLogIndex === undefined || prevLogIndex < 0) return undefined;

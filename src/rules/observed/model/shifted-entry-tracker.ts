@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import type { Call } from "./facts.ts";
+import type { Call } from "./indexed-log.ts";
 import { hasCommand, misplacedEntry, type RevealedLogMistake } from "./log-mistakes.ts";
-import type { LogStretch, RebuiltLog } from "./rebuilt-log.ts";
+import type { LogSlice, RebuiltLog } from "./rebuilt-log.ts";
 
 interface Started {
   readonly term: Term;
@@ -30,7 +30,7 @@ export class ShiftedEntryTracker {
     this.#started = started.index === log.maxLastIndex + 1 ? started : undefined;
   }
 
-  send(call: Call, { term, prevLogIndex, entries }: LogStretch): void {
+  send(call: Call, { term, prevLogIndex, entries }: LogSlice): void {
     const [first] = entries;
     if (first === undefined) return;
     const before = this.#misplaced?.started;

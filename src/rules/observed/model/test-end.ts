@@ -1,4 +1,4 @@
-import type { ClusterFact, TesterComplaint } from "./facts.ts";
+import type { ClusterFact, TesterComplaint } from "./indexed-log.ts";
 import type { ProgramFault } from "./program-faults.ts";
 
 export function faultsIn<Kind extends ProgramFault["kind"]>(fact: ClusterFact, kind: Kind) {
@@ -9,7 +9,7 @@ export function faultsIn<Kind extends ProgramFault["kind"]>(fact: ClusterFact, k
 }
 
 /** Whether the fact ends a test with one of these complaints. */
-export function complains(
+export function hasTesterComplaint(
   fact: ClusterFact,
   ...kinds: readonly TesterComplaint["kind"][]
 ): boolean {

@@ -1,20 +1,20 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
-import { complaint, ofMessages } from "../model/needs.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import type { CallWait } from "../model/program-faults.ts";
+import type { RpcWaitFault } from "../model/program-faults.ts";
 import {
   progressTimeoutMillis,
   type CalmPeriod,
   type ObservedExchange,
 } from "../model/recent-calls.ts";
 import { faultsIn } from "../model/test-end.ts";
-import { awaitedIn, durationText, observedNodesText } from "../progress/stall.ts";
+import { awaitedNodesIn, durationText, observedNodesText } from "../progress/stall.ts";
 import { blameOnLines, functionText } from "./blamed-lines.ts";
 import { waitText } from "./hangs.ts";
 
-const isStalled = complaint("noLeader", "noAgreement", "leaderChanges");
+const isStalled = endsWithComplaint("noLeader", "noAgreement", "leaderChanges");
 
 /**
  * A leader or a candidate falls silent while one of its calls is lost, and its loop waits for its calls. A correct
@@ -22,7 +22,7 @@ const isStalled = complaint("noLeader", "noAgreement", "leaderChanges");
  */
 export const lostCallsAreNotAwaited: ObservedDetector = {
   id: "lost-calls-are-not-awaited",
-  needs: ofMessages({ all: ["PreVote", "otherMessage"], ending: isStalled }),
+  needs: needsMessages({ all: ["PreVote", "otherMessage"], ending: isStalled }),
   watch: (cluster) => (fact, found) => {
     if (!isStalled(fact)) return;
     const { calm } = cluster.past;
@@ -59,7 +59,7 @@ function silencesOf(
     // The stack is from the end of the test, so it shows only the wait after the node's last kind of call.
     if (last === undefined || isOfLeader(last) !== isOfLeader(own.at(-1) ?? last)) return [];
     const ofTerm = own.filter(({ call }) => call.request.term === last.call.request.term);
-    const awaited = awaitedIn(ofTerm, begin + progressTimeoutMillis);
+    const awaited = awaitedNodesIn(ofTerm, begin + progressTimeoutMillis);
     return awaited.length === 0 ? [] : [{ last, duration: end - sent, awaited }];
   });
 }
@@ -75,7 +75,7 @@ function isOfLeader({ call: { request } }: ObservedExchange): boolean {
 }
 
 function explained(
-  { node, at, wait }: CallWait,
+  { node, at, wait }: RpcWaitFault,
   { last, duration, awaited }: Silence,
 ): ObservedFinding {
   const { term } = last.call.request;

@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import { withoutMessages } from "../model/needs.ts";
+import { needsWithoutMessages } from "../model/detector-needs.ts";
 import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import { blameOnLines } from "./blamed-lines.ts";
 
@@ -8,7 +8,7 @@ import { blameOnLines } from "./blamed-lines.ts";
 
 export const callFitsHandler: ObservedDetector = {
   id: "call-fits-handler",
-  needs: withoutMessages(),
+  needs: needsWithoutMessages(),
   watch() {
     return (fact, found) => {
       for (const { types, at } of faultsIn(fact, "misfit")) {
@@ -38,7 +38,7 @@ const ofLogs =
 
 export const fieldsAreExported: ObservedDetector = {
   id: "fields-are-exported",
-  needs: withoutMessages({ ending: isFailedTest }),
+  needs: needsWithoutMessages({ ending: isFailedTest }),
   watch() {
     /** The mistake is there from the beginning, before all its effects. */
     let first: TraceEvent | undefined;

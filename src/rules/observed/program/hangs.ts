@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import { withoutMessages } from "../model/needs.ts";
-import type { Blockage, LockLeak, ProgramLine, Wait } from "../model/program-faults.ts";
+import { needsWithoutMessages } from "../model/detector-needs.ts";
+import type { GoroutineWait, HangCause, LockLeak, ProgramLine } from "../model/program-faults.ts";
 import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import { durationText } from "../progress/stall.ts";
 import {
@@ -15,7 +15,7 @@ import { LastActions } from "./last-actions.ts";
 
 export const noDeadlock: ObservedDetector = {
   id: "no-deadlock",
-  needs: withoutMessages(),
+  needs: needsWithoutMessages(),
   watch() {
     const past = new LastActions();
     return (fact, found) => {
@@ -55,7 +55,7 @@ interface Explained {
   readonly lines: readonly BlamedLine[];
 }
 
-function explained(blockage: Blockage, lastReply: string | undefined): Explained {
+function explained(blockage: HangCause, lastReply: string | undefined): Explained {
   switch (blockage.kind) {
     case "held": {
       const { holder, isGuess, taken, wait, waiter, service } = blockage;
@@ -155,7 +155,7 @@ function leavingText({ left, by }: LockLeak): string {
   return `${by === "return" ? "returns" : "continues its loop"} at ${fileLineText(left)}`;
 }
 
-export function waitText(wait: Wait): string {
+export function waitText(wait: GoroutineWait): string {
   switch (wait.kind) {
     case "send":
       return `sends on ${wait.name}`;

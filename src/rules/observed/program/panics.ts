@@ -1,5 +1,5 @@
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import { withoutMessages } from "../model/needs.ts";
+import { needsWithoutMessages } from "../model/detector-needs.ts";
 import type { Panic, ProgramLine, RestartFlaw } from "../model/program-faults.ts";
 import { faultsIn } from "../model/test-end.ts";
 import { blameOnLines, faultyNodeText, functionText } from "./blamed-lines.ts";
@@ -7,7 +7,7 @@ import { LastActions } from "./last-actions.ts";
 
 export const snapshotEntriesAreNotRead: ObservedDetector = {
   id: "snapshot-entries-are-not-read",
-  needs: withoutMessages({ occasions: ["snapshots"] }),
+  needs: needsWithoutMessages({ occasions: ["snapshots"] }),
   watch() {
     const past = new LastActions();
     return (fact, found) => {
@@ -27,7 +27,7 @@ export const snapshotEntriesAreNotRead: ObservedDetector = {
 
 export const noPanic: ObservedDetector = {
   id: "no-panic",
-  needs: withoutMessages(),
+  needs: needsWithoutMessages(),
   watch() {
     const past = new LastActions();
     return (fact, found) => {

@@ -1,5 +1,5 @@
 import type { ObservedDetector } from "../model/detector.ts";
-import { withoutMessages } from "../model/needs.ts";
+import { needsWithoutMessages } from "../model/detector-needs.ts";
 import type { RacingAccess } from "../model/program-faults.ts";
 import { faultsIn } from "../model/test-end.ts";
 import { blameOnLines, functionText } from "./blamed-lines.ts";
@@ -7,7 +7,7 @@ import { blameOnLines, functionText } from "./blamed-lines.ts";
 export const noDataRace: ObservedDetector = {
   id: "no-data-race",
   // The facts do not say whether Go has looked for races, unless it has found one.
-  needs: withoutMessages({ ending: (end) => faultsIn(end, "race").length > 0 }),
+  needs: needsWithoutMessages({ ending: (end) => faultsIn(end, "race").length > 0 }),
   watch: () => (fact, found) => {
     for (const { accesses } of faultsIn(fact, "race")) {
       const [one, other] =

@@ -1,21 +1,21 @@
 import type { Term } from "../../../raft/index.ts";
-import { callIn } from "../model/calls.ts";
+import { callInFact } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
-import { complaint, ofMessages } from "../model/needs.ts";
-import { complains } from "../model/test-end.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
+import { hasTesterComplaint } from "../model/test-end.ts";
 
 /** `Start` returns a term in which its node has never led, between two requests of the term that it does lead. */
 export const startReturnsTerm: ObservedDetector = {
   id: "start-returns-term",
-  needs: ofMessages({ occasions: ["leaderships"], ending: complaint("leaderChanges") }),
+  needs: needsMessages({ occasions: ["leaderships"], ending: endsWithComplaint("leaderChanges") }),
   watch() {
     /** Each node and term in which the node has sent AppendEntries. */
     const led = new Set<string>();
     const leads = new Map<NodeNumber, Term>();
     const suspects = new Map<NodeNumber, WrongTerm>();
     return (fact, found, at) => {
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = callInFact(fact, "called", "AppendEntries");
       if (call !== undefined) {
         const [node, { term }] = [call.from, call.request];
         led.add(`${node} ${term}`);
@@ -34,7 +34,7 @@ export const startReturnsTerm: ObservedDetector = {
           suspects.set(node, { returned, own, leadsOn: false, finding });
         }
       }
-      if (!complains(fact, "leaderChanges")) return;
+      if (!hasTesterComplaint(fact, "leaderChanges")) return;
       for (const [node, { returned, leadsOn, finding }] of suspects) {
         if (leadsOn && !led.has(`${node} ${returned}`)) found(finding);
       }
@@ -53,7 +53,7 @@ interface WrongTerm {
 /** No leader ever accepts a command, because `Start` is not written yet, or its condition is the wrong way round. */
 export const leaderAcceptsCommands: ObservedDetector = {
   id: "leader-accepts-commands",
-  needs: ofMessages({ ending: complaint("noAgreement", "wrongIndex") }),
+  needs: needsMessages({ ending: endsWithComplaint("noAgreement", "wrongIndex") }),
   watch(cluster) {
     const leaders = new Set<NodeNumber>();
     /** The leader from which each node has heard since it last asked for votes. */
@@ -63,13 +63,13 @@ export const leaderAcceptsCommands: ObservedDetector = {
     let unwritten: ObservedFinding | undefined;
     let inverted: ObservedFinding | undefined;
     return (fact, found, at) => {
-      const sent = callIn(fact, "called", "AppendEntries");
+      const sent = callInFact(fact, "called", "AppendEntries");
       if (sent !== undefined) leaders.add(sent.from);
-      const heard = callIn(fact, "answered", "AppendEntries");
+      const heard = callInFact(fact, "answered", "AppendEntries");
       if (heard !== undefined && heard.request.term >= cluster.termOf(heard.to)) {
         follows.set(heard.to, heard.from);
       }
-      const asked = callIn(fact, "called", "RequestVote");
+      const asked = callInFact(fact, "called", "RequestVote");
       if (asked !== undefined) follows.delete(asked.from);
       if (fact.kind === "started" && fact.isLeader) {
         const { node, index } = fact;
@@ -88,7 +88,7 @@ export const leaderAcceptsCommands: ObservedDetector = {
           inverted ??= { ...blame, text, advice, clues: [{ kind: "start" }] };
         }
       }
-      if (!complains(fact, "noAgreement", "wrongIndex")) return;
+      if (!hasTesterComplaint(fact, "noAgreement", "wrongIndex")) return;
       const hasLeaderAccepted = [...accepting].some((node) => leaders.has(node));
       const finding = accepting.size === 0 ? unwritten : inverted;
       if (finding !== undefined && !hasLeaderAccepted) found(finding);

@@ -1,26 +1,26 @@
 import { addToGroup } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex } from "../../../raft/index.ts";
-import { callIn } from "../model/calls.ts";
+import { callInFact } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
+import type { Call, NodeNumber } from "../model/indexed-log.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
-import { complaint, ofMessages } from "../model/needs.ts";
+import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { remembered } from "../model/remembered.ts";
+import { createBoundedMap } from "../model/create-bounded-map.ts";
 import { observedNodesText } from "./stall.ts";
 
 /** If the tester complains that the nodes did not agree on a command, says how far the command got. */
 export const commandIsAgreedOn: ObservedDetector = {
   id: "command-is-agreed-on",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["success", "entries", "leaderCommit"],
-    ending: complaint("noAgreement"),
+    ending: endsWithComplaint("noAgreement"),
   }),
   watch(cluster) {
-    const applied = remembered<string, Set<NodeNumber>>();
+    const applied = createBoundedMap<string, Set<NodeNumber>>();
     let last: Call | undefined;
     return (fact, found) => {
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = callInFact(fact, "called", "AppendEntries");
       // An old leader that is cut off goes on sending.
       const isOfOldLeader = (call?.request.term ?? 0) < (last?.request.term ?? 0);
       if (call !== undefined && (!isOfOldLeader || cluster.lacksTerm(call))) last = call;

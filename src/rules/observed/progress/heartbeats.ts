@@ -1,10 +1,10 @@
 import type { Millis } from "../../../raft/index.ts";
-import { maybe } from "../model/clues.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import { possibleCause } from "../model/clues.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-calls.ts";
 import {
-  awaitedIn,
+  awaitedNodesIn,
   callsByTerm,
   durationText,
   endOfTerm,
@@ -30,7 +30,7 @@ const complaints = ["noLeader", "noAgreement", "leaderChanges"] as const;
 const minElections = 3;
 
 /** No solution has an election timeout below this, so a follower that is faster was not waiting for it. */
-const shortestTimeout: Millis = 90;
+const minTimeoutMillis: Millis = 90;
 
 /** Leaders are replaced again and again, because they send nothing for too long. */
 export const leaderSendsHeartbeats = stallDetector(
@@ -59,7 +59,9 @@ export const leaderSendsHeartbeats = stallDetector(
       const comeOftenEnough = interval !== undefined && interval <= maxIntervalMillis;
       const why = comeOftenEnough
         ? { cause }
-        : { possibleCauses: [maybe(cause), maybe("it sends heartbeats too rarely")] };
+        : {
+            possibleCauses: [possibleCause(cause), possibleCause("it sends heartbeats too rarely")],
+          };
       const advice = `A leader must not wait for any reply before its next ${call.method}`;
       return {
         text,
@@ -89,7 +91,7 @@ function mostlyWait(
 /** Whether the leader sent nothing to the follower in a time in which it should have. */
 function isNeglected(needless: NeedlessElection, interval: Millis | undefined): boolean {
   const { follower, leadership, last, quiet, election } = needless;
-  if (quiet < shortestTimeout || isTooEarly(needless, interval)) return false;
+  if (quiet < minTimeoutMillis || isTooEarly(needless, interval)) return false;
   return !leadership.exchanges.some(({ call, sent }) => {
     return call.to === follower && sent > last.sent && sent < election.sent;
   });
@@ -100,7 +102,7 @@ function isTooEarly({ last, quiet }: NeedlessElection, interval: Millis | undefi
   const hasGotHeartbeat = last.call.request.kind !== "RequestVote";
   if (!hasGotHeartbeat || interval === undefined) return false;
   const comeOftenEnough = interval <= maxIntervalMillis;
-  return quiet < (comeOftenEnough ? 1.1 * interval : shortestTimeout);
+  return quiet < (comeOftenEnough ? 1.1 * interval : minTimeoutMillis);
 }
 
 /** The lab allows ten heartbeats a second, and many solutions send somewhat fewer. */
@@ -109,7 +111,7 @@ const maxIntervalMillis: Millis = 140;
 /** The nodes that cannot answer, and that the leader called in its last round. */
 function awaitedBy({ leadership, last, election }: NeedlessElection): readonly NodeNumber[] {
   const round = leadership.exchanges.filter(({ sent }) => sent >= last.sent - sameRound);
-  return awaitedIn(round, election.sent - sameRound);
+  return awaitedNodesIn(round, election.sent - sameRound);
 }
 
 /** The calls of one round of heartbeats are sent within this time. */
@@ -133,8 +135,8 @@ export const heartbeatResetsTimer = stallDetector(
     const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${leadership.node}, has arrived (this happens ${elections.length} times)`;
     const request = isRefused ? "a request whose log does not match" : "the leader's request";
     const possibleCauses = [
-      maybe(`${request} does not reset its election timer`),
-      maybe("its election timeout is too short"),
+      possibleCause(`${request} does not reset its election timer`),
+      possibleCause("its election timeout is too short"),
     ];
     const at = election.call.requestEvent;
     return { text, possibleCauses, call, node: follower, at, because: [call.requestEvent] };

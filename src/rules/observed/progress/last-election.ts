@@ -1,8 +1,8 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
 import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { ClusterFact } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { ClusterFact } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { callsByTerm, durationText } from "./stall.ts";
 
@@ -12,7 +12,7 @@ const longSilence = { min: 6000, firstTimeouts: 3 };
 /** Nobody wins an election, and nobody begins another one. It is a hint, because a timeout may be very long. */
 export const candidateTriesAgain: ObservedDetector = {
   id: "timeout-starts-election",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted"],
     all: ["PreVote", "otherMessage"],
     occasions: ["elections"],

@@ -1,10 +1,10 @@
 import type { Term } from "../../../raft/index.ts";
-import { callIn } from "../model/calls.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import { callInFact } from "../model/calls.ts";
+import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
-import { complaint, ofMessages } from "../model/needs.ts";
-import { complains } from "../model/test-end.ts";
+import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
+import { hasTesterComplaint } from "../model/test-end.ts";
 
 /** So many elections in a row are not split by chance. */
 const minSplit = 4;
@@ -16,10 +16,10 @@ const minSplit = 4;
  */
 export const electionsAreApart: ObservedDetector = {
   id: "elections-are-apart",
-  needs: ofMessages({
+  needs: needsMessages({
     all: ["otherMessage"],
     occasions: ["elections"],
-    ending: complaint("noLeader", "noAgreement"),
+    ending: endsWithComplaint("noLeader", "noAgreement"),
   }),
   watch(cluster) {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
@@ -28,18 +28,18 @@ export const electionsAreApart: ObservedDetector = {
     const refusedEarly = new Set<Term>();
     let last: Call | undefined;
     return (fact, found) => {
-      const asked = callIn(fact, "arrived", "RequestVote");
+      const asked = callInFact(fact, "arrived", "RequestVote");
       if (asked !== undefined) {
         const { from, request } = asked;
         candidates.set(request.term, (candidates.get(request.term) ?? new Set()).add(from));
         last = asked;
       }
-      const answered = callIn(fact, "answered", "RequestVote");
+      const answered = callInFact(fact, "answered", "RequestVote");
       if (answered?.reply?.isGranted === false) {
         const { term } = answered.request;
         if ((answered.reply.term ?? term) < term) refusedEarly.add(term);
       }
-      const led = callIn(fact, "called", "AppendEntries");
+      const led = callInFact(fact, "called", "AppendEntries");
       if (led !== undefined) {
         const won = cluster.lacksTerm(led) ? cluster.termOf(led.from) : led.request.term;
         for (const term of candidates.keys()) {
@@ -48,7 +48,7 @@ export const electionsAreApart: ObservedDetector = {
           refusedEarly.delete(term);
         }
       }
-      if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;
+      if (!hasTesterComplaint(fact, "noLeader", "noAgreement") || last === undefined) return;
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       const areMostSplit = split > candidates.size / 2;
       if (split < minSplit || !areMostSplit) return;
@@ -56,13 +56,15 @@ export const electionsAreApart: ObservedDetector = {
       const areVotersBehind = refusedEarly.size > split / 2;
       const behind = `in ${refusedEarly.size} terms, a voter refused while it was still in an older term`;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
-      const keepsVote = maybe(
+      const keepsVote = possibleCause(
         "a voter does not adopt the newer term of a request, and so keeps its old vote",
         handlerClue(last),
       );
       const timeouts = callerClue(last);
       const possibleCauses = [
-        areVotersBehind ? keepsVote : maybe("their election timeouts are too similar", timeouts),
+        areVotersBehind
+          ? keepsVote
+          : possibleCause("their election timeouts are too similar", timeouts),
       ];
       const at = last.requestEvent;
       found({

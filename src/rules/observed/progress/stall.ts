@@ -1,9 +1,9 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { PossibleCause } from "../../finding.ts";
-import { maybe } from "../model/clues.ts";
+import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { AssumptionName } from "../model/assumptions.ts";
 import {
@@ -13,7 +13,7 @@ import {
   type ExchangeOf,
   type ObservedExchange,
 } from "../model/recent-calls.ts";
-import { complains, faultsIn } from "../model/test-end.ts";
+import { faultsIn, hasTesterComplaint } from "../model/test-end.ts";
 
 /** Says why nothing moved, and who must change; undefined if the evidence does not show this cause. */
 export type StallExplanation = (
@@ -33,12 +33,12 @@ export function stallDetector(
   explain: StallExplanation,
 ): ObservedDetector {
   const calmBefore = (end: ClusterFact, cluster: ObservedCluster): CalmPeriod | undefined => {
-    const calm = complains(end, ...kinds) ? cluster.past.calm : undefined;
+    const calm = hasTesterComplaint(end, ...kinds) ? cluster.past.calm : undefined;
     return calm === undefined || hasStuckNode(calm, cluster) ? undefined : calm;
   };
   return {
     id,
-    needs: ofMessages({
+    needs: needsMessages({
       assumptions,
       all: ["PreVote", "otherMessage"],
       occasions: [],
@@ -72,7 +72,10 @@ function hasStuckNode({ nodes, from, until }: CalmPeriod, cluster: ObservedClust
 }
 
 /** The connected nodes that have not applied the tester's last command. */
-export function lacking({ nodes }: CalmPeriod, cluster: ObservedCluster): readonly NodeNumber[] {
+export function nodesMissingLastCommand(
+  { nodes }: CalmPeriod,
+  cluster: ObservedCluster,
+): readonly NodeNumber[] {
   return nodes.filter((node) => !cluster.services.hasAppliedLastCommand(node));
 }
 
@@ -113,7 +116,7 @@ export function endOfTerm(node: NodeNumber, term: Term, cluster: ObservedCluster
 }
 
 /** The nodes that could not answer these calls, and whose calls had not returned at that time. */
-export function awaitedIn(
+export function awaitedNodesIn(
   exchanges: readonly ObservedExchange[],
   time: Millis,
 ): readonly NodeNumber[] {
@@ -136,8 +139,8 @@ export function findPendingCall(
 }
 
 /** The cause that an open call leaves possible. */
-export function waitsForReply({ call }: ObservedExchange): PossibleCause {
-  return maybe(
+export function awaitedReplyCause({ call }: ObservedExchange): PossibleCause {
+  return possibleCause(
     `node ${call.from} waits for the reply of node ${call.to}, which the tester has cut off`,
   );
 }

@@ -1,9 +1,9 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Millis } from "../../../raft/index.ts";
-import { callerClue, maybe, replyClue } from "../model/clues.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import { callerClue, possibleCause, replyClue } from "../model/clues.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { isNewer } from "../model/rebuilt-log.ts";
+import { isMoreUpToDate } from "../model/rebuilt-log.ts";
 import {
   exchangesOf,
   progressTimeoutMillis,
@@ -13,14 +13,14 @@ import {
 } from "../model/recent-calls.ts";
 import { heartbeatInterval } from "./heartbeats.ts";
 import {
-  awaitedIn,
+  awaitedNodesIn,
+  awaitedReplyCause,
   callsByTerm,
   durationText,
   endOfTerm,
   findPendingCall,
   observedNodesText,
   stallDetector,
-  waitsForReply,
   type CallsInTerm,
 } from "./stall.ts";
 
@@ -57,11 +57,11 @@ export const majorityMakesLeader = stallDetector(
     const counts = replyClue(call);
     if (awaited.length === 0) return { ...blame, text, clues: [counts] };
     const possibleCauses = [
-      maybe(
+      possibleCause(
         `it still waits for ${observedNodesText(awaited)}, which it cannot reach`,
         replyClue(call),
       ),
-      maybe("it wants more votes than a majority", counts),
+      possibleCause("it wants more votes than a majority", counts),
     ];
     return {
       ...blame,
@@ -97,7 +97,7 @@ function unusedWin(
     ({ call }) => call.from === node && call.request.term === term,
   );
   if (hasLed || !hadTimeToLead) return undefined;
-  const awaited = awaitedIn(exchanges, end - maxTickMillis);
+  const awaited = awaitedNodesIn(exchanges, end - maxTickMillis);
   return { node, term, last, awaited, votes: voters.length + 1, idle: end - last.heard };
 }
 
@@ -165,10 +165,12 @@ export const refusalKeepsTimer = stallDetector(
       : `no node leads, but node ${node} never starts an election`;
     const text = `${who}, while it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}`;
     const possibleCauses = [
-      maybe(
+      possibleCause(
         "each request or its newer term resets the election timer, which only a granted vote may do",
       ),
-      open === undefined ? maybe("its election timer does not run") : waitsForReply(open),
+      open === undefined
+        ? possibleCause("its election timer does not run")
+        : awaitedReplyCause(open),
     ];
     return { text, possibleCauses, call, node, at: call.replyEvent };
   },
@@ -206,7 +208,7 @@ function longestRefusing(node: NodeNumber, calm: CalmPeriod): readonly ExchangeO
 
 function hasNewerLog({ call }: ExchangeOf<"RequestVote">, { logs }: ObservedCluster): boolean {
   const [own, theirs] = [logs.of(call.to).oldestEnd, logs.candidacyIn(call)];
-  return own !== undefined && theirs !== undefined && isNewer(own, theirs);
+  return own !== undefined && theirs !== undefined && isMoreUpToDate(own, theirs);
 }
 
 /** The connected nodes send nothing for a long time: no leader is heard, and no election begins. */
@@ -228,7 +230,7 @@ export const timeoutStartsElection = stallDetector(
       const [first] = open;
       if (first === undefined || open.includes(undefined)) return {};
       return {
-        possibleCauses: [waitsForReply(first), maybe("the timeout starts no election")],
+        possibleCauses: [awaitedReplyCause(first), possibleCause("the timeout starts no election")],
       };
     };
     if (last?.call.request.kind === "RequestVote") {

@@ -1,11 +1,11 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
 import type { PossibleCause } from "../../finding.ts";
-import type { Allegation } from "../model/allegation.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
 import { isHeartbeat } from "../model/calls.ts";
-import { callerClue, handlerClue, maybe, replyClue } from "../model/clues.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import { callerClue, handlerClue, possibleCause, replyClue } from "../model/clues.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { sentFieldText, sentValue } from "../model/quotes.ts";
+import { sentFieldText, sentValue } from "../model/sent-value-text.ts";
 import {
   exchangesOf,
   progressTimeoutMillis,
@@ -13,12 +13,12 @@ import {
   type ExchangeOf,
   type ObservedExchange,
 } from "../model/recent-calls.ts";
-import type { Start } from "../model/services.ts";
+import type { StartCallFact } from "../model/service-tracker.ts";
 import { hasAcceptedEntries } from "./refusals.ts";
 import {
   callsByTerm,
   durationText,
-  lacking,
+  nodesMissingLastCommand,
   observedNodesText,
   stallDetector,
   type CallsInTerm,
@@ -35,19 +35,21 @@ function lastIndexIn({ call: { request } }: Append): LogIndex {
   return request.prevLogIndex === undefined ? 0 : request.prevLogIndex + request.entries.length;
 }
 
-/** `Start` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
+/** `StartCallFact` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
 export const startedEntryIsSent = stallDetector(
   "started-entry-is-sent",
   ["success", "entries"],
   ["noAgreement"],
   (calm, cluster) =>
     cluster.services.lastStarts
-      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm)))
+      .flatMap((start) =>
+        nodesMissingLastCommand(calm, cluster).map((node) => unsent(start, node, calm)),
+      )
       .find(Boolean),
 );
 
 function unsent(
-  start: Start,
+  start: StartCallFact,
   follower: NodeNumber,
   calm: CalmPeriod,
 ): ReturnType<StallExplanation> {
@@ -80,7 +82,7 @@ function mayCarry({ call: { request } }: ObservedExchange, index: LogIndex): boo
 }
 
 /** What the follower has accepted in place of the entry. */
-function whatIsSent(appends: readonly Append[]): Pick<Allegation, "details" | "advice"> {
+function whatIsSent(appends: readonly Append[]): Pick<MistakeDescription, "details" | "advice"> {
   const last = appends.at(-1)?.call;
   if (last?.request.prevLogIndex === undefined) return {};
   if (isHeartbeat(last))
@@ -106,7 +108,7 @@ export const majorityCommits = stallDetector(
   ["success", "entries", "leaderCommit"],
   ["noAgreement"],
   (calm, cluster) => {
-    if (lacking(calm, cluster).length === 0) return undefined;
+    if (nodesMissingLastCommand(calm, cluster).length === 0) return undefined;
     const stuck = callsByTerm(calm.exchanges, "AppendEntries")
       .flatMap((leadership) => uncommittedIn(leadership, cluster) ?? [])
       .at(-1);
@@ -139,14 +141,14 @@ function whyUncommitted(
   const commits = { kind: "commit", variables: ["matchIndex"] } as const;
   const commonCauses = [
     {
-      ...maybe("a majority in matchIndex does not raise commitIndex", {
+      ...possibleCause("a majority in matchIndex does not raise commitIndex", {
         kind: "commit",
         variables: ["matchIndex", "commitIndex"],
       }),
       premises: matched(true),
     },
     {
-      ...maybe("a success does not raise matchIndex", replyClue(last.call, ["matchIndex"])),
+      ...possibleCause("a success does not raise matchIndex", replyClue(last.call, ["matchIndex"])),
       premises: matched(false),
     },
   ];
@@ -155,11 +157,11 @@ function whyUncommitted(
   if (others.length === 0 || !hasOnlyCommittedWithAll(cluster, stuck)) return commonCauses;
   const withAll = [
     {
-      ...maybe("it wants more than a majority, or does not count itself", commits),
+      ...possibleCause("it wants more than a majority, or does not count itself", commits),
       premises: [uncommitted],
     },
     {
-      ...maybe(
+      ...possibleCause(
         `it waits for the reply of ${observedNodesText(others)}`,
         replyClue(last.call, ["matchIndex"]),
       ),
@@ -214,7 +216,7 @@ export const committedIsApplied = stallDetector(
     const { services } = cluster;
     const wanted = Math.min(...services.lastStarts.map(({ index }) => index));
     const appends = exchangesOf(calm.exchanges, "AppendEntries");
-    const idle = lacking(calm, cluster).flatMap((node) => {
+    const idle = nodesMissingLastCommand(calm, cluster).flatMap((node) => {
       const { lastApplied } = services.of(node);
       const minIndex = Math.max(lastApplied + 1, Number.isFinite(wanted) ? wanted : 0);
       const committing = appends.filter((each) => commitKnownTo(node, each) >= minIndex);
@@ -247,10 +249,16 @@ export const committedIsApplied = stallDetector(
     const request = areHeartbeats ? "a request without entries" : "the request";
     const possibleCauses = [
       {
-        ...maybe(`${request} does not raise its commitIndex`, handlerClue(call, ["commitIndex"])),
+        ...possibleCause(
+          `${request} does not raise its commitIndex`,
+          handlerClue(call, ["commitIndex"]),
+        ),
         premises: committed(false),
       },
-      { ...maybe("it does not apply what it has committed", applies), premises: committed(true) },
+      {
+        ...possibleCause("it does not apply what it has committed", applies),
+        premises: committed(true),
+      },
     ];
     return { text, possibleCauses, call, node, at: call.replyEvent };
   },

@@ -1,13 +1,19 @@
 import { counted } from "../../../cluster/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import type { Allegation } from "../model/allegation.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
+import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { sentFieldText, sentValue } from "../model/quotes.ts";
+import { sentFieldText, sentValue } from "../model/sent-value-text.ts";
 import { progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
 import { hasAcceptedEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
-import { callsByTerm, durationText, endOfTerm, lacking, stallDetector } from "./stall.ts";
+import {
+  callsByTerm,
+  durationText,
+  endOfTerm,
+  nodesMissingLastCommand,
+  stallDetector,
+} from "./stall.ts";
 
 /** The time in which a follower refused all entries of one leader. */
 interface Lag {
@@ -29,7 +35,7 @@ function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
   const lags = callsByTerm(calm.exchanges, "AppendEntries").flatMap((leadership) => {
     const { node: leader, term } = leadership;
     const end = Math.min(endOfTerm(leader, term, cluster), calm.until);
-    return lacking(calm, cluster).flatMap((follower) => {
+    return nodesMissingLastCommand(calm, cluster).flatMap((follower) => {
       const sent = leadership.exchanges.filter(({ call }) => call.to === follower);
       const refusals = refusalsIn(sent, cluster);
       const [first, last] = [refusals[0], refusals.at(-1)];
@@ -83,8 +89,8 @@ export const nextIndexFindsMatch = stallDetector(
         return { ...blame, text, cause, node: leader, clues: [sends] };
       }
       const possibleCauses = [
-        maybe("it checks the previous entry wrongly", checks),
-        maybe("the leader sends a wrong PrevLogTerm", sends),
+        possibleCause("it checks the previous entry wrongly", checks),
+        possibleCause("the leader sends a wrong PrevLogTerm", sends),
       ];
       return { ...blame, text, possibleCauses, node: follower };
     }
@@ -112,12 +118,12 @@ function whyItMatches(
 }
 
 /** How the prevLogIndex of the refused requests has moved, and what is wrong with that. */
-function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
+function courseOf(indexes: readonly LogIndex[], method: string): MistakeDescription {
   const replies = { kind: "reply", method, variables: ["nextIndex"] } as const;
   const tells = handlerClue({ method });
   const possibleCauses = [
-    maybe("the leader does not lower nextIndex after a refusal", replies),
-    maybe("the follower's reply reports the wrong index to continue from", tells),
+    possibleCause("the leader does not lower nextIndex after a refusal", replies),
+    possibleCause("the follower's reply reports the wrong index to continue from", tells),
   ];
   const [first = 0, last = 0] = [indexes[0], indexes.at(-1)];
   const steps = indexes.slice(1).map((index, at) => index - (indexes[at] ?? index));
@@ -139,8 +145,8 @@ function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
     return {
       text,
       possibleCauses: [
-        maybe("the leader raises nextIndex again before the logs match", replies),
-        maybe(
+        possibleCause("the leader raises nextIndex again before the logs match", replies),
+        possibleCause(
           "the follower refuses an index that matches, as after a restart from a snapshot",
           tells,
         ),

@@ -1,9 +1,14 @@
-import type { NodeNumber } from "../model/facts.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { sentFieldText } from "../model/quotes.ts";
+import { sentFieldText } from "../model/sent-value-text.ts";
 import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
 import { hasAcceptedEntries, refusalsIn } from "./refusals.ts";
-import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
+import {
+  durationText,
+  nodesMissingLastCommand,
+  stallDetector,
+  type StallExplanation,
+} from "./stall.ts";
 
 /** A leader may repeat a snapshot a few times, until it hears the reply. */
 const minRepeats = 5;
@@ -14,7 +19,7 @@ export const snapshotReachesFollower = stallDetector(
   ["success", "entries", "lastIncluded"],
   ["noAgreement"],
   (calm, cluster) =>
-    lacking(calm, cluster)
+    nodesMissingLastCommand(calm, cluster)
       .map((follower) => repeated(follower, calm, cluster) ?? neverSent(follower, calm, cluster))
       .find(Boolean),
 );

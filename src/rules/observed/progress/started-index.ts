@@ -1,18 +1,18 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { maybe } from "../model/clues.ts";
+import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
+import type { NodeNumber, TesterComplaint } from "../model/indexed-log.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
-import { complaint, withoutMessages } from "../model/needs.ts";
+import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import type { Start } from "../model/services.ts";
-import { complains } from "../model/test-end.ts";
+import type { StartCallFact } from "../model/service-tracker.ts";
+import { hasTesterComplaint } from "../model/test-end.ts";
 
 /** What became of a command. The tester may submit it several times, and then it has several indexes. */
 interface StartedCommand {
-  readonly starts: (Start & { readonly at: TraceEvent })[];
+  readonly starts: (StartCallFact & { readonly at: TraceEvent })[];
   /** The indexes at which a node that has accepted the command has applied it. */
   readonly applied: Map<LogIndex, NodeNumber>;
 }
@@ -20,20 +20,20 @@ interface StartedCommand {
 /** The test fails soon after a wrong index, so we keep only the last commands. */
 const maxCommands = 200;
 
-/** A node may apply a command before `Start` returns. We look for it among this many applied commands. */
+/** A node may apply a command before `StartCallFact` returns. We look for it among this many applied commands. */
 const maxEarly = 8;
 
 const starts = { kind: "start" } as const;
 
-/** If the tester misses a command at the index that `Start` returned, says where the command really is. */
+/** If the tester misses a command at the index that `StartCallFact` returned, says where the command really is. */
 export const startReturnsIndex: ObservedDetector = {
   id: "start-returns-index",
-  needs: withoutMessages({ ending: complaint("wrongIndex", "noAgreement") }),
+  needs: needsWithoutMessages({ ending: endsWithComplaint("wrongIndex", "noAgreement") }),
   watch(cluster) {
     const commands = new Map<string, StartedCommand>();
-    /** What each node has applied since its last `Start`, although no `Start` has returned for it. */
-    const early = new Map<NodeNumber, readonly Pick<Start, "command" | "index">[]>();
-    function noteStart(start: Start, at: TraceEvent): void {
+    /** What each node has applied since its last `StartCallFact`, although no `StartCallFact` has returned for it. */
+    const early = new Map<NodeNumber, readonly Pick<StartCallFact, "command" | "index">[]>();
+    function noteStart(start: StartCallFact, at: TraceEvent): void {
       const started = getOrInsert(commands, start.command, () => ({
         starts: [],
         applied: new Map(),
@@ -58,7 +58,8 @@ export const startReturnsIndex: ObservedDetector = {
     return (fact, found, at) => {
       if (fact.kind === "started" && fact.isLeader) noteStart(fact, at);
       if (fact.kind === "applied") noteApplied(fact.node, fact.index, fact.command);
-      if (fact.kind !== "testEnded" || !complains(fact, "wrongIndex", "noAgreement")) return;
+      if (fact.kind !== "testEnded" || !hasTesterComplaint(fact, "wrongIndex", "noAgreement"))
+        return;
       const all = [...commands.values()];
       const named = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
       const suspects = named === null ? all : all.slice(-1);
@@ -70,7 +71,7 @@ export const startReturnsIndex: ObservedDetector = {
   },
 };
 
-/** The node has applied the command at an index that no call of `Start` has returned for it. */
+/** The node has applied the command at an index that no call of `StartCallFact` has returned for it. */
 function misplaced(
   started: StartedCommand,
   all: readonly StartedCommand[],
@@ -97,7 +98,7 @@ function misplaced(
     const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
     return { ...blame, text, clues: [{ kind: "apply" }] };
   }
-  // The other entry may be a copy, or come from a much earlier `Start` with the same random command.
+  // The other entry may be a copy, or come from a much earlier `StartCallFact` with the same random command.
   const own = started.starts.filter((each) => each.node === node);
   if (own.every((each) => started.applied.has(each.index))) return undefined;
   const isOfOlderTerm = own.every((each) => (log?.entryAt(applied)?.term ?? Infinity) < each.term);
@@ -111,18 +112,18 @@ function misplaced(
     ...blame,
     text: `${text}; Start has returned the same index for ${twin.command}`,
     possibleCauses: [
-      maybe("it does not append the entry and read its index under one lock"),
-      maybe("it does not take the index from its log"),
+      possibleCause("it does not append the entry and read its index under one lock"),
+      possibleCause("it does not take the index from its log"),
     ],
     clues: [starts],
   };
 }
 
-function distance({ index }: Start, applied = 0): number {
+function distance({ index }: StartCallFact, applied = 0): number {
   return Math.abs(index - applied);
 }
 
-/** `Start` and the applied entries agree with each other, but the tester counts differently. */
+/** `StartCallFact` and the applied entries agree with each other, but the tester counts differently. */
 function unexpected(
   complaints: readonly TesterComplaint[],
   all: readonly StartedCommand[],

@@ -4,11 +4,11 @@ import type { Millis } from "../../../raft/index.ts";
 import type { Cause } from "../../diagnosis.ts";
 import { indexedAppendIn, isHeartbeat } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
-import { complaint, withoutMessages } from "../model/needs.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
+import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
-import { complains } from "../model/test-end.ts";
+import { hasTesterComplaint } from "../model/test-end.ts";
 
 /** The calls of one method that one node has made. */
 interface Traffic {
@@ -28,15 +28,15 @@ const waitLonger = "The lab allows ten, so the leader must wait longer between t
  */
 export const messagesAreFew: ObservedDetector = {
   id: "messages-are-few",
-  needs: withoutMessages({
+  needs: needsWithoutMessages({
     assumptions: ["message"],
     occasions: ["requests"],
-    ending: complaint("tooManyMessages", "tooManyBytes"),
+    ending: endsWithComplaint("tooManyMessages", "tooManyBytes"),
   }),
   watch() {
     const sent = new Map<string, Traffic>();
     /** For each leader, follower and term: the last index for which the leader has got a success. */
-    const matched = new Highest<string>();
+    const matched = new MaxByKey<string>();
     const entries = { sent: 0, needless: 0 };
     const idle = new IdleHeartbeats();
     return (fact, found) => {
@@ -67,14 +67,14 @@ export const messagesAreFew: ObservedDetector = {
           matched.raise(link, lastIndexOfSlice(request));
         }
       }
-      if (!complains(fact, "tooManyMessages", "tooManyBytes")) return;
+      if (!hasTesterComplaint(fact, "tooManyMessages", "tooManyBytes")) return;
       const [busiest] = [...sent.values()].toSorted((one, other) => other.count - one.count);
       if (busiest === undefined) return;
       const { call, count, heartbeats } = busiest;
       const rate = excessiveRateOf(busiest);
       // A leader that repeats what its followers have needs too many bytes at any rate of heartbeats.
       const explainsBytes = rate !== undefined && entries.needless <= entries.sent / 2;
-      if (complains(fact, "tooManyBytes") && !explainsBytes) return;
+      if (hasTesterComplaint(fact, "tooManyBytes") && !explainsBytes) return;
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
       const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}`;
       const blame = { about: "", call, certainty: "likely", node: call.from } as const;

@@ -1,13 +1,13 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import {
-  grantedBy,
   indexedAppendIn,
   isHeartbeat,
   isIndexedAppend,
+  requestsGrantedBy,
   type IndexedAppend,
 } from "../model/calls.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 
 /** A success, or a leader's own request, that shows that the node's log reaches `end`. */
 export interface Acknowledgement {
@@ -64,7 +64,7 @@ export class AcknowledgedLogs {
     const { lastLogIndex, lastLogTerm: term = Math.max(won, newest.term) } = request;
     // Entries that a leader has never sent are in no voter's log, so only their term matters.
     const claim = { term, index: lastLogIndex ?? (term > newest.term ? Infinity : 0) };
-    return isNewer(claim, newest) ? claim : newest;
+    return isMoreUpToDate(claim, newest) ? claim : newest;
   }
 
   take(fact: ClusterFact): void {
@@ -93,7 +93,7 @@ export class AcknowledgedLogs {
 
   #count(call: Call): void {
     const own = this.#of(call.from);
-    for (const { to, request } of grantedBy(call, "RequestVote")) {
+    for (const { to, request } of requestsGrantedBy(call, "RequestVote")) {
       const { term } = request;
       if (term > own.election.term) own.election = { term, voters: new Set([call.from]) };
       if (term < own.election.term) continue;
@@ -106,13 +106,13 @@ export class AcknowledgedLogs {
     const own = this.#of(from);
     this.#ledTerms.add(request.term);
     own.won = Math.max(own.won, request.term);
-    if (isNewer(lastEntryIn(call), own.newest)) own.newest = lastEntryIn(call);
+    if (isMoreUpToDate(lastEntryIn(call), own.newest)) own.newest = lastEntryIn(call);
     if (request.kind !== "AppendEntries") return;
     own.committed = Math.max(own.committed, request.leaderCommit ?? 0);
     if (!isIndexedAppend(call) || isHeartbeat(call) || request.term < own.leaderTerm) return;
     const end = lastEntryIn(call);
     own.leaderTerm = request.term;
-    const isNewest = own.acknowledged === undefined || isNewer(end, own.acknowledged.end);
+    const isNewest = own.acknowledged === undefined || isMoreUpToDate(end, own.acknowledged.end);
     if (isNewest && end.term === request.term)
       own.acknowledged = { end, call, leaderTerm: request.term };
   }
@@ -121,7 +121,7 @@ export class AcknowledgedLogs {
     const { to, request } = call;
     const own = this.#of(to);
     const last = lastEntryIn(call);
-    if (request.term >= own.asked && isNewer(last, own.newest)) own.newest = last;
+    if (request.term >= own.asked && isMoreUpToDate(last, own.newest)) own.newest = last;
     own.leaderTerm = Math.max(own.leaderTerm, request.term);
     const { acknowledged } = own;
     if (acknowledged === undefined) return;

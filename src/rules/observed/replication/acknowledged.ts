@@ -1,11 +1,11 @@
-import { callIn, indexedAppendIn } from "../model/calls.ts";
-import { maybe, mustSave, restartClues } from "../model/clues.ts";
+import { callInFact, indexedAppendIn } from "../model/calls.ts";
+import { persistenceAdvice, possibleCause, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { Call, ClusterFact } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { loggedEntryText } from "../model/quotes.ts";
-import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
+import { loggedEntryText } from "../model/sent-value-text.ts";
+import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 
 // These detectors hold a node to what it has said in its messages. They need no saved state.
@@ -16,7 +16,7 @@ import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
  */
 export const restartKeepsLog: ObservedDetector = {
   id: "log-survives-restart",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["restarts", "entries"],
   }),
@@ -33,19 +33,19 @@ export const restartKeepsLog: ObservedDetector = {
       if (loss === undefined || !votes.logs.of(loss.node).hasRestarted) return;
       const { node, call, held, act } = loss;
       const text = `node ${node} had entry ${held.index}, but after its restart ${act}`;
-      const blame = { about: `${node}`, text, advice: mustSave, call, node };
+      const blame = { about: `${node}`, text, advice: persistenceAdvice, call, node };
       if (call.hasKeptTerm === true && call.from === node && namesLogs) {
         const cause = "it has kept its term, but not its log";
         return found({ ...blame, cause, clues: restartClues });
       }
-      const possibleCauses = [maybe("it has started without its log", ...restartClues)];
+      const possibleCauses = [possibleCause("it has started without its log", ...restartClues)];
       found({ ...blame, possibleCauses, certainty: "likely" });
     };
   },
 };
 
 function candidacyIn(fact: ClusterFact) {
-  return callIn(fact, "called", "RequestVote") ?? callIn(fact, "called", "PreVote");
+  return callInFact(fact, "called", "RequestVote") ?? callInFact(fact, "called", "PreVote");
 }
 
 /** A message that shows that its sender lacks an entry that it has held. */
@@ -71,7 +71,7 @@ function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
 
 export const voteRespectsAcknowledged: ObservedDetector = {
   id: "vote-for-up-to-date-log",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["votes", "entries"],
   }),
@@ -97,8 +97,8 @@ export const voteRespectsAcknowledged: ObservedDetector = {
       }
       const append = acknowledged.call.method;
       const possibleCauses = [
-        maybe("it does not compare the logs", votesClue),
-        maybe(`a late ${append} has made it remove entries that did not conflict`, {
+        possibleCause("it does not compare the logs", votesClue),
+        possibleCause(`a late ${append} has made it remove entries that did not conflict`, {
           kind: "handler",
           method: append,
         }),
@@ -128,14 +128,14 @@ class OlderVotes {
 
   take(fact: ClusterFact): OlderVote | undefined {
     this.logs.take(fact);
-    const arrived = callIn(fact, "arrived", "RequestVote");
+    const arrived = callInFact(fact, "arrived", "RequestVote");
     if (arrived !== undefined) this.#before.set(arrived, this.logs.of(arrived.to).acknowledged);
-    const call = callIn(fact, "answered", "RequestVote");
+    const call = callInFact(fact, "answered", "RequestVote");
     if (call?.reply?.isGranted !== true || this.#cluster.knowsAsLeader(call)) return undefined;
     const acknowledged = this.#before.get(call);
     // A later leader may have changed the log while the request waited.
     if (acknowledged?.leaderTerm !== this.logs.of(call.to).leaderTerm) return undefined;
     const [held, theirs] = [acknowledged.end, this.logs.candidacyIn(call)];
-    return isNewer(held, theirs) ? { call, acknowledged, held, theirs } : undefined;
+    return isMoreUpToDate(held, theirs) ? { call, acknowledged, held, theirs } : undefined;
   }
 }

@@ -1,15 +1,15 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { Recent } from "../../checks/index.ts";
-import type { Allegation } from "../model/allegation.ts";
-import { callIn } from "../model/calls.ts";
-import { maybe } from "../model/clues.ts";
+import { BoundedMap } from "../../checks/index.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
+import { callInFact } from "../model/calls.ts";
+import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding, ReportFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
-import { withoutMessages } from "../model/needs.ts";
+import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
+import { needsWithoutMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { remembered } from "../model/remembered.ts";
+import { createBoundedMap } from "../model/create-bounded-map.ts";
 
 /** What a node has done since it started. */
 interface SinceStart {
@@ -38,10 +38,10 @@ const maxBreaks = 200;
  */
 export const observedAppliedInOrder: ObservedDetector = {
   id: "applied-in-order",
-  needs: withoutMessages({ occasions: ["commits"] }),
+  needs: needsWithoutMessages({ occasions: ["commits"] }),
   watch(cluster) {
     const nodes = new Map<NodeNumber, SinceStart>();
-    const breaks = new Recent<string, { finding: ObservedFinding; isInSnapshot: boolean }>(
+    const breaks = new BoundedMap<string, { finding: ObservedFinding; isInSnapshot: boolean }>(
       maxBreaks,
     );
     let skipped: ObservedFinding | undefined;
@@ -100,7 +100,7 @@ export const observedAppliedInOrder: ObservedDetector = {
         const oldSnapshot = cluster.services.of(fact.node).snapshotIndex;
         nodes.set(fact.node, { last: "nothing", lastEntry: 0, oldSnapshot });
       }
-      const call = callIn(fact, "arrived", "InstallSnapshot");
+      const call = callInFact(fact, "arrived", "InstallSnapshot");
       const receiver = call && nodes.get(call.to);
       if (receiver !== undefined && call?.request.lastIncludedIndex !== undefined) {
         receiver.received = { index: call.request.lastIncludedIndex, method: call.method };
@@ -117,8 +117,8 @@ export const observedAppliedInOrder: ObservedDetector = {
 
 /** The indexes at which the nodes have applied commands, in any of their lives. */
 class AppliedIndexes {
-  readonly byAnyNode = remembered<LogIndex, true>();
-  readonly highest = new Highest<NodeNumber>();
+  readonly byAnyNode = createBoundedMap<LogIndex, true>();
+  readonly highest = new MaxByKey<NodeNumber>();
 
   take({ node, index }: Applied): void {
     this.byAnyNode.set(index, true);
@@ -148,19 +148,19 @@ function skipsFirstCommand(
 
 /** Adds the write that has moved lastApplied from before the node's snapshot to an entry that it never sends. */
 function withSkippingWrite(
-  allegation: Allegation,
+  description: MistakeDescription,
   { node, index }: Applied,
   { last }: SinceStart,
   { services, variables }: ObservedCluster,
-): Allegation {
+): MistakeDescription {
   const { lastApplied } = services.of(node);
   const jump = variables.jumpsOf(node).findLast(({ from, to }) => {
     // A write that begins at the last applied entry may take a batch, which another goroutine then overtakes.
     return from < lastApplied && lastApplied < to && to === index - 1;
   });
-  if (last !== "snapshot" || jump === undefined) return allegation;
+  if (last !== "snapshot" || jump === undefined) return description;
   const advice = "With a snapshot, lastApplied must become the last index of that snapshot";
-  return { text: allegation.text, cause: `it has set ${jump.text}`, advice, clues: [jump.clue] };
+  return { text: description.text, cause: `it has set ${jump.text}`, advice, clues: [jump.clue] };
 }
 
 /** Until 2020, a snapshot goes to the service in a form of the student's own, which we do not see. */
@@ -192,18 +192,21 @@ function skipsSnapshot(
 }
 
 const applies = { kind: "apply", variables: ["lastApplied"] } as const;
-const overtakes = maybe("several goroutines send on applyCh");
-const skips = maybe("its loop does not send every entry from lastApplied + 1 to commitIndex", {
-  kind: "apply",
-  variables: ["lastApplied", "commitIndex"],
-});
+const overtakes = possibleCause("several goroutines send on applyCh");
+const skips = possibleCause(
+  "its loop does not send every entry from lastApplied + 1 to commitIndex",
+  {
+    kind: "apply",
+    variables: ["lastApplied", "commitIndex"],
+  },
+);
 
 function breakOf(
   node: NodeNumber,
   index: LogIndex,
   sinceStart: SinceStart,
   cluster: ObservedCluster,
-): Allegation {
+): MistakeDescription {
   const { lastApplied } = cluster.services.of(node);
   const { last, received } = sinceStart;
   const isSnapshotPending = received !== undefined && received.index > lastApplied;
@@ -222,7 +225,10 @@ function breakOf(
   if (index <= lastApplied) {
     return {
       text: after,
-      possibleCauses: [maybe("lastApplied decreases or does not advance", applies), overtakes],
+      possibleCauses: [
+        possibleCause("lastApplied decreases or does not advance", applies),
+        overtakes,
+      ],
     };
   }
   if (cluster.logOf(node)?.entryAt(lastApplied + 1)?.kind === "noOp") {
@@ -237,15 +243,15 @@ function breakAfterSnapshot(
   index: LogIndex,
   { lastEntry, received }: SinceStart,
   { services, variables }: ObservedCluster,
-): Allegation {
+): MistakeDescription {
   const { lastApplied: end } = services.of(node);
   const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${end}`;
   const handler = { kind: "handler", method: received?.method ?? "InstallSnapshot" } as const;
-  const stays = maybe("the snapshot does not set lastApplied to its index", {
+  const stays = possibleCause("the snapshot does not set lastApplied to its index", {
     ...handler,
     variables: ["lastApplied"],
   });
-  const wrongTail = maybe("its log keeps the wrong entries after the snapshot", {
+  const wrongTail = possibleCause("its log keeps the wrong entries after the snapshot", {
     ...handler,
     log: "set",
   });
@@ -255,7 +261,7 @@ function breakAfterSnapshot(
   const inHandler = hasCountedOn ? wrongTail : stays;
   // Only an entry that the snapshot holds can be from before it.
   if (index > end) return { text, possibleCauses: [inHandler, skips] };
-  const wasWaiting = maybe("the entry was already on its way to applyCh", applies);
+  const wasWaiting = possibleCause("the entry was already on its way to applyCh", applies);
   if (!hasCountedOn) return { text, possibleCauses: [wasWaiting, stays] };
   const isRepeated = index <= lastEntry;
   return { text, possibleCauses: isRepeated ? [wrongTail] : [wrongTail, wasWaiting] };
@@ -267,7 +273,7 @@ function firstBreakOf(
   index: LogIndex,
   saved: LogIndex,
   sinceStart: SinceStart,
-): Allegation {
+): MistakeDescription {
   const hasLostSnapshot = sinceStart.oldSnapshot > saved;
   if (hasLostSnapshot && index > saved) {
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
@@ -278,16 +284,16 @@ function firstBreakOf(
   if (saved > 0) {
     const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first`;
     const possibleCauses = [
-      maybe("lastApplied does not begin at the snapshot's index", {
+      possibleCause("lastApplied does not begin at the snapshot's index", {
         kind: "restart",
         variables: ["lastApplied"],
       }),
-      maybe("it has not read that index back"),
+      possibleCause("it has not read that index back"),
     ];
     return { text, possibleCauses, advice: `It must continue with entry ${saved + 1}` };
   }
   const text = `node ${node} applies entry ${index} first, but must begin with entry 1`;
-  const begins = maybe("lastApplied begins at another value", {
+  const begins = possibleCause("lastApplied begins at another value", {
     kind: "restart",
     variables: ["lastApplied"],
   });

@@ -1,26 +1,31 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { acceptedIn, callIn, indexedAppendIn, type IndexedAppend } from "../model/calls.ts";
+import {
+  acceptedAppendsIn,
+  callInFact,
+  indexedAppendIn,
+  type IndexedAppend,
+} from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
-import { ofHolders } from "../model/needs.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
+import { needsReplicaCounts } from "../model/detector-needs.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
-import { remembered } from "../model/remembered.ts";
-import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
+import { createBoundedMap } from "../model/create-bounded-map.ts";
+import { earlyCommitText, highMatchIndexCause, wrongMajorityCountCause } from "./early-commit.ts";
 
 /** Figure 2: a leader sets commitIndex = N only if a majority of matchIndex[i] ≥ N. */
 export const observedQuorumHoldsCommitted: ObservedDetector = {
   id: "quorum-holds-committed",
-  needs: ofHolders,
+  needs: needsReplicaCounts,
   watch(cluster) {
     /** For each node: the last index that it may hold, as its replies and saved logs show. */
-    const held = new Highest<NodeNumber>();
+    const held = new MaxByKey<NodeNumber>();
     let committed = 0;
     return (fact, found) => {
       noteHeld(fact, held);
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = callInFact(fact, "called", "AppendEntries");
       if (call === undefined) return;
       const { from, request } = call;
       const index = request.leaderCommit ?? 0;
@@ -29,16 +34,16 @@ export const observedQuorumHoldsCommitted: ObservedDetector = {
       const holders = 1 + held.reaching(index).filter((node) => node !== from).length;
       if (holders >= majorityOf(cluster.members)) return;
       const text = earlyCommitText(call, index, holders, cluster.members);
-      const possibleCauses = [wrongCount(index), highMatchIndex(call, index)];
+      const possibleCauses = [wrongMajorityCountCause(index), highMatchIndexCause(call, index)];
       found({ about: `${index}`, text, possibleCauses, call, node: from });
     };
   },
 };
 
-function noteHeld(fact: ClusterFact, held: Highest<NodeNumber>): void {
-  for (const { to, request } of acceptedIn(fact)) held.raise(to, lastIndexOfSlice(request));
+function noteHeld(fact: ClusterFact, held: MaxByKey<NodeNumber>): void {
+  for (const { to, request } of acceptedAppendsIn(fact)) held.raise(to, lastIndexOfSlice(request));
   if (fact.kind === "answered") held.raise(fact.call.to, fact.call.reply?.mayHold ?? 0);
-  const installed = callIn(fact, "answered", "InstallSnapshot");
+  const installed = callInFact(fact, "answered", "InstallSnapshot");
   if (installed !== undefined) held.raise(installed.to, installed.request.lastIncludedIndex ?? 0);
   if (fact.kind === "saved" && fact.state.placed !== undefined) {
     held.raise(fact.node, lastIndexOf(fact.state.placed));
@@ -52,12 +57,12 @@ function noteHeld(fact: ClusterFact, held: Highest<NodeNumber>): void {
  */
 export const observedLeaderCommitsOwnTerm: ObservedDetector = {
   id: "leader-commits-own-term",
-  needs: ofHolders,
+  needs: needsReplicaCounts,
   watch(cluster) {
     /** The terms of the entries that leaders have sent, by the leader's term and the index. */
-    const sentTerms = remembered<string, Term>();
+    const sentTerms = createBoundedMap<string, Term>();
     /** For each term: the last entry of that term that each follower has accepted from its leader. */
-    const accepted = new Map<Term, Highest<NodeNumber>>();
+    const accepted = new Map<Term, MaxByKey<NodeNumber>>();
     /** The highest index that a leader could rightly commit, or that one has already named. */
     let committed = 0;
     const successes = new Successes();
@@ -66,7 +71,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
       const { term, prevLogTerm = term, entries } = request;
       const endsInOwnTerm = (entries.at(-1)?.term ?? prevLogTerm) === term;
       if (!endsInOwnTerm) return;
-      const followers = getOrInsert(accepted, term, () => new Highest());
+      const followers = getOrInsert(accepted, term, () => new MaxByKey());
       followers.raise(to, lastIndexOfSlice(request));
       // The leader itself is one of the majority.
       const onMajority = followers.highestFirst()[majorityOf(cluster.members) - 2] ?? 0;
@@ -75,7 +80,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
 
     return (fact, found) => {
       successes.take(fact);
-      for (const each of acceptedIn(fact)) noteAccepted(each);
+      for (const each of acceptedAppendsIn(fact)) noteAccepted(each);
       const call = indexedAppendIn(fact, "called");
       if (call === undefined) return;
       const { from, request } = call;
@@ -101,7 +106,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
 
 /** The last index that each follower has accepted from each leader in that leader's newest term. */
 class Successes {
-  readonly #leaders = new Map<NodeNumber, { term: Term; accepted: Highest<NodeNumber> }>();
+  readonly #leaders = new Map<NodeNumber, { term: Term; accepted: MaxByKey<NodeNumber> }>();
 
   take(fact: ClusterFact): void {
     const call = indexedAppendIn(fact, "answered");
@@ -109,7 +114,7 @@ class Successes {
     const { term } = call.request;
     const known = this.#leaders.get(call.from);
     if (known !== undefined && known.term > term) return;
-    const accepted = known?.term === term ? known.accepted : new Highest<NodeNumber>();
+    const accepted = known?.term === term ? known.accepted : new MaxByKey<NodeNumber>();
     accepted.raise(call.to, lastIndexOfSlice(call.request));
     this.#leaders.set(call.from, { term, accepted });
   }

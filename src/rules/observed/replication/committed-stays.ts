@@ -1,13 +1,13 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { callIn, indexedAppendIn, isIndexedAppend, type CallOf } from "../model/calls.ts";
+import { callInFact, indexedAppendIn, isIndexedAppend, type CallOf } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
-import { ofMessages } from "../model/needs.ts";
-import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
+import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 
 /** A request in which a leader says that entries are committed. */
 interface Commit {
@@ -26,7 +26,7 @@ interface Uncommitted {
 /** A leader says that an entry is committed, and a later one sends another entry in its place. Needs no reply. */
 export const observedCommittedStays: ObservedDetector = {
   id: "committed-stays",
-  needs: ofMessages({ assumptions: ["entries", "leaderCommit"], occasions: ["commits"] }),
+  needs: needsMessages({ assumptions: ["entries", "leaderCommit"], occasions: ["commits"] }),
   watch() {
     const committed = new Map<LogIndex, { readonly entry: Entry; readonly commit: Commit }>();
     const leaders = new Map<NodeNumber, Uncommitted>();
@@ -35,7 +35,7 @@ export const observedCommittedStays: ObservedDetector = {
     let isFirstLoss = true;
     return (fact, found) => {
       votes.take(fact);
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = callInFact(fact, "called", "AppendEntries");
       if (call === undefined) return;
       const { from } = call;
       const { term, prevLogIndex = 0, entries, leaderCommit = 0 } = call.request;
@@ -81,12 +81,12 @@ export const observedCommittedStays: ObservedDetector = {
 /** Follows which entries each node has held since its start, and who has voted in each node's newest election. */
 class HoldersVotes {
   /** For each node: the last index of each term that it has sent or accepted. */
-  readonly #held = new Map<NodeNumber, Highest<Term>>();
+  readonly #held = new Map<NodeNumber, MaxByKey<Term>>();
   readonly #votes = new Map<NodeNumber, readonly CallOf<"RequestVote">[]>();
 
   take(fact: ClusterFact): void {
     if (fact.kind === "crashed") this.#held.delete(fact.node);
-    const vote = callIn(fact, "answered", "RequestVote");
+    const vote = callInFact(fact, "answered", "RequestVote");
     if (vote?.reply?.isGranted === true) {
       const others = (this.#votes.get(vote.from) ?? []).filter(({ to, request }) => {
         return to !== vote.to && request.term >= vote.request.term;
@@ -96,7 +96,7 @@ class HoldersVotes {
     const [sent, answered] = [indexedAppendIn(fact, "called"), indexedAppendIn(fact, "answered")];
     const call = answered?.reply?.isGranted === true ? answered : sent;
     if (call === undefined) return;
-    const held = getOrInsert(this.#held, sent ? call.from : call.to, () => new Highest<Term>());
+    const held = getOrInsert(this.#held, sent ? call.from : call.to, () => new MaxByKey<Term>());
     const { prevLogIndex, entries } = call.request;
     for (const [at, { term }] of entries.entries()) held.raise(term, prevLogIndex + 1 + at);
   }
@@ -106,7 +106,7 @@ class HoldersVotes {
     return this.#votes.get(from)?.find(({ to, request }) => {
       const { lastLogIndex: index = Infinity, lastLogTerm: term = Infinity } = request;
       const hasHeld = (this.#held.get(to)?.of(entry.term) ?? 0) >= entry.index;
-      return request.term === led && hasHeld && isNewer(entry, { index, term });
+      return request.term === led && hasHeld && isMoreUpToDate(entry, { index, term });
     });
   }
 }

@@ -1,6 +1,6 @@
 import type { ObservedDetector } from "../model/detector.ts";
 import type { LogMistake } from "../model/log-mistakes.ts";
-import { ofMessages } from "../model/needs.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
 export const logIsWhatWasAccepted = audited("log-is-what-was-accepted");
@@ -15,7 +15,7 @@ export const requestDescribesOwnLog = audited("request-describes-own-log");
 function audited(id: LogMistake["rule"]): ObservedDetector {
   return {
     id,
-    needs: ofMessages({
+    needs: needsMessages({
       assumptions: ["success", "entries"],
       all: ["entries", "otherMessage"],
       ending: isFailedTest,

@@ -1,15 +1,20 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Allegation } from "../model/allegation.ts";
-import { acceptedIn, callIn, indexedAppendIn, type IndexedAppend } from "../model/calls.ts";
-import { maybe, replyClue } from "../model/clues.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
+import {
+  acceptedAppendsIn,
+  callInFact,
+  indexedAppendIn,
+  type IndexedAppend,
+} from "../model/calls.ts";
+import { possibleCause, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
-import { ofHolders } from "../model/needs.ts";
+import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import { needsReplicaCounts } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
-import { stretchIn } from "../model/rebuilt-logs.ts";
-import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
+import { logSliceOfCall } from "../model/rebuilt-logs.ts";
+import { earlyCommitText, highMatchIndexCause, wrongMajorityCountCause } from "./early-commit.ts";
 
 /** What a follower has told the leader of one term. */
 interface Replies {
@@ -27,7 +32,7 @@ interface Replies {
  */
 export const onlySuccessIsCounted: ObservedDetector = {
   id: "only-success-is-counted",
-  needs: ofHolders,
+  needs: needsReplicaCounts,
   watch(cluster) {
     const leaders = new Map<NodeNumber, { term: Term; replies: Map<NodeNumber, Replies> }>();
 
@@ -53,10 +58,11 @@ export const onlySuccessIsCounted: ObservedDetector = {
 
     return (fact, found) => {
       const answered =
-        callIn(fact, "answered", "AppendEntries") ?? callIn(fact, "answered", "InstallSnapshot");
+        callInFact(fact, "answered", "AppendEntries") ??
+        callInFact(fact, "answered", "InstallSnapshot");
       // A reply that we cannot read may be a success.
       if (answered !== undefined && answered.reply?.isGranted !== false) noteSuccess(answered);
-      for (const accepted of acceptedIn(fact)) noteSuccess(accepted);
+      for (const accepted of acceptedAppendsIn(fact)) noteSuccess(accepted);
       const returned = indexedAppendIn(fact, "returned");
       if (returned?.returned?.isOk === true) noteReturn(returned);
       const call = indexedAppendIn(fact, "called");
@@ -98,14 +104,14 @@ function whatWasCounted(
   index: LogIndex,
   node: NodeNumber,
   replies: Replies,
-): Allegation {
-  const [high, count] = [highMatchIndex(call, index), wrongCount(index)];
+): MistakeDescription {
+  const [high, count] = [highMatchIndexCause(call, index), wrongMajorityCountCause(index)];
   // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
   const showsCounting = replies.returned?.reply?.mayGrant === undefined;
   if (replies.refused >= index && showsCounting) {
     const refusal = {
       ...high,
-      ...maybe("a refusal raises matchIndex", replyClue(call)),
+      ...possibleCause("a refusal raises matchIndex", replyClue(call)),
     };
     return { text: `; node ${node} has refused it`, possibleCauses: [refusal, high, count] };
   }
@@ -123,7 +129,7 @@ function whatWasCounted(
 /** The last index that a request gives to its receiver; Infinity if that is not known. */
 function reachOf(call: Call): LogIndex {
   if (call.request.kind === "InstallSnapshot") return call.request.lastIncludedIndex ?? Infinity;
-  const stretch = stretchIn(call);
-  if (stretch !== undefined) return lastIndexOfSlice(stretch);
+  const slice = logSliceOfCall(call);
+  if (slice !== undefined) return lastIndexOfSlice(slice);
   return "entries" in call.request && call.request.entries.length > 0 ? Infinity : 0;
 }

@@ -1,8 +1,8 @@
 import { counted } from "../../../cluster/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
 import type { Finding, PossibleCause } from "../../finding.ts";
-import { maybe, replyClue } from "../model/clues.ts";
-import type { Call } from "../model/facts.ts";
+import { possibleCause, replyClue } from "../model/clues.ts";
+import type { Call } from "../model/indexed-log.ts";
 
 // A leader commits too early if its matchIndex is too high, or if it counts wrongly. Its messages are the same
 // in both cases. Only its variables tell the two apart.
@@ -17,9 +17,9 @@ export function earlyCommitText(
   return `node ${from} says that entry ${index} is committed, but only ${known}`;
 }
 
-export function highMatchIndex(call: Pick<Call, "method">, index: LogIndex): PossibleCause {
+export function highMatchIndexCause(call: Pick<Call, "method">, index: LogIndex): PossibleCause {
   return {
-    ...maybe(
+    ...possibleCause(
       "the leader's matchIndex is higher than what the follower has accepted",
       replyClue(call, ["matchIndex"]),
     ),
@@ -30,13 +30,13 @@ export function highMatchIndex(call: Pick<Call, "method">, index: LogIndex): Pos
 const countsWrongly = "the leader raises commitIndex without a majority in matchIndex";
 
 /** Whether the variables have shown that matchIndex is not to blame for an early commit. */
-export function isWrongCount({ parts }: Finding): boolean {
+export function isWrongMajorityCount({ parts }: Finding): boolean {
   return parts?.cause === countsWrongly;
 }
 
-export function wrongCount(index: LogIndex): PossibleCause {
+export function wrongMajorityCountCause(index: LogIndex): PossibleCause {
   return {
-    ...maybe(countsWrongly, { kind: "commit", variables: ["matchIndex", "commitIndex"] }),
+    ...possibleCause(countsWrongly, { kind: "commit", variables: ["matchIndex", "commitIndex"] }),
     premises: [
       { variable: "matchIndex", index, isReached: false },
       // The request may leave before the node releases its lock. The variables are then not read yet.

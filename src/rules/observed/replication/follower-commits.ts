@@ -2,13 +2,13 @@ import type { LogIndex } from "../../../raft/index.ts";
 import { indexedAppendIn, isHeartbeat, type IndexedAppend } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
-import { ofMessages } from "../model/needs.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { loggedEntryText, sentFieldText, sentPreviousText } from "../model/quotes.ts";
+import { loggedEntryText, sentFieldText, sentPreviousText } from "../model/sent-value-text.ts";
 import { lastIndexOfSlice, type LogEnd } from "../model/rebuilt-log.ts";
-import { remembered } from "../model/remembered.ts";
+import { createBoundedMap } from "../model/create-bounded-map.ts";
 
 /** A follower applies an entry within this many requests after the one that has committed it. */
 const recentRequests = 8;
@@ -19,13 +19,16 @@ const recentRequests = 8;
  */
 export const followerCommitsWhatMatches: ObservedDetector = {
   id: "follower-commits-what-matches",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["success", "entries", "leaderCommit"],
     occasions: ["commits"],
   }),
   watch(cluster) {
     const requests = new Map<NodeNumber, readonly IndexedAppend[]>();
-    const applied = remembered<LogIndex, { command: string; stale: ObservedFinding | undefined }>();
+    const applied = createBoundedMap<
+      LogIndex,
+      { command: string; stale: ObservedFinding | undefined }
+    >();
 
     function staleCommitOf(
       node: NodeNumber,

@@ -1,9 +1,9 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import { indexedAppendIn } from "../model/calls.ts";
-import { maybe } from "../model/clues.ts";
+import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { Call } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import { AcknowledgedLogs } from "./acknowledged-logs.ts";
 
 /**
@@ -12,7 +12,7 @@ import { AcknowledgedLogs } from "./acknowledged-logs.ts";
  */
 export const lateRequestKeepsAcknowledged: ObservedDetector = {
   id: "late-request-keeps-log",
-  needs: ofMessages({ assumptions: ["success", "entries"], occasions: ["entries"] }),
+  needs: needsMessages({ assumptions: ["success", "entries"], occasions: ["entries"] }),
   watch() {
     const logs = new AcknowledgedLogs();
     /** The requests that follow an acknowledged entry, each with the end of the shorter request before it. */
@@ -35,11 +35,11 @@ export const lateRequestKeepsAcknowledged: ObservedDetector = {
       const isRefusedForLog = reply?.isGranted === false && reply.term === request.term;
       if (!isRefusedForLog) return;
       const text = `node ${node} has acknowledged entry ${request.prevLogIndex}, then gets a late ${method} that ends with entry ${shorter}, and then refuses what follows entry ${request.prevLogIndex}`;
-      const cut = maybe("it has cut its log although no entry conflicts", {
+      const cut = possibleCause("it has cut its log although no entry conflicts", {
         kind: "handler",
         method,
       });
-      const possibleCauses = [cut, maybe("it has appended the same entries again")];
+      const possibleCauses = [cut, possibleCause("it has appended the same entries again")];
       found({ about: `${node}`, text, possibleCauses, call, node, certainty: "likely" });
     };
   },

@@ -7,13 +7,13 @@ import {
   isIndexedAppend,
   type IndexedAppend,
 } from "../model/calls.ts";
-import { maybe } from "../model/clues.ts";
+import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";
-import { sentValue } from "../model/quotes.ts";
+import { sentValue } from "../model/sent-value-text.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { faultsIn } from "../model/test-end.ts";
 
@@ -59,7 +59,7 @@ const beforePanic: Millis = 500;
  */
 export const oldRepliesAreDropped: ObservedDetector = {
   id: "old-replies-are-dropped",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["success", "entries", "leaderCommit"],
     occasions: ["entries"],
   }),
@@ -276,7 +276,12 @@ function explainsPanic(
 function panickedByOld({ old, last, term }: SuccessBeyondLog): ObservedFinding {
   const detail = `that reply confirms entry ${old.index}, but its log is known to reach only entry ${last}`;
   const { cause = "", ...finding } = blamed(old, term, "it panics");
-  return { ...finding, details: [detail], possibleCauses: [maybe(cause)], certainty: "likely" };
+  return {
+    ...finding,
+    details: [detail],
+    possibleCauses: [possibleCause(cause)],
+    certainty: "likely",
+  };
 }
 
 function blamed({ call }: OldSuccess, term: Term, consequence: string): ObservedFinding {

@@ -2,8 +2,8 @@ import type { LogIndex, Term } from "../../../raft/index.ts";
 import { indexedAppendIn, isHeartbeat } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
+import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
 
 /**
  * A follower accepts entries, although it has never got or sent the entry before them. It is a hint, because a
@@ -11,7 +11,7 @@ import { ofMessages } from "../model/needs.ts";
  */
 export const previousEntryHasArrived: ObservedDetector = {
   id: "previous-entry-is-checked",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["success", "entries"],
     all: ["entries"],
     occasions: ["entries"],

@@ -1,9 +1,9 @@
 import { addToGroup } from "../../../platform/index.ts";
-import { callIn, type CallOf } from "../model/calls.ts";
+import { callInFact, type CallOf } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
-import { complaint, ofMessages } from "../model/needs.ts";
-import { complains } from "../model/test-end.ts";
+import type { NodeNumber } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
+import { hasTesterComplaint } from "../model/test-end.ts";
 
 /**
  * A node receives a snapshot, and applies an older one that no request has brought. A node that has just restarted
@@ -11,17 +11,17 @@ import { complains } from "../model/test-end.ts";
  */
 export const receivedSnapshotIsApplied: ObservedDetector = {
   id: "received-snapshot-is-applied",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["lastIncluded"],
     occasions: ["snapshots"],
-    ending: complaint("badSnapshot", "applyOrder"),
+    ending: endsWithComplaint("badSnapshot", "applyOrder"),
   }),
   watch({ services }) {
     /** The requests that each node has got since it last applied a snapshot, one for each index. */
     const received = new Map<NodeNumber, CallOf<"InstallSnapshot">[]>();
     const suspects = new Map<NodeNumber, { finding: ObservedFinding; isEmpty: boolean }>();
     return (fact, found, at) => {
-      const call = callIn(fact, "arrived", "InstallSnapshot");
+      const call = callInFact(fact, "arrived", "InstallSnapshot");
       if (
         call !== undefined &&
         !received.get(call.to)?.some((each) => endOf(each) === endOf(call))
@@ -52,7 +52,8 @@ export const receivedSnapshotIsApplied: ObservedDetector = {
       if (fact.kind !== "testEnded") return;
       const order = fact.complaints.find((each) => each.kind === "applyOrder");
       for (const [node, { finding, isEmpty }] of suspects) {
-        if (order?.node === node || (isEmpty && complains(fact, "badSnapshot"))) found(finding);
+        if (order?.node === node || (isEmpty && hasTesterComplaint(fact, "badSnapshot")))
+          found(finding);
       }
     };
   },

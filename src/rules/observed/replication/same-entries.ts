@@ -1,12 +1,12 @@
 import type { Entry } from "../../../raft/index.ts";
-import { Recent } from "../../checks/index.ts";
+import { BoundedMap } from "../../checks/index.ts";
 import { indexedAppendIn } from "../model/calls.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
+import type { Call, NodeNumber } from "../model/indexed-log.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
-import { ofMessages, withoutMessages } from "../model/needs.ts";
-import { remembered } from "../model/remembered.ts";
+import { needsMessages, needsWithoutMessages } from "../model/detector-needs.ts";
+import { createBoundedMap } from "../model/create-bounded-map.ts";
 
 /** The event of a request takes 1 KB, so a finding about an older entry does not point to the first request. */
 const maxEvents = 1000;
@@ -14,11 +14,11 @@ const maxEvents = 1000;
 /** §5.3: two entries with the same index and term have the same command. */
 export const observedLogMatching: ObservedDetector = {
   id: "log-matching",
-  needs: ofMessages({ assumptions: ["entries"], occasions: ["entries"] }),
+  needs: needsMessages({ assumptions: ["entries"], occasions: ["entries"] }),
   watch() {
     /** A whole call, with its reply and its other entries, would take many times the memory. */
-    const known = remembered<string, { readonly entry: Entry } & Pick<Call, "from">>();
-    const events = new Recent<string, Call["requestEvent"]>(maxEvents);
+    const known = createBoundedMap<string, { readonly entry: Entry } & Pick<Call, "from">>();
+    const events = new BoundedMap<string, Call["requestEvent"]>(maxEvents);
     /** The last entry sent at each index. Most entries are sent again, and need no second check. */
     const newest: Entry[] = [];
     return (fact, found) => {
@@ -38,11 +38,11 @@ export const observedLogMatching: ObservedDetector = {
           const isSameNode = before.from === call.from;
           const text = `node ${before.from} has sent ${commandOf(before.entry)} as entry ${index} of term ${entry.term}, but ${isSameNode ? "now it" : `node ${call.from}`} sends ${commandOf(entry)} as the same entry`;
           const possibleCauses = [
-            maybe("a request puts entries at the wrong index", callerClue(call)),
+            possibleCause("a request puts entries at the wrong index", callerClue(call)),
             isSameNode
-              ? maybe("its log has changed")
-              : maybe("a follower stores them at the wrong index", handlerClue(call)),
-            ...(isSameNode ? [] : [maybe("that term had two leaders")]),
+              ? possibleCause("its log has changed")
+              : possibleCause("a follower stores them at the wrong index", handlerClue(call)),
+            ...(isSameNode ? [] : [possibleCause("that term had two leaders")]),
           ];
           found({
             about,
@@ -61,9 +61,12 @@ export const observedLogMatching: ObservedDetector = {
 /** §5.4.3: no two nodes apply different commands at one index. */
 export const observedStateMachineSafety: ObservedDetector = {
   id: "state-machine-safety",
-  needs: withoutMessages({ occasions: ["commits"] }),
+  needs: needsWithoutMessages({ occasions: ["commits"] }),
   watch() {
-    const applied = remembered<number, { readonly command: string; readonly node: NodeNumber }>();
+    const applied = createBoundedMap<
+      number,
+      { readonly command: string; readonly node: NodeNumber }
+    >();
     return (fact, found) => {
       if (fact.kind !== "applied") return;
       const { index, node, command } = fact;

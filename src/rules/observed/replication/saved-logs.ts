@@ -1,11 +1,11 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import { indexedAppendIn, isHeartbeat, type IndexedAppend } from "../model/calls.ts";
-import { handlerClue, maybe } from "../model/clues.ts";
+import { handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, IndexedLog, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, IndexedLog, NodeNumber } from "../model/indexed-log.ts";
 import { hasCommand, isSameCommand } from "../model/log-mistakes.ts";
-import { ofSavedLogs } from "../model/needs.ts";
+import { needsSavedLogs } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
@@ -144,15 +144,15 @@ function conflictFinding({ call, index, old, taken, memory }: SettledConflict): 
   const unsaved = "it has replaced the entry, but has not saved its log before the reply";
   const blame = { ...position, text, ...inHandler(call) };
   if (memory === "taken") return { ...blame, cause: unsaved };
-  const replaced = { ...maybe(unsaved), premises: [{ variable: "log" }] } as const;
-  const kept = maybe("it has kept the old entry", handlerClue(call));
+  const replaced = { ...possibleCause(unsaved), premises: [{ variable: "log" }] } as const;
+  const kept = possibleCause("it has kept the old entry", handlerClue(call));
   return { ...blame, possibleCauses: [replaced, kept] };
 }
 
 /** Figure 2: if an existing entry conflicts with a new one, delete it and all that follow it. */
 export const conflictIsRemoved: ObservedDetector = {
   id: "conflict-is-removed",
-  needs: ofSavedLogs,
+  needs: needsSavedLogs,
   watch(cluster) {
     const conflicts = new SavedConflicts(cluster);
     const staleTailIn = watchStaleLogTails(cluster);
@@ -168,7 +168,7 @@ export const conflictIsRemoved: ObservedDetector = {
 /** Figure 2: the log is updated on stable storage before responding to RPCs. */
 export const entriesAreSaved: ObservedDetector = {
   id: "entries-are-saved",
-  needs: ofSavedLogs,
+  needs: needsSavedLogs,
   watch(cluster) {
     const conflicts = new SavedConflicts(cluster);
     return (fact, found) => {
@@ -200,7 +200,7 @@ export const entriesAreSaved: ObservedDetector = {
  */
 export const lateRequestKeepsLog: ObservedDetector = {
   id: "late-request-keeps-log",
-  needs: ofSavedLogs,
+  needs: needsSavedLogs,
   watch(cluster) {
     return (fact, found) => {
       const accepted = acceptedAppendIn(fact, cluster);

@@ -1,15 +1,15 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import { Recent } from "../../checks/index.ts";
-import { callIn, type CallOf } from "../model/calls.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import { BoundedMap } from "../../checks/index.ts";
+import { callInFact, type CallOf } from "../model/calls.ts";
+import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/facts.ts";
-import { complaint, withoutMessages } from "../model/needs.ts";
+import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { sentFieldText } from "../model/quotes.ts";
+import { sentFieldText } from "../model/sent-value-text.ts";
 import { exchangesOf, progressTimeoutMillis } from "../model/recent-calls.ts";
-import { remembered } from "../model/remembered.ts";
-import { complains, isFailedTest } from "../model/test-end.ts";
+import { createBoundedMap } from "../model/create-bounded-map.ts";
+import { hasTesterComplaint, isFailedTest } from "../model/test-end.ts";
 
 /**
  * A save without the snapshot erases it. That is reported if the test fails after the node has missed the
@@ -17,7 +17,7 @@ import { complains, isFailedTest } from "../model/test-end.ts";
  */
 export const saveKeepsSnapshot: ObservedDetector = {
   id: "save-keeps-snapshot",
-  needs: withoutMessages({ occasions: ["snapshots"], ending: isFailedTest }),
+  needs: needsWithoutMessages({ occasions: ["snapshots"], ending: isFailedTest }),
   watch({ services }) {
     const erased = new Map<NodeNumber, ObservedFinding>();
     let missed: ObservedFinding | undefined;
@@ -37,7 +37,7 @@ export const saveKeepsSnapshot: ObservedDetector = {
         }
       }
       if (fact.kind === "appeared") miss(fact.node, "the node later restarts without it");
-      const sent = callIn(fact, "called", "InstallSnapshot");
+      const sent = callInFact(fact, "called", "InstallSnapshot");
       if (sent?.request.size === 0) miss(sent.from, `the node later sends an empty ${sent.method}`);
       if (isFailedTest(fact) && missed !== undefined) found(missed);
     };
@@ -47,13 +47,13 @@ export const saveKeepsSnapshot: ObservedDetector = {
 /** A node applies a snapshot whose data the service has not made for that index. */
 export const snapshotMatchesIndex: ObservedDetector = {
   id: "snapshot-matches-index",
-  needs: withoutMessages({
+  needs: needsWithoutMessages({
     occasions: ["snapshots"],
-    ending: complaint("badSnapshot", "applyOrder"),
+    ending: endsWithComplaint("badSnapshot", "applyOrder"),
   }),
   watch(cluster) {
     /** The size of a snapshot that a service has made for each index. */
-    const sizes = remembered<LogIndex, number>();
+    const sizes = createBoundedMap<LogIndex, number>();
     let first: ObservedFinding | undefined;
     return (fact, found, at) => {
       if (fact.kind === "snapshotTaken") sizes.set(fact.index, fact.snapshot.size);
@@ -66,7 +66,8 @@ export const snapshotMatchesIndex: ObservedDetector = {
         }
       }
       // A service of the student's own may ignore the index or the data. The lab's tester does not.
-      if (first !== undefined && complains(fact, "badSnapshot", "applyOrder")) found(first);
+      if (first !== undefined && hasTesterComplaint(fact, "badSnapshot", "applyOrder"))
+        found(first);
     };
   },
 };
@@ -114,15 +115,15 @@ function lastInstall(node: NodeNumber, index: LogIndex, { past }: ObservedCluste
  */
 export const snapshotIsNewer: ObservedDetector = {
   id: "snapshot-is-newer",
-  needs: withoutMessages({ occasions: ["snapshots"], ending: isFailedTest }),
+  needs: needsWithoutMessages({ occasions: ["snapshots"], ending: isFailedTest }),
   watch({ services }) {
     /** The last request to each node for each index, and whether the node had applied that index by then. */
-    const requests = new Recent<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>(
+    const requests = new BoundedMap<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>(
       maxRequests,
     );
     const setbacks = new Map<NodeNumber, Setback>();
     return (fact, found, at) => {
-      const call = callIn(fact, "arrived", "InstallSnapshot");
+      const call = callInFact(fact, "arrived", "InstallSnapshot");
       const brought = call?.request.lastIncludedIndex;
       if (call !== undefined && brought !== undefined) {
         const isOld = brought <= services.of(call.to).lastApplied;
@@ -150,7 +151,7 @@ export const snapshotIsNewer: ObservedDetector = {
         const isStuck =
           fact.time - time >= progressTimeoutMillis && services.of(node).lastApplied < lastApplied;
         if (order?.node === node) found(finding);
-        else if (isStuck && complains(fact, "noAgreement"))
+        else if (isStuck && hasTesterComplaint(fact, "noAgreement"))
           found({ ...finding, certainty: "likely" });
       }
     };
@@ -182,8 +183,8 @@ function setback(
   }
   // The node had not applied the index when the request arrived, but it may have committed it.
   const possibleCauses = [
-    maybe("later entries have overtaken the snapshot on the way to applyCh"),
-    maybe(`${method} takes a snapshot that is not newer than commitIndex`),
+    possibleCause("later entries have overtaken the snapshot on the way to applyCh"),
+    possibleCause(`${method} takes a snapshot that is not newer than commitIndex`),
   ];
   return { ...blame, possibleCauses };
 }
@@ -191,11 +192,11 @@ function setback(
 /** If the tester complains that the saved state is too large, names a node that keeps replaced entries. */
 export const snapshotTrimsLog: ObservedDetector = {
   id: "snapshot-trims-log",
-  needs: withoutMessages({
+  needs: needsWithoutMessages({
     assumptions: ["savedLog"],
     all: ["saved"],
     occasions: ["snapshots"],
-    ending: complaint("logTooLarge"),
+    ending: endsWithComplaint("logTooLarge"),
   }),
   watch(cluster) {
     /** The indexes of the last two calls of Snapshot. The node may still be working on the last one. */
@@ -204,7 +205,7 @@ export const snapshotTrimsLog: ObservedDetector = {
       if (fact.kind === "snapshotTaken") {
         taken.set(fact.node, [...(taken.get(fact.node) ?? []).slice(-1), fact.index]);
       }
-      if (!complains(fact, "logTooLarge")) return;
+      if (!hasTesterComplaint(fact, "logTooLarge")) return;
       for (const [node, [before = 0, index]] of taken) {
         const log = cluster.savedBy(node)?.placed;
         const keepsReplacedEntries = log !== undefined && log.start + 1 < before;

@@ -1,8 +1,8 @@
-import { callIn, type CallOf } from "../model/calls.ts";
+import { callInFact, type CallOf } from "../model/calls.ts";
 import type { ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedEndOf } from "../model/placed-log.ts";
+import { savedLogEnd } from "../model/placed-log.ts";
 
 /**
  * Figure 13, steps 6 and 7: entries stay behind a snapshot only if the log has the snapshot's last entry. Terms never
@@ -19,7 +19,7 @@ export function watchStaleLogTails(cluster: ObservedCluster) {
       unanswered.delete(fact.call);
       return waiting;
     }
-    const arrived = callIn(fact, "arrived", "InstallSnapshot");
+    const arrived = callInFact(fact, "arrived", "InstallSnapshot");
     const ofSender = arrived && cluster.savedBy(arrived.from)?.placed;
     if (arrived !== undefined && ofSender !== undefined) {
       const { lastIncludedIndex, lastIncludedTerm } = arrived.request;
@@ -38,7 +38,7 @@ export function watchStaleLogTails(cluster: ObservedCluster) {
     const isInstalled = placed.start === lastIncludedIndex;
     // A single entry may be a placeholder whose term the node never reads.
     const hasTail = placed.entries.length > 1;
-    const end = savedEndOf(placed);
+    const end = savedLogEnd(placed);
     if (!isInstalled || !hasTail || end.term >= lastIncludedTerm) return undefined;
     received.delete(node);
     const finding: ObservedFinding = {

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { isHeartbeat, isIndexedAppend } from "../model/calls.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 
@@ -30,7 +30,7 @@ export class Acknowledgements {
 
   acceptedBy(node: NodeNumber, leader: NodeNumber, term: Term): LogIndex {
     const { accepted = 0, open = [] } = this.#terms.get(`${leader} ${term}`)?.get(node) ?? {};
-    return Math.max(accepted, ...[...open].map(reachOf));
+    return Math.max(accepted, ...[...open].map(lastAcknowledgedIndex));
   }
 
   /** Whether the leader can know from a reply of this term that the node holds the entry. */
@@ -66,12 +66,12 @@ export class Acknowledgements {
     if (fact.kind === "arrived") follower.open.add(call);
     if (fact.kind === "called" || fact.kind === "arrived" || !follower.open.delete(call)) return;
     if (call.reply?.isGranted === false) follower.hasRefused = true;
-    else follower.accepted = Math.max(follower.accepted, reachOf(call));
+    else follower.accepted = Math.max(follower.accepted, lastAcknowledgedIndex(call));
   }
 }
 
 /** The last index that a success confirms; Infinity if that is not known. */
-export function reachOf(call: Call): LogIndex {
+export function lastAcknowledgedIndex(call: Call): LogIndex {
   const { request } = call;
   if (request.kind === "InstallSnapshot") return request.lastIncludedIndex ?? Infinity;
   if (isIndexedAppend(call)) return lastIndexOfSlice(call.request);

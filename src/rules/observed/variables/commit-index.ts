@@ -1,14 +1,14 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { callIn } from "../model/calls.ts";
+import { callInFact } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/facts.ts";
-import { Highest } from "../model/highest.ts";
-import { ofHolders, ofMessages } from "../model/needs.ts";
-import { writeClue } from "../model/node-variables.ts";
+import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
+import { needsMessages, needsReplicaCounts } from "../model/detector-needs.ts";
+import { variableWriteClue } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedTermAt } from "../model/placed-log.ts";
-import { highMatchIndex, wrongCount } from "../replication/early-commit.ts";
+import { highMatchIndexCause, wrongMajorityCountCause } from "../replication/early-commit.ts";
 import { Acknowledgements } from "./acknowledgements.ts";
 
 const variables = ["currentTerm", "commitIndex"] as const;
@@ -39,7 +39,7 @@ function leadersCommitIn(fact: ClusterFact, cluster: ObservedCluster, known: Ack
 /** Figure 2: a leader sets commitIndex = N only if a majority of matchIndex[i] ≥ N. */
 export const commitIndexHasMajority: ObservedDetector = {
   id: "quorum-holds-committed",
-  needs: { ...ofHolders, variables },
+  needs: { ...needsReplicaCounts, variables },
   yieldsTo: ["quorum-holds-committed", "only-success-is-counted", "old-replies-are-dropped"],
   watch(cluster) {
     const acknowledgements = new Acknowledgements(cluster);
@@ -52,10 +52,13 @@ export const commitIndexHasMajority: ObservedDetector = {
       found({
         about: `${node} ${term}`,
         text: `node ${node} leads term ${term} and raises ${commit.text}, but only ${known}`,
-        possibleCauses: [wrongCount(to), highMatchIndex({ method: "AppendEntries" }, to)],
+        possibleCauses: [
+          wrongMajorityCountCause(to),
+          highMatchIndexCause({ method: "AppendEntries" }, to),
+        ],
         call: null,
         node,
-        clues: [writeClue(name, at)],
+        clues: [variableWriteClue(name, at)],
       });
     };
   },
@@ -64,7 +67,7 @@ export const commitIndexHasMajority: ObservedDetector = {
 /** Figure 2: and only if log[N].term == currentTerm. */
 export const commitIndexIsOfOwnTerm: ObservedDetector = {
   id: "leader-commits-own-term",
-  needs: { ...ofHolders, variables },
+  needs: { ...needsReplicaCounts, variables },
   yieldsTo: ["leader-commits-own-term"],
   watch(cluster) {
     const acknowledgements = new Acknowledgements(cluster);
@@ -93,7 +96,7 @@ export const commitIndexIsOfOwnTerm: ObservedDetector = {
         advice: "A leader must first commit an entry of its own term",
         call: null,
         node,
-        clues: [writeClue(name, at)],
+        clues: [variableWriteClue(name, at)],
       });
     };
   },
@@ -102,7 +105,7 @@ export const commitIndexIsOfOwnTerm: ObservedDetector = {
 /** Figure 2: a follower sets commitIndex = min(leaderCommit, index of last new entry). */
 export const followerCommitsWhatIsTold: ObservedDetector = {
   id: "follower-commits-what-is-told",
-  needs: ofMessages({
+  needs: needsMessages({
     assumptions: ["entries", "leaderCommit"],
     occasions: ["commits"],
     variables,
@@ -110,11 +113,11 @@ export const followerCommitsWhatIsTold: ObservedDetector = {
   watch(cluster) {
     const acknowledgements = new Acknowledgements(cluster);
     /** The newest term in which each node has sent AppendEntries, and in which it has got one. */
-    const [led, followed] = [new Highest<NodeNumber>(), new Highest<NodeNumber>()];
+    const [led, followed] = [new MaxByKey<NodeNumber>(), new MaxByKey<NodeNumber>()];
     let areCommitsRead = true;
     return (fact, found, at) => {
       acknowledgements.take(fact);
-      const call = callIn(fact, "arrived", "AppendEntries");
+      const call = callInFact(fact, "arrived", "AppendEntries");
       if (call !== undefined) {
         const { term, leaderCommit, mayCommitMore, sent } = call.request;
         led.raise(call.from, term);
@@ -138,7 +141,7 @@ export const followerCommitsWhatIsTold: ObservedDetector = {
         advice: "A follower's commitIndex must not go beyond LeaderCommit",
         call: null,
         node,
-        clues: [writeClue(name, at)],
+        clues: [variableWriteClue(name, at)],
       });
     };
   },

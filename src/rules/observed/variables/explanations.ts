@@ -1,12 +1,12 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber, ReadVariables } from "../model/facts.ts";
-import { complaint, withoutMessages } from "../model/needs.ts";
-import { indexText, writeClue } from "../model/node-variables.ts";
+import type { NodeNumber, ObservedVariables } from "../model/indexed-log.ts";
+import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
+import { indexText, variableWriteClue } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";
-import { logEndText } from "../model/quotes.ts";
-import { complains, faultsIn } from "../model/test-end.ts";
+import { logEndText } from "../model/sent-value-text.ts";
+import { faultsIn, hasTesterComplaint } from "../model/test-end.ts";
 
 // Programs that pass every test have these states, too. So each is named only after the failure that it explains.
 
@@ -22,7 +22,10 @@ interface Fall {
 /** Explains a committed entry for which the tester has waited in vain. */
 export const commitIndexNeverFalls: ObservedDetector = {
   id: "commit-never-goes-back",
-  needs: withoutMessages({ variables: ["commitIndex"], ending: complaint("noAgreement") }),
+  needs: needsWithoutMessages({
+    variables: ["commitIndex"],
+    ending: endsWithComplaint("noAgreement"),
+  }),
   watch({ variables, services, past }) {
     /** The falls that their nodes have not made up for. */
     const falls = new Map<NodeNumber, Fall>();
@@ -40,10 +43,10 @@ export const commitIndexNeverFalls: ObservedDetector = {
           advice: "commitIndex must never decrease",
           certainty: "likely",
         } as const;
-        const blame = { about: "fall", call: null, node, at, clues: [writeClue(name, at)] };
+        const blame = { about: "fall", call: null, node, at, clues: [variableWriteClue(name, at)] };
         falls.set(node, { from, time: fact.time, finding: { ...hint, ...blame } });
       }
-      const calm = complains(fact, "noAgreement") ? past.calm : undefined;
+      const calm = hasTesterComplaint(fact, "noAgreement") ? past.calm : undefined;
       if (calm === undefined) return;
       for (const [node, { from, time, finding }] of falls) {
         const hasLasted = calm.nodes.includes(node) && calm.until - time >= lasting;
@@ -66,7 +69,7 @@ interface Outside {
 /** Explains a panic at an index. The variable must have been outside the log from its write to the panic. */
 export const indexIsInLog: ObservedDetector = {
   id: "index-is-in-log",
-  needs: withoutMessages({
+  needs: needsWithoutMessages({
     variables: ["commitIndex"],
     ending: (end) => faultsIn(end, "panic").length > 0,
   }),
@@ -93,7 +96,13 @@ export const indexIsInLog: ObservedDetector = {
         const end = logEndText({ index: cluster.logOf(node)?.lastIndex ?? 0 });
         const log = index < beyond ? "no entry comes before that" : `its log ${end}`;
         const text = `node ${node} sets ${variable} to ${indexText(value, index)}, but ${log}`;
-        const blame = { about: "index", call: null, node, at, clues: [writeClue(name, at, item)] };
+        const blame = {
+          about: "index",
+          call: null,
+          node,
+          at,
+          clues: [variableWriteClue(name, at, item)],
+        };
         const finding = { text, certainty: "likely", ...blame } as const;
         outside.set(key, { node, value, index, beyond, finding });
       }
@@ -101,7 +110,7 @@ export const indexIsInLog: ObservedDetector = {
   },
 };
 
-function indexesIn({ commitIndex, lastApplied, nextIndex }: ReadVariables) {
+function indexesIn({ commitIndex, lastApplied, nextIndex }: ObservedVariables) {
   const { name = "", value: values = [] } = nextIndex ?? {};
   return [
     ...[commitIndex, lastApplied].flatMap((each) => {

@@ -1,12 +1,12 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { Allegation } from "../model/allegation.ts";
+import type { MistakeDescription } from "../model/mistake-description.ts";
 import { replyClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { ofHolders } from "../model/needs.ts";
-import { indexText, writeClue } from "../model/node-variables.ts";
-import { Acknowledgements, reachOf } from "./acknowledgements.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { needsReplicaCounts } from "../model/detector-needs.ts";
+import { indexText, variableWriteClue } from "../model/node-variables.ts";
+import { Acknowledgements, lastAcknowledgedIndex } from "./acknowledgements.ts";
 
 /** So many more writes must name the acknowledged entry than the one after it, before we trust that count. */
 const enoughExact = 3;
@@ -17,7 +17,7 @@ const enoughExact = 3;
  */
 export const matchIndexIsAcknowledged: ObservedDetector = {
   id: "match-index-is-acknowledged",
-  needs: { ...ofHolders, variables: ["currentTerm", "commitIndex", "matchIndex"] },
+  needs: { ...needsReplicaCounts, variables: ["currentTerm", "commitIndex", "matchIndex"] },
   watch(cluster) {
     const { variables } = cluster;
     const acknowledgements = new Acknowledgements(cluster);
@@ -43,7 +43,9 @@ export const matchIndexIsAcknowledged: ObservedDetector = {
         // Go's zero may stand for "no entry" in a program that counts from 0, too.
         if (value <= 0 || !followers.includes(node)) continue;
         if (isChanged && reply?.reply?.isGranted === true) {
-          exactWrites += Number(index === reachOf(reply)) - Number(index === reachOf(reply) + 1);
+          exactWrites +=
+            Number(index === lastAcknowledgedIndex(reply)) -
+            Number(index === lastAcknowledgedIndex(reply) + 1);
         }
         const isCommitted = index <= variables.committed;
         if (isCommitted || acknowledgements.isKnownToHold(node, index, leader, term)) continue;
@@ -63,7 +65,7 @@ export const matchIndexIsAcknowledged: ObservedDetector = {
           call: null,
           node: leader,
           because: [isChanged ? reply?.replyEvent : write],
-          clues: [isChanged ? writeClue(matchIndex.name, at, node) : sends],
+          clues: [isChanged ? variableWriteClue(matchIndex.name, at, node) : sends],
         });
       }
     };
@@ -71,9 +73,13 @@ export const matchIndexIsAcknowledged: ObservedDetector = {
 };
 
 /** `reply` has come just before the value was written. */
-function reasonFor(index: LogIndex, term: Term, reply: Call | undefined): Omit<Allegation, "text"> {
+function reasonFor(
+  index: LogIndex,
+  term: Term,
+  reply: Call | undefined,
+): Omit<MistakeDescription, "text"> {
   const isOfEarlierTerm = reply !== undefined && reply.request.term < term;
-  if (isOfEarlierTerm && reachOf(reply) === index) {
+  if (isOfEarlierTerm && lastAcknowledgedIndex(reply) === index) {
     return {
       cause: `it acts on the reply to its ${reply.method} of term ${reply.request.term}`,
       advice: "After each call, it must check that currentTerm is still the term of the request",

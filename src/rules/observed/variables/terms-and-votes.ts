@@ -1,13 +1,13 @@
 import type { Term } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/facts.ts";
-import { ofMessages } from "../model/needs.ts";
-import { writeClue } from "../model/node-variables.ts";
+import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import { needsMessages } from "../model/detector-needs.ts";
+import { variableWriteClue } from "../model/node-variables.ts";
 
 /** Figure 2: currentTerm increases monotonically. */
 export const termNeverFalls: ObservedDetector = {
   id: "term-never-falls",
-  needs: ofMessages({ variables: ["currentTerm"] }),
+  needs: needsMessages({ variables: ["currentTerm"] }),
   watch({ variables }) {
     /** The newest term that each node has named since it started. */
     const named = new Map<NodeNumber, Term>();
@@ -32,7 +32,7 @@ export const termNeverFalls: ObservedDetector = {
       const name = now.currentTerm?.name ?? "";
       const text = `node ${node} lowers its ${name} from ${from} to ${to}`;
       const advice = "A node adopts a term only if it is higher than its own";
-      const clues = [writeClue(name, at)];
+      const clues = [variableWriteClue(name, at)];
       falls.set(node, { about: `${node}`, text, advice, call: null, node, at, clues });
     };
   },
@@ -49,7 +49,7 @@ function termNamedIn(fact: ClusterFact): { node: NodeNumber; term: Term } | unde
 /** Only a hint: many programs clear the vote when they hear from the leader, and a second vote then decides nothing. */
 export const voteIsKept: ObservedDetector = {
   id: "vote-is-kept",
-  needs: ofMessages({ variables: ["currentTerm", "votedFor"], occasions: ["votes"] }),
+  needs: needsMessages({ variables: ["currentTerm", "votedFor"], occasions: ["votes"] }),
   watch(cluster) {
     const { variables } = cluster;
     /** The value with which the nodes begin, such as `-1` or `NoVote`. */
@@ -72,7 +72,7 @@ export const voteIsKept: ObservedDetector = {
         certainty: "likely",
         call: null,
         node,
-        clues: [writeClue(name, at)],
+        clues: [variableWriteClue(name, at)],
       });
     };
   },

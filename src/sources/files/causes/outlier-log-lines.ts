@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { cite } from "../../../rules/index.ts";
+import { citeRule } from "../../../rules/index.ts";
 import { explainedFact, type Problem, type TextLocation } from "../../text/index.ts";
 import { readDocument, type Document, type LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
@@ -188,7 +188,7 @@ function problemOf(deviation: Deviation, view: FolderView): Problem {
   const { log, others } = deviation;
   const { range, fact } = factOf(deviation, view);
   return {
-    ...cite("files", "log-matching"),
+    ...citeRule("files", "log-matching"),
     severity: "error",
     certainty: "proved",
     ...explainedFact(withOwner(fact, log, view), changedOrBroken),

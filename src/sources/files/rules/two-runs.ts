@@ -1,4 +1,4 @@
-import { cite } from "../../../rules/index.ts";
+import { citeRule } from "../../../rules/index.ts";
 import { explainedFact, type Problem } from "../../text/index.ts";
 import type { Document } from "../documents/documents.ts";
 import { viewOf, type FolderView } from "../documents/folder-view.ts";
@@ -28,7 +28,7 @@ export function twoRunsIn(
   if (shared === undefined) return undefined;
   const start = { line: 0, character: 0 };
   const note: Problem = {
-    ...cite("files", "several-clusters"),
+    ...citeRule("files", "several-clusters"),
     severity: "warning",
     certainty: "proved",
     at: { file: shared.file, range: { start, end: start } },

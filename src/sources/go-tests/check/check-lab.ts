@@ -7,7 +7,7 @@ import {
 import type { Millis } from "../../../raft/index.ts";
 import {
   emptyCheck,
-  shortTest,
+  shortTestName,
   withNotes,
   type LabCheck,
   type RunMode,
@@ -131,7 +131,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
       modes: isRealTime || isReplayOnly ? [] : modes,
     });
     const hasShortTests =
-      (await decideFit(shared, checkEnvironment, signal)) && isChosen(shortTest);
+      (await decideFit(shared, checkEnvironment, signal)) && isChosen(shortTestName);
     const run = new CheckRun({
       checkEnvironment,
       shared,

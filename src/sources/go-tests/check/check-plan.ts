@@ -1,8 +1,8 @@
 import type { Millis } from "../../../raft/index.ts";
 import {
-  runsIn,
+  countFailedRuns,
+  findBlockingUnwrittenPart,
   unresolvedPastBugs,
-  unwrittenFor,
   type LabCheck,
   type RunMode,
 } from "../../../rules/lab-check/index.ts";
@@ -63,7 +63,7 @@ export class CheckPlan {
   ) {
     [this.#mode, this.#number, this.#hasHarshFaults] = [mode, number, hasHarshFaults];
     this.#isReplayOnly = isReplayOnly;
-    const tests = chosen.filter((test) => unwrittenFor(test, check) === undefined);
+    const tests = chosen.filter((test) => findBlockingUnwrittenPart(test, check) === undefined);
     const past = unresolvedPastBugs(check);
     const seeds = past.flatMap(({ failure: { test, way: ofSeed, seed } }): readonly Planned[] => {
       const fits = tests.includes(test) && (ofSeed === "harsh" ? "own" : ofSeed) === mode;
@@ -151,7 +151,7 @@ function knownSymptoms(test: string, mode: RunMode, { failures }: LabCheck): rea
 
 function hasEnoughFailures(test: string, mode: RunMode, { tests, failures }: LabCheck): boolean {
   const runs = tests.find(({ name }) => name === test)?.runs[mode] ?? 0;
-  const failed = runsIn(
+  const failed = countFailedRuns(
     failures.filter((each) => each.test === test && each.way === mode && each.isRefused),
   );
   return failed >= (failed === runs ? enoughIfAlways : enoughFailures);

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { groupBy } from "../../../platform/index.ts";
 import {
-  runsIn,
-  shortTest,
+  countFailedRuns,
+  shortTestName,
   type CheckedFailure,
   type Counterexample,
   type LabCheck,
@@ -132,7 +132,7 @@ function fromVersion1(old: v.InferOutput<typeof version1>): Version2 {
 
 /** Version 2 has the short tests among the course's tests, with all their runs as harsh ones. */
 function fromVersion2(old: Version2): LabCheck {
-  const tried = old.tests.find(({ name }) => name === shortTest);
+  const tried = old.tests.find(({ name }) => name === shortTestName);
   const bySymptom = groupBy(old.failures.filter(isOfShortTest), ({ symptom }) => symptom);
   const unread = old.unread.find(isOfShortTest);
   const short = old.short && {
@@ -143,7 +143,7 @@ function fromVersion2(old: Version2): LabCheck {
       ? { seed: unread.seed, why: "it failed just before a check was stopped" }
       : null,
     failures: [...bySymptom].map(([symptom, same]) => {
-      return { symptom, count: runsIn(same), counterexamples: same.map(counterexampleOf) };
+      return { symptom, count: countFailedRuns(same), counterexamples: same.map(counterexampleOf) };
     }),
   };
   const replays = (old.before ?? [])
@@ -182,7 +182,7 @@ function subjectsOfOldNotes(
 }
 
 function isOfShortTest({ test }: { readonly test: string }): boolean {
-  return test === shortTest;
+  return test === shortTestName;
 }
 
 function counterexampleOf({ seed, seconds, diagnosis }: CheckedFailure): Counterexample {

@@ -5,7 +5,7 @@ import {
   withRun,
   type LabCheck,
   type RunMode,
-  type UnreadSeed,
+  type UndiagnosedSeed,
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
 import type { TestWorkerMessage, TestWorkerOutcome } from "./test-worker-job.ts";
@@ -24,7 +24,7 @@ export interface WorkerConnection {
 interface WorkerState {
   readonly stop: AbortController;
   /** The seed that has failed, and that the worker now reads. */
-  failed?: UnreadSeed | undefined;
+  failed?: UndiagnosedSeed | undefined;
 }
 
 /** The seeds that a check can run. It has no modes if only real time is used. */
@@ -44,7 +44,7 @@ export class Dispatcher {
   readonly #shared: SharedCheck;
   readonly #plan: CheckPlan;
   readonly #workers: WorkerState[] = [];
-  readonly #unread: UnreadSeed[];
+  readonly #unread: UndiagnosedSeed[];
   /** The tests that may still get their one deciding run. */
   readonly #decidable: Set<string>;
   #isLate = false;
@@ -137,7 +137,10 @@ export class Dispatcher {
   }
 }
 
-function unreadBesides({ seed }: UnreadSeed, { unread }: LabCheck): readonly UnreadSeed[] {
+function unreadBesides(
+  { seed }: UndiagnosedSeed,
+  { unread }: LabCheck,
+): readonly UndiagnosedSeed[] {
   return unread.filter((each) => each.seed !== seed);
 }
 

@@ -1,6 +1,10 @@
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { EndedRun, RunMode, UncheckedRules } from "../../../rules/lab-check/index.ts";
-import { harshFaults, isHeartbeatExcess, type Coverage } from "../../../rules/observed/index.ts";
+import {
+  harshFaultsUncheckedReason,
+  isHeartbeatExcess,
+  type Coverage,
+} from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import { countedNotice } from "../search/virtual-notices.ts";
 
@@ -47,7 +51,7 @@ export function endedRunIn(
  */
 export function uncheckedRulesIn({ unjudged, guesses }: Coverage): readonly UncheckedRules[] {
   return [...unjudged, ...guesses.map((guess) => ({ ...guess, rules: [] }))]
-    .filter(({ text }) => text !== harshFaults.text)
+    .filter(({ text }) => text !== harshFaultsUncheckedReason.text)
     .map(({ rules, text, advice }) => ({ rules, text, ...(advice !== undefined && { advice }) }));
 }
 

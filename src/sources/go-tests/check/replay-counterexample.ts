@@ -5,14 +5,14 @@ import {
   type Counterexample,
   type CounterexampleReplay,
   type FailureRate,
-  type ShortRun,
+  type ShortTestRun,
 } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
 import type { PlayedRound, Round } from "../short/play-rounds.ts";
 import { provenRunOf, roundOfSeed, shortRunOf, type ShortRunner } from "./short-runner.ts";
 
 export interface ReplayResult extends Omit<CounterexampleReplay, "counterexample"> {
-  readonly runs: readonly ShortRun[];
+  readonly runs: readonly ShortTestRun[];
 }
 
 /** A counterexample that rarely fails must not hold up the others. The next check goes on with it. */
@@ -29,8 +29,8 @@ export async function replayCounterexample(
 ): Promise<ReplayResult> {
   const { counterexample } = replay;
   const deadline = performance.now() + replayTimeoutMillis;
-  const runs: ShortRun[] = [];
-  const count = (kind: ShortRun["kind"]) => runs.filter((run) => run.kind === kind).length;
+  const runs: ShortTestRun[] = [];
+  const count = (kind: ShortTestRun["kind"]) => runs.filter((run) => run.kind === kind).length;
   const passed = () => replay.passed + count("passed");
   // Code that makes no progress cannot show a violation, but is not fixed.
   const isStuck = () =>
@@ -66,7 +66,7 @@ async function diagnosedRunOf(
   round: PlayedRound,
   brokenRule: string | undefined,
   runner: ShortRunner,
-): Promise<ShortRun & { readonly isDiagnosed?: true }> {
+): Promise<ShortTestRun & { readonly isDiagnosed?: true }> {
   const run =
     brokenRule === undefined
       ? await provenRunOf(round, runner)

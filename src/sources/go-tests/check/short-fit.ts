@@ -1,4 +1,8 @@
-import { emptyShortRecord, withNotes, type ShortFit } from "../../../rules/lab-check/index.ts";
+import {
+  emptyShortTestRecord,
+  withNotes,
+  type ShortTestCompatibility,
+} from "../../../rules/lab-check/index.ts";
 import { scriptStep as step, type FaultScript } from "../request/script.ts";
 import type { PlayedRound } from "../short/play-rounds.ts";
 import { sentencesOf } from "../short/round-trace.ts";
@@ -15,10 +19,10 @@ export async function decideFit(
 ): Promise<boolean> {
   const { lab, program } = checkEnvironment;
   if (!program?.short) return false;
-  const decide = (fit: ShortFit): boolean => {
+  const decide = (fit: ShortTestCompatibility): boolean => {
     shared.change((check) => ({
       ...check,
-      short: { ...emptyShortRecord(fit), ...check.short, ...fit },
+      short: { ...emptyShortTestRecord(fit), ...check.short, ...fit },
     }));
     return fit.misfit === "";
   };

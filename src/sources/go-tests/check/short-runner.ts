@@ -1,10 +1,10 @@
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import {
-  shortTest,
-  withoutCause,
+  diagnosisWithoutCause,
+  shortTestName,
   type Counterexample,
-  type ShortRun,
+  type ShortTestRun,
   type UncheckedRules,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
@@ -82,7 +82,11 @@ export function roundOfSeed(seed: string): Round | undefined {
 }
 
 /** The result of a round, before any diagnosis. `brokenRule` is what the rules have found, if they have read it. */
-export function shortRunOf(round: PlayedRound, identity: string, brokenRule?: string): ShortRun {
+export function shortRunOf(
+  round: PlayedRound,
+  identity: string,
+  brokenRule?: string,
+): ShortTestRun {
   const seed = seedText(seedOfRound(round, identity));
   const run = { seed, isRead: brokenRule !== undefined };
   if (round.mismatch !== "") return { ...run, kind: "inconclusive", why: round.mismatch };
@@ -90,7 +94,7 @@ export function shortRunOf(round: PlayedRound, identity: string, brokenRule?: st
   if (!symptom) return { ...run, kind: round.trace.end === "stalled" ? "stalled" : "passed" };
   const violation = findViolation(round.trace, "");
   const diagnosis = {
-    ...withoutCause(shortTest, violation?.steps.at(-1) ?? symptom),
+    ...diagnosisWithoutCause(shortTestName, violation?.steps.at(-1) ?? symptom),
     ...(violation && { harm: violation }),
   };
   const seconds = (round.trace.lines.at(-1)?.time ?? 0) / 1000;
@@ -122,7 +126,7 @@ export async function reproduce(
 }
 
 /** As `shortRunOf`, but a violation counts only if it can be reproduced. */
-export async function provenRunOf(round: PlayedRound, runner: ShortRunner): Promise<ShortRun> {
+export async function provenRunOf(round: PlayedRound, runner: ShortRunner): Promise<ShortTestRun> {
   const proven = round.violation === "" ? round : await reproduce(round, round.violation, runner);
   const mismatch =
     "it failed, but not again when it ran alone; your code may keep something in package variables";

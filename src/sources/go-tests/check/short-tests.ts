@@ -1,16 +1,16 @@
 import type { Millis } from "../../../raft/index.ts";
 import {
+  countFailedRuns,
   isViolation,
   requiredPasses,
-  runsIn,
-  shortScopeOf,
+  shortTestScopeOf,
   withCounterexample,
-  withShortRun,
+  withShortTestRun,
   withUncheckedRules,
   type Counterexample,
   type LabCheck,
-  type ShortRecord,
-  type ShortRun,
+  type ShortTestRecord,
+  type ShortTestRun,
 } from "../../../rules/lab-check/index.ts";
 import { seedText } from "../request/seed.ts";
 import { aimedScript, generateScript } from "../short/generate-script.ts";
@@ -85,14 +85,14 @@ export class ShortTests {
   }
 
   get maySearch(): boolean {
-    const violations = runsIn(this.#failures.filter(isViolation));
-    return shortScopeOf(this.#context.shared.check).mayRun && violations < maxViolations;
+    const violations = countFailedRuns(this.#failures.filter(isViolation));
+    return shortTestScopeOf(this.#context.shared.check).mayRun && violations < maxViolations;
   }
 
   /** Plays one process of new rounds. If none fails, the rules read one. */
   async search(signal: AbortSignal): Promise<void> {
     const { shared, runner, firstNumber } = this.#context;
-    const scope = shortScopeOf(shared.check);
+    const scope = shortTestScopeOf(shared.check);
     if (readingSearches.has(++this.#searches)) await this.#readExamples(signal);
     // The first rounds play the example scripts unchanged. They cost least, and their counterexamples are the clearest.
     const examples = this.#number === firstNumber ? exampleScriptsIn(scope) : [];
@@ -136,7 +136,7 @@ export class ShortTests {
     }
   }
 
-  get #failures(): ShortRecord["failures"] {
+  get #failures(): ShortTestRecord["failures"] {
     return this.#context.shared.check.short?.failures ?? [];
   }
 
@@ -150,7 +150,7 @@ export class ShortTests {
 
   async #readExamples(signal: AbortSignal): Promise<void> {
     const { shared, runner } = this.#context;
-    for (const script of exampleScriptsToRecord(shortScopeOf(shared.check))) {
+    for (const script of exampleScriptsToRecord(shortTestScopeOf(shared.check))) {
       const played = await runner.play([{ number: this.#number++, script }], signal);
       if (played[0]?.trace.end === "passed") await this.#read(played[0], signal);
       else await this.#recordRounds(played);
@@ -177,7 +177,7 @@ export class ShortTests {
   /** A rule is broken at this moment, but nothing has come of it. Other faults from then on may bring a violation. */
   async #aimAt(round: PlayedRound, moment: Millis, signal: AbortSignal): Promise<void> {
     const { shared, runner } = this.#context;
-    const scope = shortScopeOf(shared.check);
+    const scope = shortTestScopeOf(shared.check);
     for (let batch = 0; batch < aimedBatches; batch++) {
       const aimed = this.#batch((number) => ({
         number: round.number,
@@ -195,7 +195,7 @@ export class ShortTests {
     const round = seen.diagnosis.harm && roundOfSeed(seen.seed);
     const found = round && (await reproduce(round, symptom, runner));
     if (found === undefined) return { ...seen, stage: "shrunk" };
-    const examples = exampleScriptsIn(shortScopeOf(shared.check));
+    const examples = exampleScriptsIn(shortTestScopeOf(shared.check));
     const shrunk =
       (await shrunkRound(found, (rounds) => runner.play(rounds), shrinkTimeoutMillis, examples)) ??
       found;
@@ -215,11 +215,11 @@ export class ShortTests {
     );
   }
 
-  #record(runs: readonly ShortRun[]): void {
+  #record(runs: readonly ShortTestRun[]): void {
     const isNewResult = runs.some((run) => run.kind === "failed" && !this.#isKnown(run.symptom));
     this.#change((check) => ({
       ...check,
-      short: check.short && runs.reduce(withShortRun, check.short),
+      short: check.short && runs.reduce(withShortTestRun, check.short),
     }));
     if (isNewResult) this.#context.onUpdate();
   }

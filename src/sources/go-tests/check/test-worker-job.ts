@@ -2,10 +2,10 @@ import type { ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
 import {
-  withoutCause,
+  diagnosisWithoutCause,
   type EndedRun,
   type RunMode,
-  type UnreadSeed,
+  type UndiagnosedSeed,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { TesterOutput } from "../output/tester-output.ts";
@@ -27,7 +27,7 @@ export interface CheckEnvironment extends Omit<SeedEnvironment, "program"> {
 export type TestWorkerMessage =
   | { readonly kind: "ready" }
   /** Comes as soon as a seed has failed. The outcome follows when the seed has its diagnosis. */
-  | { readonly kind: "failed"; readonly failed: UnreadSeed }
+  | { readonly kind: "failed"; readonly failed: UndiagnosedSeed }
   | TestWorkerOutcome;
 
 export type TestWorkerOutcome = { readonly test: string; readonly millis: Millis } & RequestOutcome;
@@ -94,7 +94,7 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
     const outcome = recorded.exitCode === 0 ? "passed" : "failed";
     if (ran.exitCode !== null && outcome === "failed") {
       // If a panic or a timeout has ended the program, Go has not named the test, and it has no other diagnosis.
-      recorded.diagnoses.push(withoutCause(test, output.exitOutput));
+      recorded.diagnoses.push(diagnosisWithoutCause(test, output.exitOutput));
     }
     const run = endedRunIn({ name: test, millis: 0, ...last, outcome }, recorded, way, null);
     return run && (await isSameCode()) ? { kind: "ended", run } : { kind: "void" };
@@ -124,7 +124,7 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
     if (!(await isSameCode())) return { kind: "void" };
     if (again?.failure) return ended({ ...again.failure, isRefused, symptom });
     // The failure has not come again, so the test depends on more than its seed. It has failed all the same.
-    const diagnosis = withoutCause(test, symptom);
+    const diagnosis = diagnosisWithoutCause(test, symptom);
     return ended({ ...seen, seconds: tried.millis / 1000, diagnosis });
   };
 

@@ -1,4 +1,4 @@
-import { partOf, type UnwrittenPart } from "../../../rules/lab-check/index.ts";
+import { labPartOfTest, type UnwrittenPart } from "../../../rules/lab-check/index.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { isHandler, readStudentCode, type StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
@@ -29,7 +29,7 @@ export function unwrittenParts(
   tests: readonly string[],
 ): readonly UnwrittenPart[] {
   return idleFunctionsIn(raft).flatMap(({ letter, name }) => {
-    const part = tests.map(partOf).find((each) => each.endsWith(letter));
+    const part = tests.map(labPartOfTest).find((each) => each.endsWith(letter));
     return part === undefined ? [] : [{ part, function: name }];
   });
 }
@@ -66,7 +66,7 @@ export function unwrittenServiceParts(
   isSharded: boolean,
 ): readonly UnwrittenPart[] {
   const own = service.declared.filter(({ file }) => !/(?:^|\/)(?:config|test)\.go$/.test(file));
-  const parts = tests.map(partOf);
+  const parts = tests.map(labPartOfTest);
   const [first = ""] = parts.filter((part) => part !== "").toSorted();
   const idle = [
     ...raft.declared.filter(
@@ -80,7 +80,7 @@ export function unwrittenServiceParts(
     const lacking = new Set([...(parts.includes("") ? [""] : []), first]);
     return [...lacking].map((part) => ({ part, function: idle }));
   }
-  const part = partOf(tests.find((test) => test.startsWith("TestSnapshot")) ?? "");
+  const part = labPartOfTest(tests.find((test) => test.startsWith("TestSnapshot")) ?? "");
   if (isSharded || part <= first) return [];
   const empty = own.find(
     (each) => each.type === "KVServer" && each.name === "Snapshot" && isEmpty(each),

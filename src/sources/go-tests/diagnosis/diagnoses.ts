@@ -10,10 +10,10 @@ import {
 import {
   firstCause,
   formatCauseParts,
-  isOnlyEffect,
+  groupRepeatedFindings,
+  isOnlySymptom,
   isPanicOnIndex,
   leadsToPanic,
-  repeatsIn,
   selectFailureCauses,
   selectViolationCauses,
   withoutExcludedCauses,
@@ -215,8 +215,8 @@ function isOnlyInMake(name: string, code: StudentCode): boolean {
 
 /** Many mistakes could lead to an effect. None is worth a guess if the recording shows a cause. */
 function isExplained(finding: Finding, { findings, events }: FollowedTest): boolean {
-  const cause = isOnlyEffect(finding) ? firstCause(findings, events.restarts) : undefined;
-  return cause?.certainty === "proved" && !isOnlyEffect(cause);
+  const cause = isOnlySymptom(finding) ? firstCause(findings, events.restarts) : undefined;
+  return cause?.certainty === "proved" && !isOnlySymptom(cause);
 }
 
 function symptomsOf(finding: Finding): readonly Symptom[] {
@@ -266,7 +266,7 @@ function diagnosisOf(
     return { ...known, cause: causeOf(cause, test), seq: cause.at.seq + 1, lastEvents: [] };
   }
   const lastEvents = [...events.sentences, ...test.lastQuotes];
-  const effect = test.findings.find((each) => each.certainty === "proved" && isOnlyEffect(each));
+  const effect = test.findings.find((each) => each.certainty === "proved" && isOnlySymptom(each));
   const seq = effect === undefined ? lastMoment : effect.at.seq + 1;
   return { ...known, cause: null, seq, lastEvents };
 }
@@ -282,7 +282,7 @@ function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): C
     ...formatCauseParts(parts),
     node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
     seconds: (at.time - began.time) / 1000,
-    repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,
+    repeats: groupRepeatedFindings([finding, ...alike])[0]?.repeats ?? 0,
     places,
   };
 }

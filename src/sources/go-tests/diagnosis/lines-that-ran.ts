@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import { Recent } from "../../../rules/checks/index.ts";
+import { BoundedMap } from "../../../rules/checks/index.ts";
 import type { SourceLocation } from "../../../rules/index.ts";
 import {
   recogniseVariables,
@@ -84,10 +84,10 @@ export class LinesThatRan {
   readonly #haveRun = new Set<number>();
   readonly #nodes = new Map<NodeId, FollowedNode>();
   /** By the `seq` of the reply. */
-  readonly #handlings = new Recent<number, RawHandling>(kept);
+  readonly #handlings = new BoundedMap<number, RawHandling>(kept);
   readonly #lives = new Map<NodeId, readonly NodePast[]>();
   /** By the `seq` of the event `applied` or `restored`. */
-  readonly #sends = new Recent<number, readonly NodeAct[]>(kept);
+  readonly #sends = new BoundedMap<number, readonly NodeAct[]>(kept);
   #nextSeq = 0;
   #panicked: NodeId | undefined;
   /** The values of the next event `variablesChanged`. */

@@ -1,5 +1,5 @@
 import { majorityOf, type NodeId } from "../../../raft/index.ts";
-import type { Finding, IndexVariable, Premise } from "../../../rules/index.ts";
+import type { CausePremise, Finding, IndexVariable } from "../../../rules/index.ts";
 import {
   isAboutSafety,
   withoutExcludedCauses,
@@ -94,7 +94,7 @@ export class QuotedVariables {
     node: NodeNumber,
     states: readonly State[],
     term: number,
-    { variable, index }: Exclude<Premise, { readonly variable: "log" }>,
+    { variable, index }: Exclude<CausePremise, { readonly variable: "log" }>,
   ): boolean | undefined {
     const shift = this.#states.get(idOf(node))?.at(-1)?.indexShift;
     const recognised = states.map(({ variables }) => recogniseVariables(variables));

@@ -1,6 +1,6 @@
 import type { Finding, Violation } from "../../../rules/index.ts";
 import {
-  harshFaults,
+  harshFaultsUncheckedReason,
   isAboutSafety,
   joinCoverage,
   noCoverage,
@@ -49,7 +49,10 @@ export function reportedCoverage(coverage: Coverage, faults: Seed["faults"]): Co
   const rules = [...coverage.judged, ...coverage.idle].filter(
     (rule) => !isReported({ rule }, faults),
   );
-  return joinCoverage([coverage, { ...noCoverage, unjudged: [{ ...harshFaults, rules }] }]);
+  return joinCoverage([
+    coverage,
+    { ...noCoverage, unjudged: [{ ...harshFaultsUncheckedReason, rules }] },
+  ]);
 }
 
 /** Whether a test has failed only because harsh faults have kept it from making progress. */

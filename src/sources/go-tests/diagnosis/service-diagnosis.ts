@@ -7,20 +7,20 @@ import {
   type SourceLocation,
 } from "../../../rules/index.ts";
 import {
-  endingFault,
+  findFatalFault,
   formatCauseParts,
   isAboutSafety,
-  isOnlyEffect,
+  isOnlySymptom,
   type Coverage,
 } from "../../../rules/observed/index.ts";
 import {
   explainMinorityResponse,
+  explainWaitingCall,
   explainWrongResponse,
   hasReturned,
   requestHistoryOf,
   servingGroupsText,
-  waitingCallIn,
-  type CodeExit,
+  type ReturnLocation,
   type ServiceExplanation,
   type ServiceHistory,
 } from "../../../rules/service/index.ts";
@@ -61,7 +61,7 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
     ],
   };
   if (!isCause) return { ...diagnosis, service };
-  const { exit, tried } = explanation;
+  const { exit, attempt } = explanation;
   const ofRaft = before === null ? earlier : { ...before, seq: diagnosis.seq };
   const answer = exit?.statement && {
     answer: { statement: exit.statement, place: exitLocation(exit, evidence.all) },
@@ -70,7 +70,7 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
     ...diagnosis,
     cause: causeOf(explanation, evidence),
     ...(ofRaft && { earlier: ofRaft }),
-    seq: tried?.seq ?? diagnosis.seq,
+    seq: attempt?.seq ?? diagnosis.seq,
     lastEvents: explanation.waitsForRaft ? diagnosis.lastEvents : [],
     service: { ...service, ...answer },
   };
@@ -92,9 +92,9 @@ function comesFirst(
   findings: readonly Finding[],
 ) {
   if (other === null) return true;
-  const hasEndedTest = endingFault(findings) !== undefined;
+  const hasEndedTest = findFatalFault(findings) !== undefined;
   const isFedWrongly = findings.some(
-    (each) => isOnlyEffect(each) || feedingRules.includes(each.rule),
+    (each) => isOnlySymptom(each) || feedingRules.includes(each.rule),
   );
   const showsOwnMistake = explanation.cause !== undefined || explanation.isAbandoned === true;
   return showsOwnMistake && !hasEndedTest && !isFedWrongly;
@@ -105,7 +105,7 @@ const tooMany = "The test had too many calls, so Raft Lab has not followed them 
 function explanationOf(text: string, history: ServiceHistory): ServiceExplanation | undefined {
   const complaint = serviceComplaintIn(text);
   if (complaint?.kind === "minority") return explainMinorityResponse(history, complaint.method);
-  if (complaint?.kind === "wait") return waitingCallIn(history, complaint.isAfterShutdown);
+  if (complaint?.kind === "wait") return explainWaitingCall(history, complaint.isAfterShutdown);
   return complaint && explainWrongResponse(history);
 }
 
@@ -159,16 +159,16 @@ function checkedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] 
 }
 
 function causeOf(explanation: ServiceExplanation, evidence: ServiceEvidence): Cause {
-  const { rule, perhaps = [], tried, requests, waitsForRaft = false } = explanation;
+  const { rule, perhaps = [], attempt, requests, waitsForRaft = false } = explanation;
   const possibleCauses = perhaps.map((text) => ({ text, clues: [] }));
-  const time = tried?.reply?.time ?? tried?.time ?? requests[0]?.time ?? 0;
+  const time = attempt?.reply?.time ?? attempt?.time ?? requests[0]?.time ?? 0;
   return {
     check: rule,
     ...formatCauseParts({ ...explanation, possibleCauses }),
     isHint: waitsForRaft,
     section: book[rule].section,
     method: null,
-    node: tried?.seq === undefined || explanation.isOfClerk ? null : tried.node,
+    node: attempt?.seq === undefined || explanation.isOfClerk ? null : attempt.node,
     seconds: time / 1000,
     repeats: 0,
     places: locationsOf(explanation, evidence),
@@ -200,7 +200,7 @@ function locationsOf({ job, exit, goroutine }: ServiceExplanation, evidence: Ser
 }
 
 /** A function without a `return` ends at its brace, which says nothing. */
-function exitLocation({ file, line }: CodeExit, code: StudentCode): SourceLocation {
+function exitLocation({ file, line }: ReturnLocation, code: StudentCode): SourceLocation {
   const location = resolveLineClue({ kind: "line", file, line }, code);
   const owner = code.functionAt(location.file, line);
   if (/\breturn\b/.test(location.code) || owner === undefined)

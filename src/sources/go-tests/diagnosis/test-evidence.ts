@@ -1,4 +1,4 @@
-import type { Diagnosis, EndFact } from "../../../rules/index.ts";
+import type { Diagnosis, TestEndFact } from "../../../rules/index.ts";
 import { variablesAfter, type TraceEvent } from "../../../trace/index.ts";
 import type { TestEndObservation } from "../faults/test-end-observation.ts";
 import type { StudentCode } from "../lab/student-code.ts";
@@ -47,7 +47,7 @@ export class TestEvidence {
   addTo(diagnosis: Diagnosis): Diagnosis {
     const seen = this.#seenIn(diagnosis.test);
     if (seen === undefined) return diagnosis;
-    const facts = seen.map(({ text, at }): EndFact => {
+    const facts = seen.map(({ text, at }): TestEndFact => {
       return at === undefined
         ? { text }
         : { text, place: resolveLineClue({ kind: "line", ...at }, this.#code) };
@@ -57,7 +57,7 @@ export class TestEvidence {
   }
 
   /** One node is enough: the one that is blamed, or else the one that has started last. */
-  #afterMake({ test, cause }: Diagnosis): readonly EndFact[] {
+  #afterMake({ test, cause }: Diagnosis): readonly TestEndFact[] {
     const { began, first } = this.#tests.get(test) ?? {};
     const all = [...(first?.values() ?? [])].filter((each) => each !== null);
     const made = all.find(({ node }) => nodeNumberOf(node) === cause?.node) ?? all.at(-1);

@@ -1,4 +1,8 @@
-import type { HiddenFields, ProgramLine, RpcTypeMismatch } from "../../../rules/observed/index.ts";
+import type {
+  ProgramLine,
+  RpcTypeMismatch,
+  UnexportedFields,
+} from "../../../rules/observed/index.ts";
 import { structsIn } from "../lab/go-declarations.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import { callsWithStringArgument, type GoSourceFile } from "./stack-source.ts";
@@ -8,7 +12,7 @@ export function encodingFaultIn(
   message: string,
   frames: readonly StackFrame[],
   files: readonly GoSourceFile[],
-): RpcTypeMismatch | HiddenFields | undefined {
+): RpcTypeMismatch | UnexportedFields | undefined {
   const empty = /^gob: type \w+\.(\w+) has no exported fields$/.exec(message)?.[1];
   if (empty !== undefined) {
     const hidden = hiddenFieldsOf(empty, files);
@@ -33,7 +37,7 @@ export function replyByValueIn(lines: readonly string[]): RpcTypeMismatch | unde
 export function hiddenFieldsOf(
   type: string,
   files: readonly GoSourceFile[],
-): HiddenFields | undefined {
+): UnexportedFields | undefined {
   const [struct, other] = files
     .filter(({ isStudents }) => isStudents)
     .flatMap((file) => {

@@ -1,6 +1,11 @@
 import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import type { CallWait, Hang, ProgramLine, Wait } from "../../../rules/observed/index.ts";
+import type {
+  GoroutineWait,
+  Hang,
+  ProgramLine,
+  RpcWaitFault,
+} from "../../../rules/observed/index.ts";
 import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
 import type { LifeAtStackDump } from "./hang-detector.ts";
@@ -76,7 +81,7 @@ export class FinalStackDump {
   }
 
   /** The loops that cannot go on before goroutines have returned from their calls. */
-  get callWaits(): readonly CallWait[] {
+  get callWaits(): readonly RpcWaitFault[] {
     const calling = this.#workers.filter(({ wait }) => wait.kind === "reply");
     const frames = new Map(calling.flatMap(({ own }) => own.map((each) => [each.name, each])));
     const callers = [...frames.values()].map((frame) => this.#denseCodeOf(frame));
@@ -179,7 +184,7 @@ export class FinalStackDump {
 }
 
 /** The last ones are those of an idle node. */
-const waitWords: Readonly<Record<Wait["kind"], readonly [verb: string, rest: string]>> = {
+const waitWords: Readonly<Record<GoroutineWait["kind"], readonly [verb: string, rest: string]>> = {
   panic: ["panic", ""],
   lock: ["wait", "for a lock"],
   goroutines: ["wait", "for a WaitGroup"],

@@ -1,9 +1,9 @@
 import type {
-  Blockage,
   BlockedService,
-  ProgramLine,
+  GoroutineWait,
+  HangCause,
   NodeNumber,
-  Wait,
+  ProgramLine,
 } from "../../../rules/observed/index.ts";
 import type { StackFrame, Goroutine } from "../output/goroutines.ts";
 import type { StackSource } from "./stack-source.ts";
@@ -24,7 +24,7 @@ export interface RecordedLives<Owner> {
 export interface Stall<Owner extends RecordedLife> {
   /** Undefined if the stacks do not show the node. */
   readonly life: Owner | undefined;
-  readonly blockage: Blockage;
+  readonly blockage: HangCause;
   /** Stays the same for as long as the same goroutine blocks the others in the same way. */
   readonly key: string;
   /** The goroutines that wait, each with its line. */
@@ -78,7 +78,7 @@ export function stallsIn<Owner extends RecordedLife>(
 
 /** What a goroutine does in the student's code. */
 export interface Occupation<Owner> extends Pick<Worker<Owner>, "own" | "life"> {
-  readonly wait: Wait;
+  readonly wait: GoroutineWait;
 }
 
 export function occupationsIn<Owner>(
@@ -250,7 +250,7 @@ function lockedTwice(
   worker: Worker<unknown>,
   lock: string,
   code: StackSource,
-): Blockage | undefined {
+): HangCause | undefined {
   const holding = code.holding(worker.own, lock);
   if (holding.kind !== "surely") return undefined;
   // A panic first runs the deferred calls. If one of them waits for the lock, the panic is never printed.
@@ -299,7 +299,10 @@ function holderAmong<Owner>(
   )[0];
 }
 
-function waitOf({ frames, own: [top], state, wanted }: Worker<unknown>, code: StackSource): Wait {
+function waitOf(
+  { frames, own: [top], state, wanted }: Worker<unknown>,
+  code: StackSource,
+): GoroutineWait {
   const below = frames.slice(0, frames.indexOf(top)).map(({ name }) => name);
   if (below.some((name) => name.endsWith("ClientEnd).Call"))) return { kind: "reply" };
   if (below.some((name) => name.endsWith("WaitGroup).Wait"))) return { kind: "goroutines" };
@@ -346,7 +349,7 @@ function loopWithLock(
 /** Whether the holder of the lock cannot go on before this goroutine has got the lock. */
 function isNeededBy(
   holder: Worker<unknown>,
-  wait: Wait,
+  wait: GoroutineWait,
   waiter: Worker<unknown>,
   code: StackSource,
 ): boolean {
@@ -367,7 +370,7 @@ function isApplyChannel(name: string): boolean {
   return /^apply(?:ch|chan|channel)?$/i.test(name);
 }
 
-function isApplying(wait: Wait): boolean {
+function isApplying(wait: GoroutineWait): boolean {
   return wait.kind === "send" && /apply/i.test(wait.name);
 }
 

@@ -2,7 +2,7 @@ import { addToGroup, getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { ServiceFact } from "../../../rules/observed/index.ts";
 import {
-  entryFateOf,
+  entryOutcomeOf,
   type RequestAttempt,
   type ServerLife,
   type ServiceGroup,
@@ -325,7 +325,7 @@ function responseTo(
 ): Answer | undefined {
   const entry = entries.at(-1);
   const isApplied = entry?.isSure === true && life?.applied.has(entry.index) === true;
-  const fate = isApplied ? entryFateOf(entry, group) : undefined;
+  const fate = isApplied ? entryOutcomeOf(entry, group) : undefined;
   if (isApplied && fate === "committed" && !isRefusal) {
     return { kind: "committed", index: entry.index, term: entry.term };
   }

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { shortTest } from "../../../rules/lab-check/index.ts";
+import { shortTestName } from "../../../rules/lab-check/index.ts";
 import { scriptIn } from "./script.ts";
 
 /**
@@ -50,7 +50,7 @@ export function seedIn(text: string): Seed | undefined {
   if (number === undefined) return undefined;
   if (script !== undefined) {
     const isOfShortTest =
-      `Test${test}` === shortTest && race === "" && scriptIn(script) !== undefined;
+      `Test${test}` === shortTestName && race === "" && scriptIn(script) !== undefined;
     return isOfShortTest ? { ...shortSeed(Number(number), script), identity } : undefined;
   }
   return {
@@ -63,7 +63,7 @@ export function seedIn(text: string): Seed | undefined {
 }
 
 export function shortSeed(number: number, script: string): Omit<CompleteSeed, "identity"> {
-  return { number, faults: "harsh", isRace: false, test: shortTest, script };
+  return { number, faults: "harsh", isRace: false, test: shortTestName, script };
 }
 
 /** No two of these look alike. */

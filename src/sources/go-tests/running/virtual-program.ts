@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join, posix, relative, sep } from "node:path";
-import { shortTest } from "../../../rules/lab-check/index.ts";
+import { shortTestName } from "../../../rules/lab-check/index.ts";
 import { readPackage } from "../lab/go-package.ts";
 import { compilerEnvironment } from "../lab/go.ts";
 import type { GoLab } from "../lab/lab.ts";
@@ -231,7 +231,7 @@ export async function testsMatching(
   if (ended?.code !== 0) return undefined;
   return output
     .split(/\r?\n/)
-    .filter((line) => /^Test[\p{L}\p{N}_]*$/u.test(line) && line !== shortTest);
+    .filter((line) => /^Test[\p{L}\p{N}_]*$/u.test(line) && line !== shortTestName);
 }
 
 /** The seed as this program runs it. */

@@ -2,11 +2,11 @@ import {
   ruleOfExported,
   type Cause,
   type Diagnosis,
-  type LastLog,
-  type LastLogs,
+  type FinalNodeLog,
+  type FinalNodeLogs,
   type Violation,
 } from "../../../rules/index.ts";
-import { isOnlyEffect } from "../../../rules/observed/index.ts";
+import { isOnlySymptom } from "../../../rules/observed/index.ts";
 import { joinedSteps } from "./joined-steps.ts";
 import { linesBeforeEnd, type RoundTrace, type RoundTraceLine } from "./round-trace.ts";
 
@@ -14,13 +14,13 @@ import { linesBeforeEnd, type RoundTrace, type RoundTraceLine } from "./round-tr
 export function withMistakeAndLogs(
   diagnosis: Diagnosis,
   trace: RoundTrace,
-  logs: LastLogs | undefined,
+  logs: FinalNodeLogs | undefined,
 ): Diagnosis {
   const { harm, cause, earlier } = diagnosis;
   if (harm === undefined) return diagnosis;
   const suspects = [...(earlier?.isOrigin === true ? [earlier] : []), ...(cause ? [cause] : [])];
   const mistake = suspects.find(
-    (each) => !each.isHint && !isOnlyEffect({ rule: ruleOfExported(each) }),
+    (each) => !each.isHint && !isOnlySymptom({ rule: ruleOfExported(each) }),
   );
   const marked = mistake === undefined ? harm : withMistake(harm, trace, mistake);
   const confirmed = logs && confirmedLogs(logs, trace);
@@ -31,11 +31,11 @@ export function withMistakeAndLogs(
  * After a snapshot, the recording may misplace a saved log, or keep an older one. Our service knows the snapshots
  * for certain, so a log that does not fit them counts as unknown.
  */
-function confirmedLogs(logs: LastLogs, { lines }: RoundTrace): LastLogs | undefined {
+function confirmedLogs(logs: FinalNodeLogs, { lines }: RoundTrace): FinalNodeLogs | undefined {
   const snapshots = lines.flatMap(({ act }) =>
     act?.verb === "snapshots" || act?.verb === "installs" ? [act] : [],
   );
-  const nodes = logs.nodes.map((log): LastLog => {
+  const nodes = logs.nodes.map((log): FinalNodeLog => {
     const { node, snapshotIndex } = log;
     const wasTaken =
       snapshotIndex === 0 || snapshots.some(({ number }) => number === snapshotIndex);

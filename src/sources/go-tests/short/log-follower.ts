@@ -1,14 +1,14 @@
 import type { NodeId } from "../../../raft/index.ts";
-import type { LastLog, LastLogs } from "../../../rules/index.ts";
+import type { FinalNodeLog, FinalNodeLogs } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { nodeNumberOf } from "../diagnosis/last-events.ts";
 
 /** Follows each node's log through the trace of one short test. */
 export class LogFollower {
-  readonly #logs = new Map<NodeId, LastLog>();
-  #source: LastLogs["source"] = "messages";
+  readonly #logs = new Map<NodeId, FinalNodeLog>();
+  #source: FinalNodeLogs["source"] = "messages";
 
-  get logs(): LastLogs {
+  get logs(): FinalNodeLogs {
     const nodes = [...this.#logs.values()].toSorted((one, other) => one.node - other.node);
     return { source: this.#source, nodes };
   }
@@ -21,7 +21,7 @@ export class LogFollower {
   }
 }
 
-function logAfter(log: LastLog, event: TraceEvent): LastLog {
+function logAfter(log: FinalNodeLog, event: TraceEvent): FinalNodeLog {
   const before = (end: number) => log.entries.filter(({ index }) => index < end);
   if (event.kind === "truncated") return { ...log, entries: before(event.from) };
   if (event.kind === "compacted") {

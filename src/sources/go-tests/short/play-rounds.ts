@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path";
 import { runProcess } from "../lab/run-process.ts";
 import { framesIn, parseGoroutineHeader } from "../output/goroutines.ts";
 import { standstillIn } from "../output/standstill.ts";
-import { shortTest } from "../../../rules/lab-check/index.ts";
+import { shortTestName } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
 import { panicMismatch } from "./panic-mismatch.ts";
 import { readRoundTraces, roundTraceFileName, type RoundTrace } from "./round-trace.ts";
@@ -55,7 +55,7 @@ export function roundPlayer(
     await rm(path, { force: true });
     const ended = await runProcess({
       program: program.path,
-      parameters: [`-test.run=^${shortTest}$`],
+      parameters: [`-test.run=^${shortTestName}$`],
       folder: lab.folder,
       environment: {
         ...environment,

@@ -1,4 +1,4 @@
-import { Recent } from "../../../rules/checks/index.ts";
+import { BoundedMap } from "../../../rules/checks/index.ts";
 import type { MessageFields } from "./message-fields.ts";
 import { contradictsName, hintsOfName, requestByFields } from "./message-kind.ts";
 
@@ -8,7 +8,7 @@ const maxSetLength = 2000;
 /** Learns whether a program puts one set of fields into all its messages, and which guesses are in doubt. */
 export class FieldSets {
   /** What the names of the messages with each set of fields are about. */
-  readonly #subjects = new Recent<string, "vote" | "append" | "both">(maxSets);
+  readonly #subjects = new BoundedMap<string, "vote" | "append" | "both">(maxSets);
   #doubt: { readonly name: string; readonly set: string } | undefined;
 
   /** The name of a request whose fields contradict it, unless these fields have turned out to tell nothing. */

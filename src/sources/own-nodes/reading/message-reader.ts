@@ -1,5 +1,5 @@
 import type { LogIndex, Message, NodeId, Term } from "../../../raft/index.ts";
-import { Recent } from "../../../rules/checks/index.ts";
+import { BoundedMap } from "../../../rules/checks/index.ts";
 import type { Diagnosis, Finding } from "../../../rules/index.ts";
 import type { Call, Coverage, EvidenceGap, NodeNumber } from "../../../rules/observed/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
@@ -74,7 +74,7 @@ export class MessageReader {
   /** The requests that are heartbeats only because a winner sends them. Their replies accuse nobody. */
   readonly #unnamedBeats = new WeakSet<Call>();
   readonly #inFlight = new Map<MessageId, InFlightMessage>();
-  readonly #asked = new Recent<MessageId, OpenRequest>(maxRemembered, ({ shown }) => {
+  readonly #asked = new BoundedMap<MessageId, OpenRequest>(maxRemembered, ({ shown }) => {
     return "entries" in shown ? 1 + shown.entries.length / 100 : 1;
   });
   readonly #voteNames = new Map<RequestKind, string>();

@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { Recent } from "../../../rules/checks/index.ts";
+import { BoundedMap } from "../../../rules/checks/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 
 /** The fields of a message by the program's own names. */
@@ -98,7 +98,7 @@ export function wordsOfIdentifier(name: string): readonly string[] {
 export function byName<Value extends object>(
   compute: (name: string) => Value,
 ): (name: string) => Value {
-  const known = new Recent<string, Value>(2000);
+  const known = new BoundedMap<string, Value>(2000);
   return (name) => {
     const value = known.get(name) ?? compute(name);
     if (name.length <= 200) known.set(name, value);

@@ -1,4 +1,4 @@
-import { Recent } from "../../../rules/checks/index.ts";
+import { BoundedMap } from "../../../rules/checks/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { MessageId } from "../../../trace/index.ts";
 import type { MessageFields } from "./message-fields.ts";
@@ -12,7 +12,7 @@ const maxPings = 3;
 export class Pings {
   /** For each sender: how many pings it has sent to each node. */
   readonly #counts = new Map<NodeNumber, Map<NodeNumber, number>>();
-  readonly #ids = new Recent<MessageId, true>(1000);
+  readonly #ids = new BoundedMap<MessageId, true>(1000);
   /** The nodes that have asked for votes or acted as a leader since their start. */
   readonly #active = new Set<NodeNumber>();
 

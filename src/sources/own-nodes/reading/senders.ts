@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { Recent } from "../../../rules/checks/index.ts";
+import { BoundedMap } from "../../../rules/checks/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { MessageFields } from "./message-fields.ts";
 import type { RequestKind } from "./message-kind.ts";
@@ -9,7 +9,7 @@ const maxRemembered = 1000;
 /** Checks whether the sender of a request can be the leader or candidate for which we would take it. */
 export class Senders {
   /** The node that first sent each name of a leader or candidate in a term. A program has its own ids. */
-  readonly #authors = new Recent<string, NodeNumber>(maxRemembered);
+  readonly #authors = new BoundedMap<string, NodeNumber>(maxRemembered);
   /** The nodes that have asked for votes, or were the first to lead a term. */
   readonly #entitled = new Set<NodeNumber>();
   #newestLed: Term | undefined;

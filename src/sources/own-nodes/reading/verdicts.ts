@@ -1,7 +1,7 @@
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import {
   exportedFinding,
-  hindranceText,
+  uncheckedReasonText,
   unreadMessagesText,
   type BookRuleId,
   type Diagnosis,
@@ -10,16 +10,16 @@ import {
 import {
   firstCause,
   formatCauseParts,
+  groupRepeatedFindings,
+  mapFindingText,
   messageDetectors,
   ObservedChecker,
-  repeatsIn,
-  rewordedFinding,
   withRemark,
   type Call,
   type ClusterAssumption,
   type Coverage,
   type EvidenceGap,
-  type LogOf,
+  type NodeLogLookup,
   type NodeNumber,
   type TranslationFact,
   type UntimedFact,
@@ -84,7 +84,7 @@ export class MessageVerdicts {
   #isStopped = false;
   #hasEntries = false;
 
-  constructor(run: MessageReaderContext, gaps: Gaps, logOf: LogOf) {
+  constructor(run: MessageReaderContext, gaps: Gaps, logOf: NodeLogLookup) {
     this.elections = new ElectionTracker(run.nodes.length);
     this.#run = run;
     this.#gaps = gaps;
@@ -109,7 +109,7 @@ export class MessageVerdicts {
     const all = [
       ...counts,
       ...this.#gaps.sentences,
-      ...others.map(hindranceText),
+      ...others.map(uncheckedReasonText),
       ...this.#idle(exercised),
     ];
     return [...new Set(all)];
@@ -306,7 +306,7 @@ export class MessageVerdicts {
   #report(found: Finding): void {
     if (this.#gaps.has("forgetful")) return;
     const { nodes } = this.#run;
-    let finding: Finding = rewordedFinding(found, (text) => withOwnNames(text, nodes));
+    let finding: Finding = mapFindingText(found, (text) => withOwnNames(text, nodes));
     const restarted = [...this.#restarted].find(
       ([node, log]) => log === "empty" || node === found.node,
     );
@@ -348,7 +348,7 @@ export class MessageVerdicts {
       ...formatCauseParts(finding.parts ?? { fact: finding.text }),
       node: finding.node ?? null,
       seconds: at.time / 1000,
-      repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,
+      repeats: groupRepeatedFindings([finding, ...alike])[0]?.repeats ?? 0,
       places,
     };
     return [{ test: "Your nodes", cause, seq: at.seq + 1, complaint: "", lastEvents: [] }];

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
-import { cite, type Finding } from "../../../rules/index.ts";
+import { citeRule, type Finding } from "../../../rules/index.ts";
 import { withRemark } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ProcessDeath } from "../processes/index.ts";
@@ -36,7 +36,7 @@ export function deathFinding(
   const isRace = hasLed && error?.startsWith("raftos.exceptions.NotALeaderException") === true;
   const excuse = isAfterTrial ? trialExcuse : isRace ? raceExcuse : "";
   const finding: Finding = {
-    ...cite("processes", "node-keeps-running"),
+    ...citeRule("processes", "node-keeps-running"),
     certainty: excuse === "" ? "proved" : "likely",
     text: `${name} dies with ${how}${quote === undefined ? "" : ` after it has printed "${quote}"`}`,
     ...(lastLines.length > 0 && { details: lastLines.join("\n") }),

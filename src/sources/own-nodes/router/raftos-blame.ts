@@ -1,4 +1,4 @@
-import { raftosExcuse, type Diagnosis, type Finding } from "../../../rules/index.ts";
+import { raftosViolationNotice, type Diagnosis, type Finding } from "../../../rules/index.ts";
 
 /** raftos writes all messages between the nodes. So a finding about them must not point at the student's script. */
 export class RaftosBlame {
@@ -6,7 +6,7 @@ export class RaftosBlame {
   #isProved = false;
 
   get excuses(): readonly string[] {
-    return this.#isProved ? [raftosExcuse] : [];
+    return this.#isProved ? [raftosViolationNotice] : [];
   }
 
   /** Returns the finding as the student should read it. */

@@ -1,4 +1,4 @@
-import { observedKinds } from "../../../rules/checks/index.ts";
+import { observedEventKinds } from "../../../rules/checks/index.ts";
 import type { OwnNodesOptions, OwnNodesSource, SavedNodeFiles } from "../own-nodes-run.ts";
 import type { Switchboard } from "../wire.ts";
 import { routerLimits, type RouterLimits } from "./limits.ts";
@@ -39,7 +39,7 @@ export async function openRoutedSource(
   return {
     description: {
       about: { kind: "ownNodes", name, wire: nodes.wireName },
-      recorded: observedKinds,
+      recorded: observedEventKinds,
       offered: router.offered,
       date: Date.now(),
     },

@@ -1,6 +1,9 @@
 import { unreachable, type Millis, type NodeId, type Term } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
-import { ClientHistoryChecker, LoneWrites } from "../../../rules/linearizability/index.ts";
+import {
+  ClientHistoryChecker,
+  UnreplicatedWriteDetector,
+} from "../../../rules/linearizability/index.ts";
 import type {
   ClusterHappening,
   MessageId,
@@ -24,7 +27,7 @@ export class RunWriter {
   readonly #nodes: readonly NodeId[];
   readonly #output: RunOutput;
   readonly #checker: ClientHistoryChecker;
-  readonly #loneWrites: LoneWrites;
+  readonly #loneWrites: UnreplicatedWriteDetector;
   readonly #progress = new ProgressMonitor();
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
@@ -59,7 +62,7 @@ export class RunWriter {
       this.#clientFindings.push(finding);
       output.note(finding);
     };
-    this.#loneWrites = new LoneWrites(idOf, onFinding);
+    this.#loneWrites = new UnreplicatedWriteDetector(idOf, onFinding);
     this.#checker = new ClientHistoryChecker(
       idOf,
       onFinding,

@@ -1,7 +1,12 @@
 import type { Member } from "../../../cluster/index.ts";
 import { InvariantViolation, type NodeId, type Timing } from "../../../raft/index.ts";
-import { Checker, checks, observedKinds, type RuleVerdict } from "../../../rules/checks/index.ts";
-import { cite, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
+import {
+  Checker,
+  checks,
+  observedEventKinds,
+  type RuleVerdict,
+} from "../../../rules/checks/index.ts";
+import { citeRule, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import type { Bookmark, RunInput, RunSource } from "../../../run/index.ts";
 import {
   diagnosisIn,
@@ -204,7 +209,7 @@ class RunReader {
       const read = diagnosisIn(details);
       if (read !== undefined) this.#diagnoses.push(read);
     } else if (by === scenario && hasBegun) {
-      const cited = cite("scenario", "scenario");
+      const cited = citeRule("scenario", "scenario");
       this.#into.note({ ...cited, certainty: "proved", text, details, at: seq - 1, because: [] });
     }
   }
@@ -251,7 +256,7 @@ class RunReader {
     const kind = about?.run?.kind;
     const isObserved =
       (kind !== undefined && storedAs[kind].isObserved) || first?.kind === "testBegan";
-    const recorded = isObserved ? observedKinds : "everything";
+    const recorded = isObserved ? observedEventKinds : "everything";
     this.#into.describe({ about: about?.run ?? null, date: about?.date ?? null, recorded });
     this.#into.begin({ members, landed, ...(from && { from }) });
     for (const state of from?.states.values() ?? []) this.#seeNode(state);

@@ -2,8 +2,8 @@ import { unreachable } from "../../../raft/index.ts";
 import { book, ruleOfExported, type SourceLocation } from "../../../rules/index.ts";
 import {
   causeKeyOf,
-  partOf,
-  shortTest,
+  labPartOfTest,
+  shortTestName,
   violationOfBug,
   type BugExample,
   type LabCheckResult,
@@ -148,7 +148,7 @@ function riskText(bug: Bug, t: Translate): string {
 
 function headingOf({ kind, reach, tests }: Bug, t: Translate): string {
   if (kind === "short" && reach !== "fails") return t("Found by the short tests");
-  const parts = [...new Set(tests.map(partOf))].filter((part) => part !== "");
+  const parts = [...new Set(tests.map(labPartOfTest))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
       return parts.length === 0 ? t("Fails a test") : t("Fails {0}", joined(parts, t));
@@ -165,7 +165,7 @@ const maxNamed = 3;
 
 function oftenText(bug: Bug, t: Translate): string {
   const { shown, runs, failure } = bug;
-  const tests = bug.tests.filter((test) => test !== shortTest);
+  const tests = bug.tests.filter((test) => test !== shortTestName);
   const names =
     tests.length > maxNamed
       ? [...tests.slice(0, maxNamed - 1), t("{0} more tests", tests.length - maxNamed + 1)]

@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import {
-  gradedCountOf,
-  passedRunsIn,
+  countPassedRuns,
+  gradedRunCounts,
   sumOfCounts,
   testsWithoutResult,
   type LabCheckResult,
@@ -68,11 +68,11 @@ export function formatLabResult(result: LabCheckResult, t: Translate): Formatted
 }
 
 function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): string {
-  const count = gradedCountOf(parts.flatMap(({ tests }) => tests));
+  const count = gradedRunCounts(parts.flatMap(({ tests }) => tests));
   const ofCourse = [
     count.runs === 0
       ? t("no result yet")
-      : t("{0} of {1} runs passed", passedRunsIn(count), count.runs),
+      : t("{0} of {1} runs passed", countPassedRuns(count), count.runs),
     ...excusedTexts(count, t),
     ...parts
       .filter(({ state }) => state === "unwritten")
@@ -93,7 +93,7 @@ function partText(part: LabPartResult, t: Translate): string {
   return [
     stateText(part, t),
     ...(isPartlyOpen ? [openText] : []),
-    ...excusedTexts(gradedCountOf(part.tests), t),
+    ...excusedTexts(gradedRunCounts(part.tests), t),
     ...harshTexts(sumOfCounts(part.tests.map(({ harsh }) => harsh)), t),
   ].join("; ");
 }
@@ -101,7 +101,7 @@ function partText(part: LabPartResult, t: Translate): string {
 function stateText({ state, tests, unwritten }: LabPartResult, t: Translate): string {
   const having = (wanted: LabTestResult["state"]) =>
     tests.filter((each) => each.state === wanted).length;
-  const runs = passedRunsIn(gradedCountOf(tests));
+  const runs = countPassedRuns(gradedRunCounts(tests));
   switch (state) {
     case "holds":
       return runs === 1 ? t("passes: 1 run passed") : t("passes: {0} runs passed", runs);

@@ -1,6 +1,6 @@
 import {
-  gradedCountOf,
-  passedRunsIn,
+  countPassedRuns,
+  gradedRunCounts,
   sumOfCounts,
   type LabCheckResult,
   type LabTestResult,
@@ -56,7 +56,7 @@ const fewSeeds = 9;
 function reachTexts(tests: readonly LabTestResult[], t: Translate): readonly string[] {
   const seeds = tests
     .filter(({ state }) => state === "passed")
-    .map((test) => gradedCountOf([test]).runs)
+    .map((test) => gradedRunCounts([test]).runs)
     .toSorted((one, other) => one - other);
   const [min, median] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
   if (min === undefined || median === undefined) return [];
@@ -91,12 +91,12 @@ function checkedTexts(
   areAllRulesChecked: boolean,
   t: Translate,
 ): readonly string[] {
-  const graded = gradedCountOf(tests);
+  const graded = gradedRunCounts(tests);
   const harsh = sumOfCounts(tests.map((test) => test.harsh));
   const { runs, judged } = sumOfCounts([graded, harsh]);
   if (runs === 0) return [];
   const { failed, broken, doubtful } = graded;
-  const passed = passedRunsIn(graded);
+  const passed = countPassedRuns(graded);
   const shares = joined(
     [
       ...(passed > 0 ? [t("{0} passed", passed)] : []),

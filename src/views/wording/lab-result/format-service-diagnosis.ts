@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ServiceDiagnosis } from "../../../rules/index.ts";
-import { serviceOfBug, type BugExample } from "../../../rules/lab-check/index.ts";
+import { serviceDiagnosisOfBug, type BugExample } from "../../../rules/lab-check/index.ts";
 import { serviceHeading, symptomTexts } from "../format-diagnosis.ts";
 import type { Translate } from "../translate.ts";
 
@@ -17,7 +17,7 @@ export interface FormattedServiceDiagnosis {
 }
 
 export function formatServiceDiagnosis(bug: BugExample, t: Translate): FormattedServiceDiagnosis {
-  const service = serviceOfBug(bug);
+  const service = serviceDiagnosisOfBug(bug);
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;
   const notes = [...symptomTexts(diagnosis, t), ...service.notes];

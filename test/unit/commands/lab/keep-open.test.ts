@@ -4,11 +4,11 @@ import { addToOpenRuns } from "../../../../src/commands/lab/keep-open.ts";
 import { OpenRuns } from "../../../../src/commands/lab/open-runs.ts";
 import { closeRun } from "../../../../src/commands/lab/close-run.ts";
 import type { Run } from "../../../../src/run/index.ts";
-import { observedKinds } from "../../../../src/rules/checks/index.ts";
+import { observedEventKinds } from "../../../../src/rules/checks/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 
 function recorded(name: string): Promise<Run> {
-  return finishedRun({ about: { kind: "recording", test: name }, recorded: observedKinds });
+  return finishedRun({ about: { kind: "recording", test: name }, recorded: observedEventKinds });
 }
 
 /** A panel that shows the last of these recorded tests. */

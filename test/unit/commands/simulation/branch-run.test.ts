@@ -15,7 +15,7 @@ import { showOtherRun } from "../../../../src/commands/timeline/show-other-run.t
 import type { OpenRun } from "../../../../src/views/presenter/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { openLiveSource } from "../../../../src/sources/live/index.ts";
-import { observedKinds } from "../../../../src/rules/checks/index.ts";
+import { observedEventKinds } from "../../../../src/rules/checks/index.ts";
 import { observedRun } from "../../../support/observed-run.ts";
 import { until } from "../../../support/until.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
@@ -182,7 +182,7 @@ test("two branches differ from each other where the second of their acts came", 
 test("a recording cannot go on, because we cannot run its nodes", async (context) => {
   const { lab, panel, parts: commandContext } = newLab(context);
   const about = { kind: "recording", test: "TestBackup3B" } as const;
-  panel.showOtherRun(await finishedRun({ about, recorded: observedKinds }, observedRun()));
+  panel.showOtherRun(await finishedRun({ about, recorded: observedEventKinds }, observedRun()));
   const answer = await goOnFromHere({ event: 30 }, commandContext);
   assert(answer !== undefined && "refused" in answer);
   assert.match(answer.refused, /^You cannot branch from a recording/);

@@ -10,8 +10,8 @@ import {
   slice,
   truncateFrom,
 } from "../../../../src/raft/index.ts";
-import { hasLost, lastAgreement } from "../../../../src/rules/checks/agreement.ts";
-import { firstChangedAtStart } from "../../../../src/rules/checks/tracked-node.ts";
+import { hasLostEntries, lastAgreedIndex } from "../../../../src/rules/checks/agreement.ts";
+import { firstIndexChangedByRestart } from "../../../../src/rules/checks/tracked-node.ts";
 import { ClusterTracker } from "../../../../src/rules/checks/cluster-tracker.ts";
 import { entriesOf, n1, n2, trace, type Line } from "./traces.ts";
 
@@ -129,35 +129,35 @@ test("the last agreement of two logs is found as by looking at each entry", () =
         if (entryAt(left, agreed + 1)?.term !== entryAt(right, agreed + 1)?.term) break;
         agreed++;
       }
-      assert.equal(lastAgreement(left, right), agreed);
+      assert.equal(lastAgreedIndex(left, right), agreed);
     }),
   );
 });
 
 test("what a snapshot stands for is taken to be as in the other log, unless they differ at its end", () => {
   const log = logOf(entriesOf("1 1 2 2"));
-  assert.equal(lastAgreement(log, append(logAfter(3, 2), entriesOf("2 3"))), 4);
-  assert.equal(lastAgreement(append(logAfter(3, 2), entriesOf("3")), log), 3);
-  assert.equal(lastAgreement(log, logAfter(3, 3)), 2);
-  assert.equal(lastAgreement(log, logAfter(9, 3)), 4);
+  assert.equal(lastAgreedIndex(log, append(logAfter(3, 2), entriesOf("2 3"))), 4);
+  assert.equal(lastAgreedIndex(append(logAfter(3, 2), entriesOf("3")), log), 3);
+  assert.equal(lastAgreedIndex(log, logAfter(3, 3)), 2);
+  assert.equal(lastAgreedIndex(log, logAfter(9, 3)), 4);
 });
 
 test("a log has lost what another entry stands for, but not what a snapshot does", () => {
   const log = logOf(entriesOf("1 1 2"));
-  assert(!hasLost(log, log, 3));
-  assert(hasLost(logOf(entriesOf("1 1")), log, 3));
-  assert(hasLost(logOf(entriesOf("1 1 3")), log, 3));
-  assert(hasLost(logAfter(3, 3), log, 3));
-  assert(!hasLost(logAfter(4, 3), log, 3));
+  assert(!hasLostEntries(log, log, 3));
+  assert(hasLostEntries(logOf(entriesOf("1 1")), log, 3));
+  assert(hasLostEntries(logOf(entriesOf("1 1 3")), log, 3));
+  assert(hasLostEntries(logAfter(3, 3), log, 3));
+  assert(!hasLostEntries(logAfter(4, 3), log, 3));
 });
 
 test("where a node starts with a part of the log that it had, only what is different is new", () => {
   const tracker = after(n1.starts({ log: "1 1:x 1:y" }));
   const before = tracker.nodes.get("n1");
   const kept = truncateFrom(before?.log ?? logOf([]), 3);
-  assert.equal(firstChangedAtStart(before, kept), 3);
-  assert.equal(firstChangedAtStart(before, append(kept, entriesOf("2:z 2"))), 3);
-  assert.equal(firstChangedAtStart(undefined, append(logAfter(4, 1), entriesOf("1 1"))), 5);
+  assert.equal(firstIndexChangedByRestart(before, kept), 3);
+  assert.equal(firstIndexChangedByRestart(before, append(kept, entriesOf("2:z 2"))), 3);
+  assert.equal(firstIndexChangedByRestart(undefined, append(logAfter(4, 1), entriesOf("1 1"))), 5);
 });
 
 test("of many committed entries the old ones are forgotten, also in the logs of those that hold them", () => {

@@ -37,7 +37,7 @@ function poorly(check: Check): MinimalEventChecker {
 }
 
 for (const profile of profiles) {
-  test(`told of no more than it needs, no check gives a false alarm (${profile})`, () => {
+  test(`told of no more than it needs, no check gives a false positive (${profile})`, () => {
     for (let seed = 1; seed <= caseCount(8); seed++) {
       const all = checks.map(poorly);
       runSeed(seed, (event) => all.forEach(({ take }) => take(event)), { profile, checks: [] });

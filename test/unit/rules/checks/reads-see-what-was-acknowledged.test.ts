@@ -72,7 +72,7 @@ test("where nothing was acknowledged, a read may see nothing", () => {
   assert.deepEqual(findings(n1.starts(), n1.isAskedToRead("r"), n1.answersRead("r", 0)), []);
 });
 
-test("a read is checked against the newest entry of which a client knew, and by who was told of it first", () => {
+test("a read is checked against the newest entry of which a client knew, and against who was told of it first", () => {
   const told = [n1.answersCommitted("a2", 5, 1), n1.answersCommitted("a3", 3, 1)];
   const read = [n2.isAskedToRead("r"), n2.answersRead("r", 4)];
   assert.deepEqual(

@@ -18,7 +18,7 @@ import { Recorder, type MessageId, type TraceEvent } from "../../../../src/trace
  * Runs real nodes in rough weather, all of it drawn from one seed. Messages are late, lost and
  * doubled, disks are slow, and after a crash any part of the unsaved data may be on the disk.
  *
- * This world is as simple as possible, so that a false alarm must come from the checks. It has no
+ * This world is as simple as possible, so that a false positive must come from the checks. It has no
  * delays, only an order of events, and time goes on only when a node wakes.
  */
 export function runSmallWorld(

@@ -71,7 +71,7 @@ test("a message of an older term may leave late", () => {
   );
 });
 
-test("a restart is checked against the newest term that was shown, and by what showed it first", () => {
+test("a restart is checked against the newest term that was shown, and against what showed it first", () => {
   const older = [n1.starts(), n1.denies("n2", 5), n1.denies("n2", 6), n1.denies("n3", 6)];
   const late = [n1.denies("n3", 5), n1.crashes()];
   assert.deepEqual(

@@ -3,7 +3,7 @@ import {
   Checker,
   type Check,
   type EventKind,
-  type Recorded,
+  type RecordedEventKinds,
 } from "../../../../src/rules/checks/index.ts";
 import {
   append,
@@ -240,7 +240,7 @@ export function findingsOf(check: Check, ...lines: readonly Line[]) {
   return found;
 }
 
-function findingsIn(events: readonly TraceEvent[], check: Check, recorded?: Recorded) {
+function findingsIn(events: readonly TraceEvent[], check: Check, recorded?: RecordedEventKinds) {
   const checker = new Checker([check], undefined, recorded);
   for (const event of events) checker.take(event);
   return checker.findings.map(({ text, at, because }) => ({

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import {
-  isLabSound,
+  isLabPassing,
+  labPartOfTest,
   labResultOf,
-  partOf,
   type EndedRun,
 } from "../../../../src/rules/lab-check/index.ts";
 import { createTranslator, formatLabResult } from "../../../../src/views/wording/index.ts";
@@ -25,7 +25,7 @@ function always(holds: (drawn: ReturnType<typeof resultsFor>) => void): void {
 }
 
 function gradedIn(runs: readonly EndedRun[], part: string): readonly EndedRun[] {
-  return runs.filter((run) => partOf(run.test) === part && run.way !== "harsh");
+  return runs.filter((run) => labPartOfTest(run.test) === part && run.way !== "harsh");
 }
 
 function numberIn(text: string, pattern: RegExp): number {
@@ -48,7 +48,7 @@ test("a part passes only if each test has run, and each failure is excused by a 
   });
 });
 
-test("a part is accused only of what a run has shown, and holds if all its tests have only passed", () => {
+test("a part is reported only for what a run has shown, and holds if all its tests have only passed", () => {
   always(({ runs, stopped, formatted }) => {
     for (const { name, state, tests } of formatted.parts) {
       const own = gradedIn(runs, name);
@@ -106,7 +106,7 @@ test("each rule that could not be checked is named", () => {
 test("no all-clear is given after a failure without an excuse", () => {
   always(({ runs, stopped, result, formatted }) => {
     if (stopped.length === 0 && !runs.some(({ failure }) => failure?.isDoubtful === false)) return;
-    assert(!isLabSound(result));
+    assert(!isLabPassing(result));
     assert.doesNotMatch(formatted.sentence, /No bug/);
   });
 });

@@ -1,16 +1,16 @@
 import type { Cause, ServiceDiagnosis, Violation } from "../../../../src/rules/index.ts";
 import {
+  diagnosisWithoutCause,
   emptyCheck,
-  emptyShortRecord,
-  shortTest,
-  withoutCause,
+  emptyShortTestRecord,
+  shortTestName,
   withRun,
-  withShortRun,
+  withShortTestRun,
   type Counterexample,
   type EndedRun,
   type LabCheck,
   type RunMode,
-  type ShortRun,
+  type ShortTestRun,
 } from "../../../../src/rules/lab-check/index.ts";
 
 export function checkOf(
@@ -87,7 +87,7 @@ export function counterexampleWith(
   const seed = `${number}-k3f9-RaftLabShort-N3wR1`;
   const violation = kind && { kind, steps: ["Node 1 crashes.", "Two lead."] };
   const diagnosis = {
-    ...withoutCause(shortTest, ""),
+    ...diagnosisWithoutCause(shortTestName, ""),
     cause,
     ...(violation && { harm: violation }),
   };
@@ -101,7 +101,7 @@ export function counterexampleWith(
   };
 }
 
-export function failedShortRun(...about: Parameters<typeof counterexampleWith>): ShortRun {
+export function failedShortRun(...about: Parameters<typeof counterexampleWith>): ShortTestRun {
   const counterexample = counterexampleWith(...about);
   const { harm, cause } = counterexample.diagnosis;
   const symptom = harm?.kind ?? cause?.check ?? "";
@@ -114,6 +114,6 @@ export function failedShortRun(...about: Parameters<typeof counterexampleWith>):
   };
 }
 
-export function shortRecordOf(runs: readonly ShortRun[], lacking: readonly string[] = []) {
-  return runs.reduce(withShortRun, emptyShortRecord({ lacking, misfit: "" }));
+export function shortRecordOf(runs: readonly ShortTestRun[], lacking: readonly string[] = []) {
+  return runs.reduce(withShortTestRun, emptyShortTestRecord({ lacking, misfit: "" }));
 }

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import type { Cause } from "../../../../src/rules/index.ts";
 import {
   failuresToReplay,
-  isLabSound,
+  isLabPassing,
+  labPartOfTest,
   labResultOf,
-  partOf,
   type EndedRun,
   type LabCheck,
 } from "../../../../src/rules/lab-check/index.ts";
@@ -30,7 +30,7 @@ const cutLog = causeIn("AppendEntries", "late-request-keeps-log");
 const stall = causeIn("send", "next-index-finds-match", { isHint: true });
 
 test("a part is the end of a test's name", () => {
-  assert.deepEqual(["TestBasicAgree3B", "TestMine"].map(partOf), ["3B", ""]);
+  assert.deepEqual(["TestBasicAgree3B", "TestMine"].map(labPartOfTest), ["3B", ""]);
 });
 
 test("one sentence says whether a bug was found, which parts pass, which fail, and which are not written", () => {
@@ -52,9 +52,9 @@ test("one sentence says whether a bug was found, which parts pass, which fail, a
 test("a part does not hold until each of its tests has run, and then nothing is left but the last steps", () => {
   const partly = checkOf([c, c2], passing(c, 9));
   assert.equal(formatted(partly).sentence, "3C is not checked yet.");
-  assert.deepEqual([labResultOf(partly).lastSteps, isLabSound(labResultOf(partly))], [[], false]);
+  assert.deepEqual([labResultOf(partly).lastSteps, isLabPassing(labResultOf(partly))], [[], false]);
   assert.deepEqual(labResultOf(checked([])).lastSteps, ["race", "real"]);
-  assert(isLabSound(labResultOf(checked([]))));
+  assert(isLabPassing(labResultOf(checked([]))));
   const raced = tests.flatMap((name) => passing(name, 1, "race"));
   assert.deepEqual(labResultOf(checked(raced)).lastSteps, ["real"]);
 });
@@ -113,7 +113,7 @@ test("a failure under harsh faults is doubtful apart, and its part holds", () =>
   const { sentence, parts } = formatted(check);
   assert.equal(sentence, "A bug was found. 3A, 3B, 3C and 3D pass.");
   assert.equal(parts[1]?.text, "passes: 5 runs passed; unsafe in 1 of 1 harsh seeds");
-  assert(!isLabSound(labResultOf(check)));
+  assert(!isLabPassing(labResultOf(check)));
 });
 
 test("a later run with a known symptom counts, although it has no diagnosis", () => {
@@ -216,7 +216,7 @@ test("a proved mistake before the cause is a hidden bug, and a likely one is non
   assert.deepEqual([reaches(false), reaches(true)], [["fails", "hidden"], ["fails"]]);
 });
 
-test("a doubtful failure in a few seeds accuses nobody, but in most seeds or in real time it does", () => {
+test("a doubtful failure in a few seeds is not reported, but in most seeds or in real time it is", () => {
   const doubtful = failing(b, null, { isDoubtful: true });
   const stateAfter = (...runs: readonly EndedRun[]) => labResultOf(checked(runs)).parts[1]?.state;
   assert.equal(stateAfter(doubtful), "notTried");

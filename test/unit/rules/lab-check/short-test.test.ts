@@ -4,15 +4,15 @@ import * as fc from "fast-check";
 import { labResultText } from "../../../../src/hosts/cli/record/check-report.ts";
 import {
   failuresToReplay,
-  isLabSound,
+  isLabPassing,
   labResultOf,
-  shortScopeOf,
+  shortTestScopeOf,
   withRun,
-  withShortRun,
+  withShortTestRun,
   type CounterexampleReplay,
   type EndedRun,
   type LabCheck,
-  type ShortRun,
+  type ShortTestRun,
 } from "../../../../src/rules/lab-check/index.ts";
 import { causeIn, checkOf, failedShortRun, failing, passing, shortRecordOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
@@ -23,7 +23,7 @@ const unsaved = causeIn("RequestVote", "vote-is-saved");
 const passed = { kind: "passed", seed: "1", isRead: false } as const;
 
 /** It also has 99 short runs that have passed. */
-function checkWith(ofCourse: readonly EndedRun[], ofShort: readonly ShortRun[] = []): LabCheck {
+function checkWith(ofCourse: readonly EndedRun[], ofShort: readonly ShortTestRun[] = []): LabCheck {
   const short = shortRecordOf([...Array.from({ length: 99 }, () => passed), ...ofShort]);
   return checkOf([b, c, d], ofCourse, { short });
 }
@@ -32,7 +32,7 @@ const textOf = (check: LabCheck) => labResultText(check, "raft");
 
 test("a violation changes no part, has one row, and comes before its cause", () => {
   const check = checkWith(allPass, [failedShortRun(unsaved)]);
-  assert(!isLabSound(labResultOf(check)));
+  assert(!isLabPassing(labResultOf(check)));
   assert.match(
     textOf(check),
     /\nA bug was found\. 3B, 3C and 3D pass\.\n.*Short tests: 1 of 100 runs failed\./,
@@ -82,7 +82,7 @@ test("one kind of violation has one row, with all its runs, its best cause, and 
 });
 
 const randomShortRun = fc.oneof(
-  fc.constantFrom<ShortRun>(
+  fc.constantFrom<ShortTestRun>(
     passed,
     { ...passed, isRead: true },
     { ...passed, kind: "stalled" },
@@ -112,7 +112,7 @@ test("no order of results removes a proven failure, and the counts add up", () =
     for (const run of all) {
       if ("test" in run) check = withRun(check, run);
       else {
-        check = { ...check, short: check.short && withShortRun(check.short, run) };
+        check = { ...check, short: check.short && withShortTestRun(check.short, run) };
         if (run.kind === "failed" && !run.isRead)
           violations.set(run.symptom, 1 + (violations.get(run.symptom) ?? 0));
         else if (run.kind !== "inconclusive") others++;
@@ -139,7 +139,7 @@ test("short tests that do not fit say so, and report no bug", () => {
   const check = checkOf([b, c, d], allPass, {
     short: { ...shortRecordOf([]), misfit: "it fails" },
   });
-  assert(isLabSound(labResultOf(check)) && !shortScopeOf(check).mayRun);
+  assert(isLabPassing(labResultOf(check)) && !shortTestScopeOf(check).mayRun);
   assert.match(
     textOf(check),
     /say nothing about your Raft: it fails\.[^]*Short tests: cannot run\./,
@@ -151,13 +151,13 @@ test("no progress is a hint, and no bug", () => {
     allPass,
     ["7-long", "8-x"].map((seed) => ({ kind: "stalled", seed, isRead: false })),
   );
-  assert(isLabSound(labResultOf(check)));
+  assert(isLabPassing(labResultOf(check)));
   assert.match(textOf(check), /A hint: in 2 of 101 short runs, .* One such seed is 8-x\./);
 });
 
 test("the short test leaves out a part that is not written, or that mostly fails", () => {
   const scopeOf = (runs: readonly EndedRun[], lacking: readonly string[] = []) => {
-    const { mayRun, hasCrashes, hasSnapshots } = shortScopeOf(
+    const { mayRun, hasCrashes, hasSnapshots } = shortTestScopeOf(
       checkOf([b, c, d], runs, { short: shortRecordOf([], lacking) }),
     );
     return [mayRun, hasCrashes, hasSnapshots];
@@ -170,7 +170,7 @@ test("the short test leaves out a part that is not written, or that mostly fails
 
 test("the short test waits neither for a count of messages nor for a test that the student has added", () => {
   const mayRun = (tests: readonly string[], ...runs: readonly EndedRun[]) =>
-    shortScopeOf(checkOf(tests, runs, { short: shortRecordOf([]) })).mayRun;
+    shortTestScopeOf(checkOf(tests, runs, { short: shortRecordOf([]) })).mayRun;
   const tooMany = failing(b, null, { isDoubtful: true });
   assert(mayRun([b], tooMany, tooMany, tooMany));
   assert(mayRun(["TestMine", b], failing("TestMine", null)));

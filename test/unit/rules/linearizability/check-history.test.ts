@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import { checkHistory, type Operation } from "../../../../src/rules/linearizability/index.ts";
-import { Allowance } from "../../../../src/rules/linearizability/allowance.ts";
+import { StepBudget } from "../../../../src/rules/linearizability/step-budget.ts";
 import { isLinearizable } from "../../../../src/rules/linearizability/one-key.ts";
-import { spansOf } from "../../../../src/rules/linearizability/violation.ts";
+import { writeSpansOf } from "../../../../src/rules/linearizability/violation.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { effectOf, faults, useSingleCopy, type Load } from "../../../support/single-copy.ts";
@@ -382,11 +382,11 @@ for (const ops of kinds) {
  */
 function assertSmallest(part: readonly Operation[], history: readonly Operation[]): void {
   assert(!hasAnyOrder(part));
-  const spans = spansOf(history);
+  const spans = writeSpansOf(history);
   for (const dispensable of part) {
     const leftOut = new Map(spans);
     for (const kept of part) if (kept !== dispensable) leftOut.delete(kept);
-    assert.equal(isLinearizable(history, new Allowance(budget.steps), leftOut), true);
+    assert.equal(isLinearizable(history, new StepBudget(budget.steps), leftOut), true);
   }
 }
 

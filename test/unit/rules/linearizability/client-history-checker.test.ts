@@ -154,19 +154,19 @@ test("without clients, confirmed writes or reads, nothing can be checked", () =>
 test("if nothing can be checked, the last reply of a leader is quoted, and not that of a follower", () => {
   const at: TraceEvent = { seq: 1, time: 0, node: "n0", kind: "woke" };
   const write = { kind: "write", key: "x", value: "1" } as const;
-  for (const question of [write, { kind: "read", key: "x" } as const]) {
+  for (const request of [write, { kind: "read", key: "x" } as const]) {
     const checker = new ClientHistoryChecker(
       (node) => `n${node}`,
       () => {},
       (node) => node === 0,
     );
-    if (question !== write) checker.asked(0, write)({ kind: "ok" }, at);
-    checker.asked(0, question)({ kind: "refused", reply: "answered: not ready" }, at);
-    checker.asked(0, question)({ kind: "unknown", reply: "answered: no amount" }, at);
-    checker.asked(1, question)({ kind: "refused", reply: "answered: ask n0" }, at);
-    checker.asked(0, question)({ kind: "unknown" }, at);
+    if (request !== write) checker.asked(0, write)({ kind: "ok" }, at);
+    checker.asked(0, request)({ kind: "refused", reply: "answered: not ready" }, at);
+    checker.asked(0, request)({ kind: "unknown", reply: "answered: no amount" }, at);
+    checker.asked(1, request)({ kind: "refused", reply: "answered: ask n0" }, at);
+    checker.asked(0, request)({ kind: "unknown" }, at);
     const [, quote] = checker.end().missing.join().split(". ");
-    assert.equal(quote, `To a ${question.kind}, n0 answered: no amount`);
+    assert.equal(quote, `To a ${request.kind}, n0 answered: no amount`);
   }
 });
 
@@ -183,7 +183,7 @@ test("old keys are checked and forgotten, and one that is used again cannot be c
   assert.deepEqual([ending(false), ending(true)], ["linearizable", "notJudged"]);
 });
 
-test("too many questions about one key cannot be checked", () => {
+test("too many requests about one key cannot be checked", () => {
   const { checker, write, read } = clients();
   for (let value = 0; value < 2000; value++) write(1, `${value}`);
   read(1, "0");
@@ -234,7 +234,7 @@ test("an operation without a response excuses what a cas has found", () => {
   assert.deepEqual(findings, []);
 });
 
-test("a node that refuses every cas is not accused", () => {
+test("a node that refuses every cas is not reported", () => {
   const { checker, write, read, cas } = clients();
   write(0, "1");
   cas("1", "2", "differs");

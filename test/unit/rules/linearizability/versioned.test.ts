@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  versionedViolation,
+  findVersionedViolation,
   type VersionedOperation,
 } from "../../../../src/rules/linearizability/index.ts";
 
@@ -15,7 +15,7 @@ function contradicting(...lines: readonly string[]): string | undefined {
     const outcome = outcomes.find((each) => each === word) ?? assert.fail(line);
     return { client, key: "k", call, ret, outcome, value, version: Number(version) };
   });
-  return versionedViolation(history, { steps: 100_000 })
+  return findVersionedViolation(history, { steps: 100_000 })
     ?.map(({ client }) => client)
     .join(" ");
 }

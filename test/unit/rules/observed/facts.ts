@@ -7,7 +7,7 @@ import {
   type NodeNumber,
   type Request,
 } from "../../../../src/rules/observed/index.ts";
-import type { LogOf } from "../../../../src/rules/observed/model/observed-cluster.ts";
+import type { NodeLogLookup } from "../../../../src/rules/observed/model/observed-cluster.ts";
 import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 const noLeader = "config.go:127: expected one leader, got none";
@@ -16,7 +16,7 @@ const noLeader = "config.go:127: expected one leader, got none";
 export function findingsIn(
   facts: readonly UntimedFact[],
   complaint = noLeader,
-  logOf: LogOf = () => undefined,
+  logOf: NodeLogLookup = () => undefined,
   detectors = observedDetectors,
 ): readonly Finding[] {
   const findings: Finding[] = [];
@@ -40,7 +40,7 @@ export function findingsIn(
   return findings;
 }
 
-export function answer(
+export function answeredCall(
   from: NodeNumber,
   to: NodeNumber,
   request: Request,
@@ -62,10 +62,10 @@ export function vote(
   told = term,
 ) {
   const request = { kind: "RequestVote", term, lastLogIndex: 0, lastLogTerm: 0 } as const;
-  return answer(from, to, request, isGranted, told);
+  return answeredCall(from, to, request, isGranted, told);
 }
 
 export function heartbeat(from: NodeNumber, to: NodeNumber, term: number) {
   const positions = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
-  return answer(from, to, { kind: "AppendEntries", term, entries: [], ...positions }, true);
+  return answeredCall(from, to, { kind: "AppendEntries", term, entries: [], ...positions }, true);
 }

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
+import { citeRule, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
 import { selectFailureCauses, type TesterComplaint } from "../../../../src/rules/observed/index.ts";
 
 function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
   const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;
-  return { ...cite("observed", rule), certainty: "proved", text: "", at, because: [], ...more };
+  return { ...citeRule("observed", rule), certainty: "proved", text: "", at, because: [], ...more };
 }
 
 const noAgreement = { kind: "noAgreement", command: null } as const;

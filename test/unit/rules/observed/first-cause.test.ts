@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
+import { citeRule, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
 import {
   firstCause,
-  repeatsIn,
+  groupRepeatedFindings,
   selectViolationCauses,
 } from "../../../../src/rules/observed/index.ts";
 
 function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
   const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;
-  return { ...cite("observed", rule), certainty: "proved", text: "", at, because: [], ...more };
+  return { ...citeRule("observed", rule), certainty: "proved", text: "", at, because: [], ...more };
 }
 
 const likely = { certainty: "likely" } as const;
@@ -141,7 +141,7 @@ test("findings of one rule are repeats unless they are at different lines", () =
   };
   const findings = [at(1), at(2), at(1), found("one-vote-per-term", 1), at(1)];
   assert.deepEqual(
-    repeatsIn(findings).map(({ first, repeats }) => [findings.indexOf(first), repeats]),
+    groupRepeatedFindings(findings).map(({ first, repeats }) => [findings.indexOf(first), repeats]),
     [
       [0, 2],
       [1, 0],

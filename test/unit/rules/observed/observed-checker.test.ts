@@ -10,7 +10,7 @@ import {
   type UntimedFact,
 } from "../../../../src/rules/observed/index.ts";
 import { reportedCoverage } from "../../../../src/sources/go-tests/diagnosis/seed-verdict.ts";
-import { answer, heartbeat, vote } from "./facts.ts";
+import { answeredCall, heartbeat, vote } from "./facts.ts";
 
 const began: readonly UntimedFact[] = [
   { kind: "testBegan", name: "TestVotes" },
@@ -115,7 +115,7 @@ test("unread messages are counted by name, and names without end together", () =
   assert.equal(whyNot(coverage), "Ask was not read.");
 });
 
-test("after a cut no message accuses, and no rule counts as checked", () => {
+test("after a cut no message leads to a finding, and no rule counts as checked", () => {
   const cut = { kind: "cut", why: { text: "Full." } } as const;
   const { told, coverage } = checked(...election, cut, ...vote(1, 2, 1, true), ended);
   assert.deepEqual([told(), coverage.judged, coverage.idle], [[], [], []]);
@@ -154,7 +154,7 @@ test("a saved log without indexes matters only once its node accepts entries", (
   const saved = { kind: "saved", node: 2, state: { numbers: [1, 0] } } as const;
   const positions = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
   const entries = [{ kind: "noOp", term: 1 }] as const;
-  const copy = answer(0, 2, { kind: "AppendEntries", term: 1, entries, ...positions }, true);
+  const copy = answeredCall(0, 2, { kind: "AppendEntries", term: 1, entries, ...positions }, true);
   assert.deepEqual(checked(saved, ...election).coverage.unjudged, []);
   const { coverage } = checked(saved, ...election, ...copy);
   assert.match(whyNot(coverage, "entries-are-saved") ?? "", /at which index it begins/);

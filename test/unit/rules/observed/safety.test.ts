@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chapters } from "../../../../src/rules/index.ts";
+import { ruleChapters } from "../../../../src/rules/index.ts";
 import { isAboutSafety, observedDetectors } from "../../../../src/rules/observed/index.ts";
 
 const rules = observedDetectors.map(({ id }) => id);
 
 test("under harsh faults, every rule counts that each cluster must keep", () => {
-  const kept = rules.filter((rule) => rule in chapters["Cluster-wide safety rules"]);
+  const kept = rules.filter((rule) => rule in ruleChapters["Cluster-wide safety rules"]);
   assert.ok(kept.length > 0);
   assert.deepEqual(
     kept.filter((rule) => !isAboutSafety({ rule })),
@@ -15,7 +15,7 @@ test("under harsh faults, every rule counts that each cluster must keep", () => 
 });
 
 test("under harsh faults, only faults of the program count among the reasons for no progress", () => {
-  const progress = chapters["Liveness and test failures"];
+  const progress = ruleChapters["Liveness and test failures"];
   assert.deepEqual(
     rules.filter((rule) => rule in progress && isAboutSafety({ rule })),
     [

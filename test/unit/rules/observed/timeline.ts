@@ -52,7 +52,7 @@ export function foundBy(
 }
 
 /** Like `foundBy`, with each finding as `node: text`. */
-export function saidBy(...test: Parameters<typeof foundBy>): string {
+export function findingTextsBy(...test: Parameters<typeof foundBy>): string {
   return foundBy(...test)
     .map(({ node, text }) => `${node}: ${text}`)
     .join("\n");

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   explainMinorityResponse,
+  explainWaitingCall,
   requestHistoryOf,
   servingGroupsText,
-  waitingCallIn,
   type RequestAttempt,
   type ServiceGroup,
   type ServiceRequest,
@@ -26,7 +26,7 @@ function put(
   const group = { name, proposed: new Map(), committed, snapshots: new Set<number>(), turns };
   const entries = [{ index: 2, term: 1, command: "{own}", request: undefined, isSure: true }];
   const life = { since: 0, applied: new Map(), loads: [] };
-  const tried = {
+  const attempt = {
     id: 1,
     number: 1,
     group,
@@ -44,7 +44,7 @@ function put(
     time: 1000,
     order: 0,
     goroutine: 7,
-    attempts: [tried],
+    attempts: [attempt],
     omitted: 0,
   };
   return request;
@@ -58,7 +58,7 @@ const historyOf = (...requests: readonly ServiceRequest[]) => ({
 
 /** The words after the name of the call, and whom they blame. */
 function said(requests: readonly ServiceRequest[], awaitsShutdown = false) {
-  const found = waitingCallIn(historyOf(...requests), awaitsShutdown);
+  const found = explainWaitingCall(historyOf(...requests), awaitsShutdown);
   const whose = found?.waitsForRaft ? "Raft" : found?.isAbandoned ? "service" : "open";
   return found && `${whose}: ${found.fact.replace(`clerk 1's Put("k", "v") `, "")}`;
 }

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { observedKinds } from "../../../../src/rules/checks/index.ts";
+import { observedEventKinds } from "../../../../src/rules/checks/index.ts";
 import { Run } from "../../../../src/run/index.ts";
 import { logsSource } from "../../../../src/sources/files/index.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
@@ -42,7 +42,7 @@ test("a played log is saved as a log, in version 4, with its findings", async (c
   assert.deepEqual(await reopened(context, await playedLog()), {
     header: '{"rafttrace":4}',
     about: { kind: "logs", name: "lab" },
-    recorded: observedKinds,
+    recorded: observedEventKinds,
     findings: ["election-safety"],
   });
 });
@@ -52,7 +52,7 @@ test("a played log that release 0.2.0 has saved as a recorded test opens as befo
   assert.deepEqual(await readBack(path), {
     header: '{"rafttrace":2}',
     about: { kind: "recording", test: "lab" },
-    recorded: observedKinds,
+    recorded: observedEventKinds,
     findings: ["election-safety"],
   });
 });

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { Listener } from "../../../../src/cluster/index.ts";
-import { cite } from "../../../../src/rules/index.ts";
+import { citeRule } from "../../../../src/rules/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { runSeed } from "../../../../tools/fuzz/index.ts";
@@ -157,7 +157,7 @@ test("what a scenario found fault with is saved, as bookmarks are, and what a ch
   const run = historyOf(runOf(3, 60).events);
   const at = run.eventBefore(400) ?? assert.fail();
   const failure = {
-    ...cite("scenario", "scenario"),
+    ...citeRule("scenario", "scenario"),
     certainty: "proved",
     text: "Line 6.",
     details: "n2 leads",
@@ -470,7 +470,7 @@ test("an opened recording has the same events, findings and field names as the s
   const [at, earlier] = [events[40], events[12]];
   assert(at !== undefined && earlier !== undefined);
   const found = {
-    ...cite("observed", "log-matching"),
+    ...citeRule("observed", "log-matching"),
     certainty: "likely",
     text: "n1 says so.",
   } as const;
@@ -526,7 +526,7 @@ test("a recording breaks one-vote-per-term only if the recorder has found two vo
   assert.equal(await verdict(), "holds");
   const at = observer.events.at(-1);
   assert(at !== undefined);
-  const cited = cite("observed", "one-vote-per-term");
+  const cited = citeRule("observed", "one-vote-per-term");
   run.addFinding({ ...cited, certainty: "proved", text: "node 2 votes twice", at, because: [] });
   assert.equal(await verdict(), "broken");
 });

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { cite } from "../../../../src/rules/index.ts";
+import { citeRule } from "../../../../src/rules/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
 import { Observer } from "../../../support/observed-run.ts";
@@ -38,7 +38,7 @@ test("the saved run of another program has the findings and the gaps that came a
   assert.deepEqual(await saved(), []);
 
   const at = observer.events[4] ?? assert.fail();
-  const rule = cite("clients", "answers-are-linearizable");
+  const rule = citeRule("clients", "answers-are-linearizable");
   history.addFinding({ ...rule, certainty: "proved", text: "An old value.", at, because: [] });
   await storage.save();
   assert.deepEqual(await saved(), ["An old value."]);

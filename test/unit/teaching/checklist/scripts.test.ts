@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { raftosExcuse } from "../../../../src/rules/index.ts";
+import { raftosViolationNotice } from "../../../../src/rules/index.ts";
 import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
@@ -57,9 +57,9 @@ test("the steps of task 2 stay done in task 3", async () => {
 
 test("a rule that raftos breaks is named above the steps, and fails none", async () => {
   const { offer, items } = await listAfter([
-    { entries: 1, finding: "proved", missing: [raftosExcuse] },
+    { entries: 1, finding: "proved", missing: [raftosViolationNotice] },
   ]);
-  assert.equal(offer.text, raftosExcuse);
+  assert.equal(offer.text, raftosViolationNotice);
   assert(items.every(({ state }) => state !== "broken"));
 });
 

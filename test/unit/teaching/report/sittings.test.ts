@@ -20,7 +20,7 @@ import {
   setFolderLease,
 } from "../../../../src/platform/node/index.ts";
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
-import { cite } from "../../../../src/rules/index.ts";
+import { citeRule } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { listClusterHistoryFiles } from "../../../../src/sources/saved/index.ts";
@@ -173,7 +173,7 @@ test("a broken rule in a later part stays in the report", async (context) => {
   const at = lab.history.eventBefore(lab.history.count) ?? assert.fail();
   const text = "n1 votes twice.";
   lab.history.addFinding({
-    ...cite("trace", "one-vote-per-term"),
+    ...citeRule("trace", "one-vote-per-term"),
     certainty: "proved",
     text,
     at,

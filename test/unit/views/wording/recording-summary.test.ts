@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { harshFaults, noCoverage, type Coverage } from "../../../../src/rules/observed/index.ts";
+import {
+  harshFaultsUncheckedReason,
+  noCoverage,
+  type Coverage,
+} from "../../../../src/rules/observed/index.ts";
 import { recordingSummary, verdictLines } from "../../../../src/views/wording/index.ts";
 import type { SummedSearch, SummedTests } from "../../../../src/views/wording/recording-summary.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
@@ -142,9 +146,11 @@ test("a search says what has checked how many seeds, and keeps unread seeds apar
 });
 
 test("one seed and a search both name harsh faults once", () => {
-  const unjudged = [{ ...harshFaults, rules: ["majority-commits" as const] }];
+  const unjudged = [{ ...harshFaultsUncheckedReason, rules: ["majority-commits" as const] }];
   const recorded = { coverage: { ...noCoverage, unjudged } };
-  assert.deepEqual(linesOf(recorded).slice(2), [`Not checked: 1 rule. ${harshFaults.text}`]);
+  assert.deepEqual(linesOf(recorded).slice(2), [
+    `Not checked: 1 rule. ${harshFaultsUncheckedReason.text}`,
+  ]);
   assert.deepEqual(linesOf(recorded, { harsh: 1 }).slice(2), [
     "Progress was not checked in 1 seed with harsh faults.",
   ]);

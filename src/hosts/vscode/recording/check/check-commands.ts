@@ -10,7 +10,7 @@ import {
   type WebviewPanel,
 } from "vscode";
 import { argumentFields } from "../../../../commands/index.ts";
-import { isLabSound, testsWithoutResult } from "../../../../rules/lab-check/index.ts";
+import { isLabPassing, testsWithoutResult } from "../../../../rules/lab-check/index.ts";
 import { checkMinutes } from "../../../../sources/go-tests/index.ts";
 import type { LabResultRequest } from "../../../../views/lab-result/index.ts";
 import type { LabChecked } from "../../ui/api.ts";
@@ -140,7 +140,7 @@ export class CheckCommands implements Disposable {
     if (!result) return { sentence: null, isSound: false, isOld };
     return {
       sentence: result.formatted.sentence,
-      isSound: !isOld && isLabSound(result.checkResult),
+      isSound: !isOld && isLabPassing(result.checkResult),
       isOld,
     };
   }

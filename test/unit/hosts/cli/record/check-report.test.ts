@@ -13,7 +13,7 @@ import {
   labResultText,
 } from "../../../../../src/hosts/cli/record/check-report.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
-import { labResultOf, shortTest } from "../../../../../src/rules/lab-check/index.ts";
+import { labResultOf, shortTestName } from "../../../../../src/rules/lab-check/index.ts";
 import {
   causeIn,
   checkOf,
@@ -103,7 +103,7 @@ test("with --run, only the chosen tests decide the exit code, and the text speak
   const partly = checkOf([a, "TestOther3A"], passing(a, 1), { short });
   assert.match(labResultText(partly, "raft", ofA), /^TestA3A passes\./);
   assert.match(
-    labResultText(partly, "raft", { chosen: [shortTest] }),
+    labResultText(partly, "raft", { chosen: [shortTestName] }),
     /^The short tests found no bug\.\nShort.*\n$/,
   );
   const unsafe = checkOf([a], [...passing(a, 1), failing(a, cause, { way: "harsh" })]);

@@ -5,7 +5,7 @@ import {
   observedDetectors,
   type UntimedFact,
 } from "../../../../../src/rules/observed/index.ts";
-import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
+import { answeredCall, findingsIn, heartbeat, vote } from "../facts.ts";
 
 const [forgotten, accepted] = ["terms-never-go-back", "old-terms-are-refused"] as const;
 
@@ -26,7 +26,7 @@ function brokenBy(facts: readonly UntimedFact[], detectors = observedDetectors) 
 const afterRestart = [
   ["that asks for votes in its old term has forgotten it", vote(1, 2, 5), forgotten],
   ["may ask for votes in the next term", vote(1, 2, 6), null],
-  ["may ask for a PreVote in any term", answer(1, 2, preVote, false), null],
+  ["may ask for a PreVote in any term", answeredCall(1, 2, preVote, false), null],
   [
     "that accepts an older term and answers in it has forgotten its own",
     vote(2, 1, 4, true),
@@ -39,7 +39,7 @@ const afterRestart = [
   ],
   ["may accept a request of its own term", vote(2, 1, 5, true, 0), null],
   ["may refuse an older term", vote(2, 1, 4, false), null],
-  ["may grant a PreVote of an older term", answer(2, 1, preVote, true), null],
+  ["may grant a PreVote of an older term", answeredCall(2, 1, preVote, true), null],
 ] as const;
 
 for (const [name, facts, rule] of afterRestart) {

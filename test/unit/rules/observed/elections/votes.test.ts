@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Entry } from "../../../../../src/raft/index.ts";
 import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
-import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
+import { answeredCall, findingsIn, heartbeat, vote } from "../facts.ts";
 
 function found(...facts: readonly (readonly UntimedFact[])[]): readonly string[] {
   return findingsIn(facts.flat(), "").map(
@@ -40,12 +40,12 @@ test("a candidate that calls itself votes for no rival, and has only one vote of
   assert.match(found(vote(0, 0, 3, true), heartbeat(0, 1, 3)).join(), /leads term 3 with 1 vote,/);
 });
 
-test("a saved log that has only its placeholder accuses no voter, unless a snapshot was seen", () => {
+test("a saved log that has only its placeholder counts against no voter, unless a snapshot was seen", () => {
   const asked = { kind: "RequestVote", term: 2, lastLogIndex: 0, lastLogTerm: 0 } as const;
-  const isAccused = (start: number, entries: readonly Entry[]) => {
+  const isReported = (start: number, entries: readonly Entry[]) => {
     const state = { numbers: [], placed: { start, startTerm: 1, entries } };
-    const facts = [{ kind: "saved", node: 1, state } as const, ...answer(2, 1, asked, true)];
+    const facts = [{ kind: "saved", node: 1, state } as const, ...answeredCall(2, 1, asked, true)];
     return findingsIn(facts).some(({ rule }) => rule === "vote-for-up-to-date-log");
   };
-  assert.deepEqual([isAccused(12, []), isAccused(0, [{ kind: "noOp", term: 1 }])], [false, true]);
+  assert.deepEqual([isReported(12, []), isReported(0, [{ kind: "noOp", term: 1 }])], [false, true]);
 });

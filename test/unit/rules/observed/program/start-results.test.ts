@@ -5,8 +5,8 @@ import {
   at,
   every,
   exchange,
+  findingTextsBy,
   noAgreement,
-  saidBy,
   yes,
   type Timeline,
 } from "../timeline.ts";
@@ -23,7 +23,7 @@ function start(time: number, node: number, index: number, term: number): Timelin
 
 test("a term that Start's node has never led is named if the tester complains about terms", () => {
   const said = (complaint: string, ...timelines: readonly Timeline[]) =>
-    saidBy("start-returns-term", complaint, 1000, ...timelines);
+    findingTextsBy("start-returns-term", complaint, 1000, ...timelines);
   const changes = "term changed too often";
   assert.equal(
     said(changes, leading(0, 2), start(250, 0, 1, -1)),
@@ -38,10 +38,10 @@ test("a term that Start's node has never led is named if the tester complains ab
 
 test("a Start that is not written, or that only followers pass, is named", () => {
   const said = (...timelines: readonly Timeline[]) =>
-    saidBy("leader-accepts-commands", noAgreement, 1000, leading(0, 1), ...timelines);
+    findingTextsBy("leader-accepts-commands", noAgreement, 1000, leading(0, 1), ...timelines);
   assert.match(said(start(250, 0, -1, -1)), /^0: Start on node 0 returns true with index -1/);
   assert.match(said(start(250, 1, 1, 1)), /^1: .* returns true, although the node follows node 0/);
   assert.equal(said(start(250, 0, 1, 1)), "");
   assert.equal(said(start(250, 0, 1, 1), start(350, 0, -1, -1), start(450, 1, 1, 1)), "");
-  assert.equal(saidBy("leader-accepts-commands", null, 1000, start(250, 0, -1, -1)), "");
+  assert.equal(findingTextsBy("leader-accepts-commands", null, 1000, start(250, 0, -1, -1)), "");
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UntimedFact, NodeNumber } from "../../../../../src/rules/observed/index.ts";
-import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
+import { answeredCall, findingsIn, heartbeat, vote } from "../facts.ts";
 import { append, applied, install } from "../timeline.ts";
 
 function said(facts: readonly UntimedFact[], complaint?: string): readonly string[] {
@@ -66,10 +66,10 @@ test("if the tester complains about a command or about too many RPCs, a hint say
 });
 
 test("a voter's log is not taken to be empty if it is unknown, or only not saved", () => {
-  assert.deepEqual(said([...answer(2, 1, install(1, 9), true), ...vote(0, 1, 3)]), []);
+  assert.deepEqual(said([...answeredCall(2, 1, install(1, 9), true), ...vote(0, 1, 3)]), []);
   const placed = { start: 0, startTerm: 0, entries: [] };
   const savedEmpty = { kind: "saved", node: 1, state: { numbers: [1, -1], placed } } as const;
-  const facts = [savedEmpty, ...answer(2, 1, append(1, 0, 1), true), ...vote(0, 1, 3)];
+  const facts = [savedEmpty, ...answeredCall(2, 1, append(1, 0, 1), true), ...vote(0, 1, 3)];
   assert.doesNotMatch(said(facts).join(), /refuses its vote/);
 });
 

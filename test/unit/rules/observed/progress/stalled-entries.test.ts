@@ -9,11 +9,11 @@ import {
   cutOff,
   every,
   exchange,
+  findingTextsBy,
   install,
   no,
   noAgreement,
   requestVote,
-  saidBy,
   savedLog,
   snapshotted,
   started,
@@ -27,7 +27,7 @@ function rounds(request: (round: number) => Request, reply: Partial<Reply>, from
 }
 
 function said(rule: string, ...timelines: readonly Timeline[]): string {
-  return saidBy(rule, noAgreement, 10_000, ...timelines);
+  return findingTextsBy(rule, noAgreement, 10_000, ...timelines);
 }
 
 const backoff = (...timelines: readonly Timeline[]) => said("next-index-finds-match", ...timelines);

@@ -13,7 +13,7 @@ const seeds = Array.from({ length: 12 }, (_, seed) => seed);
 
 for (const traits of [[], ...habits.map((habit) => [habit]), habits]) {
   const name = traits.length > 1 ? "has all these habits" : (traits[0] ?? "follows Figure 2");
-  test(`a node that ${name} is not accused, even if its test fails`, () => {
+  test(`a node that ${name} is not reported, even if its test fails`, () => {
     for (const seed of seeds.slice(0, 4)) {
       const findings = run(seed, traits).filter(({ rule }) => replicationRules.includes(rule));
       assert.deepEqual(findings, [], `seed ${seed}`);

@@ -3,10 +3,10 @@ import { test } from "node:test";
 import {
   at,
   exchange,
+  findingTextsBy,
   install,
   noAgreement,
   restored,
-  saidBy,
   snapshotted,
   type Timeline,
 } from "../timeline.ts";
@@ -17,7 +17,7 @@ const own = at(10, ...snapshotted(1, 9));
 /** Node 1 receives the snapshot up to entry 19. */
 function said(complaint: string, ...timelines: readonly Timeline[]): string {
   const request = exchange(20, [0, 1], install(1, 19), {});
-  return saidBy("received-snapshot-is-applied", complaint, 500, request, ...timelines);
+  return findingTextsBy("received-snapshot-is-applied", complaint, 500, request, ...timelines);
 }
 
 test("a node that applies the snapshot that it had before is named", () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
-import { answer, findingsIn } from "../facts.ts";
+import { answeredCall, findingsIn } from "../facts.ts";
 import { append, applied } from "../timeline.ts";
 
 /** Node 1 saves a log with one entry. That of term 1 has the command 7, that of term 2 the command 101. */
@@ -14,8 +14,8 @@ function saved(term: 1 | 2): UntimedFact {
   };
 }
 
-const request = answer(0, 1, append(2, 0, 1), true);
-const oldEntryAgain = answer(2, 1, { ...append(1, 0, 1), term: 3 }, true);
+const request = answeredCall(0, 1, append(2, 0, 1), true);
+const oldEntryAgain = answeredCall(2, 1, { ...append(1, 0, 1), term: 3 }, true);
 
 const kept = /^conflict-is-removed: .* it has kept an entry of term 1 there$/;
 const unsaved = /^entries-are-saved: .* there: it has replaced the entry, but has not saved/;
@@ -45,7 +45,7 @@ const cases = [
   ],
   [
     "may have replaced the entry only for a later request",
-    [...request, ...answer(0, 1, append(2, 0, 1), true).toSpliced(2, 0, saved(2))],
+    [...request, ...answeredCall(0, 1, append(2, 0, 1), true).toSpliced(2, 0, saved(2))],
     open,
   ],
   ["that saves the new entry before its reply is right", request.toSpliced(2, 0, saved(2)), /^$/],
@@ -67,12 +67,15 @@ test("after a snapshot, an entry that is saved at another position is not called
     index: 1,
     snapshot: { hash: 1, size: 1 },
   } as const;
-  const isAccused = (...before: readonly UntimedFact[]) =>
-    findingsIn([...before, ...answer(0, 1, append(2, 1, 1), true)]).some(({ text }) => {
+  const isReported = (...before: readonly UntimedFact[]) =>
+    findingsIn([...before, ...answeredCall(0, 1, append(2, 1, 1), true)]).some(({ text }) => {
       return text.includes("has saved only");
     });
   const entries = [{ kind: "command", term: 2, command: "102" }] as const;
   const placed = { start: 0, startTerm: 0, entries };
   const misplaced = { kind: "saved", node: 1, state: { numbers: [], placed } } as const;
-  assert.deepEqual([isAccused(snapshot, misplaced), isAccused(snapshot, saved(1))], [false, true]);
+  assert.deepEqual(
+    [isReported(snapshot, misplaced), isReported(snapshot, saved(1))],
+    [false, true],
+  );
 });

@@ -6,11 +6,11 @@ import {
   at,
   digest,
   exchange,
+  findingTextsBy,
   install,
   noAgreement,
   restart,
   restored,
-  saidBy,
   savedLog,
   snapshotted,
   started,
@@ -25,7 +25,7 @@ function outOfOrder(node: number, index: number): string {
 const snapshots = at(10, ...snapshotted(1, 9), ...snapshotted(0, 19));
 
 function said(rule: string, complaint: string | null, ...timelines: readonly Timeline[]): string {
-  return saidBy(rule, complaint, 500, snapshots, ...timelines);
+  return findingTextsBy(rule, complaint, 500, snapshots, ...timelines);
 }
 
 const erased = at(20, { kind: "snapshotSaved", node: 1, snapshot: digest(0) });
@@ -93,7 +93,7 @@ test("an old snapshot is no cause of another node's failure, nor if the service 
     at(30, restored(1, 9)),
   ];
   const found = (complaint: string, ...more: Timeline[]) =>
-    saidBy("snapshot-is-newer", complaint, 5000, snapshots, ...old, ...more);
+    findingTextsBy("snapshot-is-newer", complaint, 5000, snapshots, ...old, ...more);
   assert.match(found(noAgreement), /^1: /);
   assert.equal(found(outOfOrder(0, 21)), "");
   assert.equal(found(noAgreement, at(40, applied(1, 11))), "");
@@ -178,7 +178,7 @@ test("a log that keeps the entries of a snapshot is named if the tester finds it
 });
 
 function placed(complaint: string | null, ...happened: readonly UntimedFact[]): string {
-  return saidBy("start-returns-index", complaint, 500, at(10, ...happened));
+  return findingTextsBy("start-returns-index", complaint, 500, at(10, ...happened));
 }
 
 test("the index that Start returns is shown beside the index at which the command is applied", () => {

@@ -9,7 +9,7 @@ import {
   type Request,
   type UntimedFact,
 } from "../../../../../src/rules/observed/index.ts";
-import { answer, vote } from "../facts.ts";
+import { answeredCall, vote } from "../facts.ts";
 import { append, applied, install, restored, snapshotted } from "../timeline.ts";
 
 interface Values {
@@ -122,7 +122,8 @@ function saved(node: number, ...terms: readonly number[]): UntimedFact {
   return { kind: "saved", node, state: { numbers: [1, 0], placed } };
 }
 
-const send = (to: number, request: Request, isGranted = true) => answer(0, to, request, isGranted);
+const send = (to: number, request: Request, isGranted = true) =>
+  answeredCall(0, to, request, isGranted);
 const restart = (node: number): Step => [
   { kind: "crashed", node },
   { kind: "appeared", node, members: 3 },
@@ -336,7 +337,7 @@ testRule("follower-commits-what-is-told", "proved", [
     [
       ...leads(1),
       ...copies(1),
-      answer(2, 0, append(2), true),
+      answeredCall(2, 0, append(2), true),
       set(0, { currentTerm: 2, commitIndex: 1 }),
     ],
     null,

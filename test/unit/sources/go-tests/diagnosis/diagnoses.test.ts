@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, type RuleFoundIn } from "../../../../../src/rules/index.ts";
+import { citeRule, type RuleFoundIn } from "../../../../../src/rules/index.ts";
 import { Diagnoses } from "../../../../../src/sources/go-tests/diagnosis/diagnoses.ts";
 import { LinesThatRan } from "../../../../../src/sources/go-tests/diagnosis/lines-that-ran.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
@@ -44,7 +44,7 @@ function recording(source = "", text = "no leader", lines?: LinesThatRan) {
       return take(time, { node, kind: "sent", id: seq, message, arrival: null });
     },
     find: (at: TraceEvent, rule: RuleFoundIn<"observed"> = "one-vote-per-term") => {
-      const cited = cite("observed", rule);
+      const cited = citeRule("observed", rule);
       return diagnoses.note({
         ...cited,
         certainty: "proved",

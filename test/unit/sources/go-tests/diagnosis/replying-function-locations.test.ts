@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, type Finding } from "../../../../../src/rules/index.ts";
+import { citeRule, type Finding } from "../../../../../src/rules/index.ts";
 import { replyingFunctionLocations } from "../../../../../src/sources/go-tests/diagnosis/replying-function-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import { formatSourceLocation } from "../../../../../src/views/wording/index.ts";
@@ -16,7 +16,7 @@ const envelope = { from: "n1", to: "n0", term: 1 };
 
 function locations(changed: Partial<Finding>): readonly string[] {
   const finding: Finding = {
-    ...cite("observed", "vote-is-saved"),
+    ...citeRule("observed", "vote-is-saved"),
     certainty: "proved",
     text: "",
     at: { ...sent, message: { kind: "RequestVoteReply", ...envelope, voteGranted: true } },

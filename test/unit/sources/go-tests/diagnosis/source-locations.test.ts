@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, type Clue, type Finding } from "../../../../../src/rules/index.ts";
+import { citeRule, type Clue, type Finding } from "../../../../../src/rules/index.ts";
 import { sourceLocationsOf } from "../../../../../src/sources/go-tests/diagnosis/source-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
@@ -46,7 +46,7 @@ function locations(
   more: Partial<Finding> = {},
 ): readonly string[] {
   const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
-  const cited = cite("observed", "log-is-what-was-accepted");
+  const cited = citeRule("observed", "log-is-what-was-accepted");
   const finding: Finding = {
     ...cited,
     certainty: "proved",

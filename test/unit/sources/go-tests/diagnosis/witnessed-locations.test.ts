@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, type Finding, type RuleFoundIn } from "../../../../../src/rules/index.ts";
+import { citeRule, type Finding, type RuleFoundIn } from "../../../../../src/rules/index.ts";
 import { LinesThatRan } from "../../../../../src/sources/go-tests/diagnosis/lines-that-ran.ts";
 import { clueLocations } from "../../../../../src/sources/go-tests/diagnosis/witnessed-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
@@ -98,7 +98,11 @@ function runWithout(...skipped: readonly string[]) {
       const at = take({ kind: "applied", first: 1, entries: [] });
       const seen = { text: "", at, because: [], certainty: "proved" } as const;
       const node = more.panic === undefined && { node: 0 };
-      return clueLocations({ ...cite("observed", rule), ...seen, ...node, ...more }, lines, code)
+      return clueLocations(
+        { ...citeRule("observed", rule), ...seen, ...node, ...more },
+        lines,
+        code,
+      )
         .flatMap((location) => [
           formatSourceLocation(location, inEnglish),
           ...(location.related ?? []).map((each) => formatSupportingLine(each, inEnglish)),

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Cause, Diagnosis, LastLog, LastLogs } from "../../../../../src/rules/index.ts";
+import type {
+  Cause,
+  Diagnosis,
+  FinalNodeLog,
+  FinalNodeLogs,
+} from "../../../../../src/rules/index.ts";
 import { withMistakeAndLogs } from "../../../../../src/sources/go-tests/short/counterexample.ts";
 import {
   joinedSteps,
@@ -79,7 +84,11 @@ const cause: Cause = {
   places: [{ file: "raft.go", line: 7, function: "Start", code: "return", precision: "exact" }],
 };
 
-function explained(causes: Pick<Diagnosis, "cause" | "earlier">, own = trace, logs?: LastLogs) {
+function explained(
+  causes: Pick<Diagnosis, "cause" | "earlier">,
+  own = trace,
+  logs?: FinalNodeLogs,
+) {
   const diagnosis = {
     test: "",
     seq: 0,
@@ -92,7 +101,7 @@ function explained(causes: Pick<Diagnosis, "cause" | "earlier">, own = trace, lo
   return diagnosisIn(stored)?.harm ?? assert.fail(stored);
 }
 
-function logOf(node: number, snapshotIndex: number, commands: string): LastLog {
+function logOf(node: number, snapshotIndex: number, commands: string): FinalNodeLog {
   const entries = Array.from(commands, (command, at) => ({
     index: snapshotIndex + at + 1,
     term: 1,
@@ -101,7 +110,7 @@ function logOf(node: number, snapshotIndex: number, commands: string): LastLog {
   return { node, snapshotIndex, entries };
 }
 
-function linesWith(...nodes: readonly LastLog[]) {
+function linesWith(...nodes: readonly FinalNodeLog[]) {
   return counterexampleLines(
     formatCounterexample(explained({ cause }, trace, { source: "saves", nodes }), inEnglish),
   );

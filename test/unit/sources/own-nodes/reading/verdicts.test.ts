@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { verdictGapsIn } from "../../../../../src/views/wording/summary.ts";
-import { cite } from "../../../../../src/rules/finding.ts";
+import { citeRule } from "../../../../../src/rules/finding.ts";
 import { appendOf, Talk } from "./talk.ts";
 
 /** `ann` leads term 1, and has committed so many entries with `bob`. `over` is added to each commit. */
@@ -385,7 +385,7 @@ test("the first cause is not later than a wrong response to a client", () => {
   const talk = withEntries(3);
   const at = talk.events.at(-1);
   assert(at !== undefined);
-  const rule = cite("clients", "answers-are-linearizable");
+  const rule = citeRule("clients", "answers-are-linearizable");
   talk.wait(5000);
   talk.elect(2, 1, 2);
   assert.deepEqual(talk.broken, ["vote-for-up-to-date-log"]);
@@ -458,7 +458,12 @@ test("an early commit is the cause of what a client was told just before, and no
   talk.t(2, 0, "append_entries_res", { term: 1, success: false });
   talk.lose(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 7));
   assert.doesNotMatch(talk.findings.map(({ text }) => text).join(), /refusal/);
-  const reported = { ...cite("clients", "answers-are-linearizable"), text: "", at, because: [] };
+  const reported = {
+    ...citeRule("clients", "answers-are-linearizable"),
+    text: "",
+    at,
+    because: [],
+  };
   assert.equal(causeIn(talk, [{ ...reported, certainty: "proved" }]), "only-success-is-counted");
 });
 

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { detailsOf, raftosExcuse } from "../../../../../src/rules/index.ts";
+import { detailsOf, raftosViolationNotice } from "../../../../../src/rules/index.ts";
 import { StartFailure } from "../../../../../src/sources/own-nodes/index.ts";
 import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/calls-learning.ts";
 import { TrialValueWatcher } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
@@ -219,7 +219,7 @@ test("a run says that a rule about messages is raftos's fault, but only with raf
     nodes.vote("b", "c", 1);
     nodes.heartbeat("c", "b");
     await nodes.settled();
-    assert.equal((await nodes.stop()).missing.includes(raftosExcuse), isScripted);
+    assert.equal((await nodes.stop()).missing.includes(raftosViolationNotice), isScripted);
     const { history, description } = nodes.run;
     assert.equal(history.findings[0]?.text.startsWith("In raftos itself: "), isScripted);
     assert.equal(

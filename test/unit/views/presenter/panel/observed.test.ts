@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite, importedFinding } from "../../../../../src/rules/index.ts";
+import { citeRule, importedFinding } from "../../../../../src/rules/index.ts";
 import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
@@ -123,7 +123,7 @@ test("a recording opens at its first certain finding, else before the tester shu
   assert.equal(momentWorthSeeing(history), rest);
   const [at, later] = [history.eventBefore(70), history.eventBefore(90)];
   assert(at !== undefined && later !== undefined);
-  const finding = { ...cite("observed", "log-matching"), text: "n1 differs", because: [] };
+  const finding = { ...citeRule("observed", "log-matching"), text: "n1 differs", because: [] };
   history.addFinding({ ...finding, at, certainty: "likely" });
   assert.equal(momentWorthSeeing(history), rest, "a hint may be wrong");
   history.addFinding({ ...finding, at: later, certainty: "proved" });
@@ -135,7 +135,7 @@ test("a node is marked from the moment at which it surely hangs until it crashes
   const crash = events.findIndex(({ kind }) => kind === "crashed");
   const at = events[crash - 1];
   assert(at !== undefined);
-  const hang = { ...cite("observed", "no-deadlock"), text: "hangs", at, because: [] };
+  const hang = { ...citeRule("observed", "no-deadlock"), text: "hangs", at, because: [] };
   history.addFinding({ ...hang, node: 4, certainty: "proved" });
   history.addFinding({ ...hang, node: 1, certainty: "likely" });
   const rolesAt = (seq: number) => {

@@ -1,34 +1,34 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import type { ClusterFact, NodeNumber, SnapshotDigest } from "./facts.ts";
-import { remembered } from "./remembered.ts";
+import type { ClusterFact, NodeNumber, SnapshotDigest } from "./indexed-log.ts";
+import { createBoundedMap } from "./create-bounded-map.ts";
 
 /** What the service above a node has got from it and given to it, since the node started. */
-export interface Service {
+export interface ServiceState {
   /** The last index that the node has applied. After a restart, it is that of the saved snapshot. */
   lastApplied: LogIndex;
   /** The last index of the newest snapshot that the node was given or has applied; 0 if there is none. */
   snapshotIndex: LogIndex;
-  /** When `Start` last said that the node does not lead. */
+  /** When `StartCallFact` last said that the node does not lead. */
   refused?: Millis;
 }
 
-export type Start = Extract<ClusterFact, { readonly kind: "started" }>;
+export type StartCallFact = Extract<ClusterFact, { readonly kind: "started" }>;
 
 /** The services of all nodes. It takes a fact after the rules have seen it. */
-export class Services {
-  /** The calls of `Start` that have accepted the last command, oldest first. */
-  lastStarts: readonly Start[] = [];
+export class ServiceTracker {
+  /** The calls of `StartCallFact` that have accepted the last command, oldest first. */
+  lastStarts: readonly StartCallFact[] = [];
   /** The nodes that have applied that command. */
   #done = new Set<NodeNumber>();
-  readonly #services = new Map<NodeNumber, Service>();
+  readonly #services = new Map<NodeNumber, ServiceState>();
   /** The service of each node before it got its last snapshot, which it may still decline. */
-  readonly #before = new Map<NodeNumber, Service>();
+  readonly #before = new Map<NodeNumber, ServiceState>();
   readonly #saved = new Map<NodeNumber, SnapshotDigest>();
   /** The indexes for which a service has made each snapshot, by its hash. */
-  readonly #indexes = remembered<number, LogIndex[]>();
+  readonly #indexes = createBoundedMap<number, LogIndex[]>();
 
-  of(node: NodeNumber): Readonly<Service> {
+  of(node: NodeNumber): Readonly<ServiceState> {
     return this.#of(node);
   }
 
@@ -85,13 +85,13 @@ export class Services {
     }
   }
 
-  #start(start: Start): void {
+  #start(start: StartCallFact): void {
     if (start.command === this.lastStarts[0]?.command) {
       this.lastStarts = [...this.lastStarts.slice(0, maxRetries), start];
     } else [this.lastStarts, this.#done] = [[start], new Set()];
   }
 
-  #of(node: NodeNumber): Service {
+  #of(node: NodeNumber): ServiceState {
     return getOrInsert(this.#services, node, () => ({ lastApplied: 0, snapshotIndex: 0 }));
   }
 }

@@ -4,7 +4,7 @@
  * The texts that occur in responses are numbered. This value is one of the texts from `start` up to
  * `end`, or can grow into them; `end` itself does not count.
  */
-export interface Value {
+export interface InternedValue {
   readonly id: number;
   readonly start: number;
   readonly end: number;
@@ -15,18 +15,18 @@ export interface Value {
  * The values of one key, as far as responses can tell them apart. A value that occurs in no response,
  * and cannot grow into one that does, is always `unseen`.
  */
-export class Values {
+export class ValueTable {
   /** Whether text is ever appended. If not, a value cannot grow into another. */
   readonly grow: boolean;
   /** The value of a key that was never written. */
-  readonly none: Value;
-  readonly unseen: Value;
+  readonly none: InternedValue;
+  readonly unseen: InternedValue;
   /**
    * The texts, numbered from 1. If values can grow, texts with the same beginning are neighbours.
    */
   readonly #texts: readonly string[];
-  readonly #byText = new Map<string, Value>();
-  readonly #byKey = new Map<number, Value>();
+  readonly #byText = new Map<string, InternedValue>();
+  readonly #byKey = new Map<number, InternedValue>();
   #made = 2;
 
   /** `seen` are the texts that occur in responses. */
@@ -48,7 +48,7 @@ export class Values {
     return this.#texts.length + 2;
   }
 
-  of(text: string | null): Value {
+  of(text: string | null): InternedValue {
     if (text === null) return this.none;
     const known = this.#byText.get(text);
     if (known !== undefined || !this.grow) return known ?? this.unseen;
@@ -58,7 +58,7 @@ export class Values {
   }
 
   /** The value with this text added to its end. */
-  appended(value: Value, text: string): Value {
+  appended(value: InternedValue, text: string): InternedValue {
     if (value === this.none) return this.of(text);
     return value === this.unseen ? value : this.#longer(value, text);
   }
@@ -67,7 +67,7 @@ export class Values {
    * Takes the texts that begin with the value. Returns the next `wanted` characters of each,
    * without repetition.
    */
-  following({ start, end, length }: Value, wanted: number): readonly string[] {
+  following({ start, end, length }: InternedValue, wanted: number): readonly string[] {
     const found: string[] = [];
     for (let at = start; at < end;) {
       const part = this.#partOf(at, length, length + wanted);
@@ -84,7 +84,7 @@ export class Values {
   /**
    * Adds `text` to a value. Looks only among the texts that begin with the shorter value.
    */
-  #longer({ start, end, length }: Omit<Value, "id">, text: string): Value {
+  #longer({ start, end, length }: Omit<InternedValue, "id">, text: string): InternedValue {
     const whole = length + text.length;
     const first = partitionPoint((at) => this.#partOf(at, length, whole) < text, start, end);
     const last = partitionPoint((at) => this.#partOf(at, length, whole) === text, first, end);

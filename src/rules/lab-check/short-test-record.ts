@@ -1,8 +1,8 @@
 import type { Diagnosis } from "../diagnosis.ts";
-import { firstCauseOf, vaguenessOf } from "./causes.ts";
+import { causeVaguenessRank, firstCauseOf } from "./causes.ts";
 
 /** What our own short tests have shown about one state of the code. No function here removes a failure. */
-export interface ShortRecord extends ShortFit {
+export interface ShortTestRecord extends ShortTestCompatibility {
   /** The runs with a result. Those that only shrink or measure a counterexample are left out. */
   readonly runs: number;
   /** The rules have read this many of them. */
@@ -13,18 +13,18 @@ export interface ShortRecord extends ShortFit {
   /** The first run without a result. `why` completes a sentence. */
   readonly inconclusive: { readonly seed: string; readonly why: string } | null;
   /** One for each symptom. */
-  readonly failures: readonly ShortFailure[];
+  readonly failures: readonly ShortTestFailure[];
 }
 
 /** Is decided before the first short test, from the build and a few fixed runs. */
-export interface ShortFit {
+export interface ShortTestCompatibility {
   /** The letters of the parts that are not written, or that the short tests cannot use. */
   readonly lacking: readonly string[];
   /** Why the tests do not fit this lab; empty if they do. */
   readonly misfit: string;
 }
 
-export interface ShortFailure {
+export interface ShortTestFailure {
   /** The kind of violation, with the line of a panic. If the run only breaks a rule, that rule. */
   readonly symptom: string;
   readonly count: number;
@@ -60,18 +60,18 @@ export interface CounterexampleReplay {
 }
 
 /** The result of one run of a short test. `isRead` if the rules have read it. */
-export type ShortRun = { readonly seed: string; readonly isRead: boolean } & (
+export type ShortTestRun = { readonly seed: string; readonly isRead: boolean } & (
   | { readonly kind: "passed" | "stalled" }
   | { readonly kind: "inconclusive"; readonly why: string }
   | { readonly kind: "failed"; readonly symptom: string; readonly counterexample: Counterexample }
 );
 
-export function emptyShortRecord(fit: ShortFit): ShortRecord {
+export function emptyShortTestRecord(fit: ShortTestCompatibility): ShortTestRecord {
   const counts = { runs: 0, judged: 0, stalls: 0 };
   return { ...fit, ...counts, stalledSeed: null, inconclusive: null, failures: [] };
 }
 
-export function withShortRun(record: ShortRecord, run: ShortRun): ShortRecord {
+export function withShortTestRun(record: ShortTestRecord, run: ShortTestRun): ShortTestRecord {
   const { seed } = run;
   if (run.kind === "inconclusive")
     return { ...record, inconclusive: record.inconclusive ?? { seed, why: run.why } };
@@ -82,7 +82,11 @@ export function withShortRun(record: ShortRecord, run: ShortRun): ShortRecord {
   return { ...counted, stalls: record.stalls + 1, ...(isShortest && { stalledSeed: seed }) };
 }
 
-function withFailedRun(record: ShortRecord, symptom: string, found: Counterexample): ShortRecord {
+function withFailedRun(
+  record: ShortTestRecord,
+  symptom: string,
+  found: Counterexample,
+): ShortTestRecord {
   const known = record.failures.find((each) => each.symptom === symptom);
   if (known === undefined) {
     const first = { symptom, count: 1, counterexamples: [found] };
@@ -96,7 +100,10 @@ function withFailedRun(record: ShortRecord, symptom: string, found: Counterexamp
 /** Not every run shows the cause of its failure, so this many are diagnosed until one does. */
 const maxCounterexamples = 3;
 
-function isWorthKeeping(found: Counterexample, { counterexamples: known }: ShortFailure): boolean {
+function isWorthKeeping(
+  found: Counterexample,
+  { counterexamples: known }: ShortTestFailure,
+): boolean {
   const isUnexplained = ({ stage, diagnosis }: Counterexample) =>
     stage === "measured" && firstCauseOf(diagnosis)?.isHint !== false;
   const isNew = known.every(({ originalSeed }) => originalSeed !== found.originalSeed);
@@ -105,10 +112,10 @@ function isWorthKeeping(found: Counterexample, { counterexamples: known }: Short
 
 /** Replaces a counterexample by its next stage. */
 export function withCounterexample(
-  record: ShortRecord,
+  record: ShortTestRecord,
   symptom: string,
   next: Counterexample,
-): ShortRecord {
+): ShortTestRecord {
   const replace = (each: Counterexample) => (each.originalSeed === next.originalSeed ? next : each);
   const failures = record.failures.map((failure) => {
     if (failure.symptom !== symptom) return failure;
@@ -118,7 +125,7 @@ export function withCounterexample(
 }
 
 function bestFirst(all: readonly Counterexample[]): readonly Counterexample[] {
-  const vagueness = ({ diagnosis }: Counterexample) => vaguenessOf(firstCauseOf(diagnosis));
+  const vagueness = ({ diagnosis }: Counterexample) => causeVaguenessRank(firstCauseOf(diagnosis));
   const steps = ({ diagnosis }: Counterexample) => diagnosis.harm?.steps.length ?? 0;
   return all.toSorted(
     (one, other) => vagueness(one) - vagueness(other) || steps(one) - steps(other),
@@ -126,6 +133,6 @@ function bestFirst(all: readonly Counterexample[]): readonly Counterexample[] {
 }
 
 /** Whether the failure is a safety violation, a panic or a hang. Otherwise only a rule is broken. */
-export function isViolation({ counterexamples }: ShortFailure): boolean {
+export function isViolation({ counterexamples }: ShortTestFailure): boolean {
   return counterexamples.some(({ diagnosis }) => diagnosis.harm !== undefined);
 }

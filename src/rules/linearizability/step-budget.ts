@@ -1,5 +1,5 @@
 /** Limits a search to a number of steps, and to the time until `isOver` returns true. */
-export class Allowance {
+export class StepBudget {
   #steps: number;
   readonly #isOver: () => boolean;
   #untilAsked = 0;

@@ -1,5 +1,5 @@
 /** The highest term or index that was noted for each key; 0 until one is noted. */
-export class Highest<Key> {
+export class MaxByKey<Key> {
   readonly #values = new Map<Key, number>();
 
   of(key: Key): number {

@@ -1,8 +1,8 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
-import type { Exercised } from "./assumptions.ts";
+import type { Call, ClusterFact, NodeNumber } from "./indexed-log.ts";
+import type { ActivityCounts } from "./assumptions.ts";
 
-export const nothingExercised: Exercised = {
+export const noActivity: ActivityCounts = {
   tests: 0,
   failedTests: 0,
   requests: 0,
@@ -17,13 +17,13 @@ export const nothingExercised: Exercised = {
 };
 
 /** Counts what the nodes of one test do. */
-export class ExerciseCounter {
-  readonly #counts: Record<keyof Exercised, number> = { ...nothingExercised };
+export class ActivityCounter {
+  readonly #counts: Record<keyof ActivityCounts, number> = { ...noActivity };
   readonly #elections = new Set<Term>();
   readonly #leaderships = new Set<Term>();
   readonly #started = new Set<NodeNumber>();
 
-  get counts(): Exercised {
+  get counts(): ActivityCounts {
     return this.#counts;
   }
 

@@ -2,9 +2,9 @@ import type { LogIndex, Millis } from "../../raft/index.ts";
 import type { ProposedEntry, RequestAttempt, ServiceGroup, ServiceRequest } from "./history.ts";
 
 /** `open`: no node has applied its index. `unknown`: the commands do not show which entry was applied there. */
-export type EntryFate = "committed" | "replaced" | "open" | "unknown";
+export type EntryOutcome = "committed" | "replaced" | "open" | "unknown";
 
-export function entryFateOf(entry: ProposedEntry, group: ServiceGroup): EntryFate {
+export function entryOutcomeOf(entry: ProposedEntry, group: ServiceGroup): EntryOutcome {
   const { index, term, command, request } = entry;
   const applied = group.committed.get(index);
   // Without any applied entry, the recorder may have missed the place where the service reads applyCh.
@@ -20,18 +20,18 @@ export function entryFateOf(entry: ProposedEntry, group: ServiceGroup): EntryFat
 }
 
 /** An entry that a request has become, with its attempt. */
-export interface TriedEntry {
+export interface AttemptedEntry {
   readonly entry: ProposedEntry;
-  readonly tried: RequestAttempt;
+  readonly attempt: RequestAttempt;
 }
 
 /** Each index once: an attempt that is sent again may get the index of the entry that it replaces. */
-export function committedEntriesOf({ attempts }: ServiceRequest): readonly TriedEntry[] {
-  const all = attempts.flatMap((tried) => tried.entries.map((entry) => ({ entry, tried })));
+export function committedEntriesOf({ attempts }: ServiceRequest): readonly AttemptedEntry[] {
+  const all = attempts.flatMap((attempt) => attempt.entries.map((entry) => ({ entry, attempt })));
   const committed = all.filter(
-    ({ entry, tried }) => entryFateOf(entry, tried.group) === "committed",
+    ({ entry, attempt }) => entryOutcomeOf(entry, attempt.group) === "committed",
   );
-  const keyOf = ({ entry, tried }: TriedEntry) => `${tried.group.name} ${entry.index}`;
+  const keyOf = ({ entry, attempt }: AttemptedEntry) => `${attempt.group.name} ${entry.index}`;
   return [...new Map(committed.map((each) => [keyOf(each), each])).values()];
 }
 

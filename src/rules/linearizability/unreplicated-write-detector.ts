@@ -1,8 +1,8 @@
 import type { Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { cite, type Finding } from "../finding.ts";
+import { citeRule, type Finding } from "../finding.ts";
 import { withGuesses } from "../verdict.ts";
-import type { ClientQuestion, OperationOutcome } from "./key-history.ts";
+import type { KeyValueRequest, OperationOutcome } from "./key-history.ts";
 import { truncateMiddle } from "./violation.ts";
 
 /** What the messages of one node have shown. */
@@ -25,7 +25,7 @@ const minLaterRequests = 12;
  * Finds a leader that confirms a write although no other node can hold it (§5.3). This needs no read, so it
  * also checks a program that has none.
  */
-export class LoneWrites {
+export class UnreplicatedWriteDetector {
   readonly #nameOf: (node: number) => string;
   readonly #onFinding: (finding: Finding) => void;
   readonly #senders = new Map<number, Sender>();
@@ -43,18 +43,18 @@ export class LoneWrites {
   /** As `ClientHistoryChecker.asked`. */
   asked(
     node: number,
-    question: ClientQuestion,
+    request: KeyValueRequest,
   ): (outcome: OperationOutcome, at: TraceEvent) => void {
     const sender = this.#of(node);
     const { carried } = sender;
     return ({ kind, guess }, at) => {
-      const isConfirmedWrite = question.kind === "write" && kind === "ok";
+      const isConfirmedWrite = request.kind === "write" && kind === "ok";
       if (!isConfirmedWrite) return;
       const name = this.#nameOf(node);
       const finding = (although: string): Finding => {
-        const text = `${name} confirmed the write of "${truncateMiddle(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although ${although}. A leader may confirm a write only when a majority holds its entry`;
+        const text = `${name} confirmed the write of "${truncateMiddle(request.value)}" at ${(at.time / 1000).toFixed(3)} s, although ${although}. A leader may confirm a write only when a majority holds its entry`;
         return {
-          ...cite("clients", "acknowledged-is-committed"),
+          ...citeRule("clients", "acknowledged-is-committed"),
           certainty: guess === undefined ? "proved" : "likely",
           text: guess === undefined ? text : withGuesses(text, [guess]),
           at,

@@ -2,7 +2,7 @@ import type { LogIndex } from "../../raft/index.ts";
 import type { ClusterTracker } from "./cluster-tracker.ts";
 
 /** Holds what a check knows about each entry. It forgets an entry when `ClusterTracker` does. */
-export class ByIndex<Value> {
+export class LogIndexMap<Value> {
   readonly #tracker: Pick<ClusterTracker, "forgotten">;
   readonly #values: (Value | undefined)[] = [];
   /** The index before the first value. */

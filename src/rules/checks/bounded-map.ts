@@ -1,11 +1,11 @@
 /** This many terms are remembered. Messages of older terms have hardly any chance to be still under way. */
-export const termLimit = 256;
+export const maxRememberedTerms = 256;
 
 /**
  * Holds values for the newest keys, at most `limit` of them. The oldest key is forgotten first, so a long run
  * fits into memory. With `slotsOf`, a large value takes several slots. The newest value always stays.
  */
-export class Recent<Key, Value> {
+export class BoundedMap<Key, Value> {
   readonly #values = new Map<Key, Value>();
   readonly #limit: number;
   readonly #slotsOf: (value: Value) => number;

@@ -1,7 +1,7 @@
-import { partOf, runsIn, type LabCheck } from "./lab-check.ts";
+import { countFailedRuns, labPartOfTest, type LabCheck } from "./lab-check.ts";
 
 /** What the short test may do. It leaves out a part that is not written, or that the course's tests mostly fail. */
-export function shortScopeOf(check: LabCheck) {
+export function shortTestScopeOf(check: LabCheck) {
   const failing = failingParts(check);
   const isLeftOut = (letter: string) =>
     failing.includes(letter) || check.short?.lacking.includes(letter) === true;
@@ -22,9 +22,9 @@ function failingParts(check: LabCheck): readonly string[] {
     ({ way, isRefused, isDoubtful }) => way === "own" && isRefused && !isDoubtful,
   );
   // Where the course's tests have parts, the others are the student's own.
-  const ofParts = check.tests.filter(({ name }) => partOf(name) !== "");
+  const ofParts = check.tests.filter(({ name }) => labPartOfTest(name) !== "");
   const failing = (ofParts.length > 0 ? ofParts : check.tests).filter(({ name, runs }) => {
-    return 2 * runsIn(refused.filter(({ test }) => test === name)) > runs.own;
+    return 2 * countFailedRuns(refused.filter(({ test }) => test === name)) > runs.own;
   });
-  return failing.map(({ name }) => partOf(name).slice(-1));
+  return failing.map(({ name }) => labPartOfTest(name).slice(-1));
 }

@@ -36,7 +36,11 @@ export type UntimedFact<OwnCall = Call, OwnState = PersistedState> =
   | ServiceFact
   | TranslationFact
   /** Only in virtual time: the node has released its lock, and a variable has changed. */
-  | { readonly kind: "variablesRead"; readonly node: NodeNumber; readonly variables: ReadVariables }
+  | {
+      readonly kind: "variablesRead";
+      readonly node: NodeNumber;
+      readonly variables: ObservedVariables;
+    }
   | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }
   | {
       readonly kind: "applied";
@@ -84,7 +88,7 @@ export type ServiceFact = { readonly node: NodeNumber } &
   );
 
 /** The variables of Figure 2 that were found by their names, with the program's own values. */
-export interface ReadVariables extends Partial<RecognisedVariables> {
+export interface ObservedVariables extends Partial<RecognisedVariables> {
   /** Its value is a text, because "no vote" may be a constant or nil. */
   readonly votedFor?: { readonly name: string; readonly value: string } | undefined;
   /** What we add to the program's indexes; undefined unless we are sure. */
@@ -202,7 +206,7 @@ export interface Reply {
   readonly isGranted: boolean | undefined;
   /**
    * Where messages are no calls, a reply may belong to one of several requests, or tell of more than its own.
-   * These are all requests to which it may say yes. They can excuse their sender, and never accuse a node.
+   * These are all requests to which it may say yes. They can excuse their sender, and never count against a node.
    */
   readonly mayGrant?: readonly Call[];
   /** The node's log may reach this index, by all that it has got and sent. This only excuses, too. */

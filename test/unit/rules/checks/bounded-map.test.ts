@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Recent } from "../../../../src/rules/checks/recent.ts";
+import { BoundedMap } from "../../../../src/rules/checks/bounded-map.ts";
 
 test("of the keys that came first one is forgotten for each that is too many", () => {
-  const recent = new Recent<string, number>(3);
+  const recent = new BoundedMap<string, number>(3);
   for (const [at, key] of ["a", "b", "c"].entries()) recent.set(key, at);
   assert.equal(recent.get("a"), 0);
   recent.set("a", 7);
@@ -16,7 +16,7 @@ test("of the keys that came first one is forgotten for each that is too many", (
 });
 
 test("a key that was deleted frees its slot, and comes last when it comes again", () => {
-  const recent = new Recent<string, number>(2);
+  const recent = new BoundedMap<string, number>(2);
   recent.set("a", 1);
   recent.set("b", 2);
   recent.delete("a");

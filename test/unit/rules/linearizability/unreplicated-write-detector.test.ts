@@ -1,11 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LoneWrites } from "../../../../src/rules/linearizability/index.ts";
+import { UnreplicatedWriteDetector } from "../../../../src/rules/linearizability/index.ts";
 
 /** n0 leads term 1, and confirms a write after `meanwhile`. Then it sends a request of the term `then`. */
-function findingsOf(meanwhile: (checker: LoneWrites) => void, then = 1, hasEntries = true) {
+function findingsOf(
+  meanwhile: (checker: UnreplicatedWriteDetector) => void,
+  then = 1,
+  hasEntries = true,
+) {
   const texts: string[] = [];
-  const checker = new LoneWrites(
+  const checker = new UnreplicatedWriteDetector(
     (node) => `n${node}`,
     ({ text }) => texts.push(text),
   );
@@ -28,7 +32,7 @@ test("a leader may confirm a write only after a message has left it", () => {
   );
 });
 
-test("a node is not accused if it may have stopped leading, or if messages may be unseen", () => {
+test("a node is not reported if it may have stopped leading, or if messages may be unseen", () => {
   const doubts = [
     findingsOf(() => {}, 2),
     findingsOf(() => {}, 1, false),

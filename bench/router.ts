@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { runningRetention } from "../src/run/history/index.ts";
+import { liveRetention } from "../src/run/history/index.ts";
 import { Run } from "../src/run/index.ts";
 import { noCorrections } from "../src/sources/translation/index.ts";
 import { openOwnNodes } from "../src/sources/own-nodes/index.ts";
@@ -32,7 +32,7 @@ async function under<Figures>(load: string, measure: (seen: Seen) => Promise<Fig
   );
   const seen: Seen = { messages: 0 };
   const stopping = new AbortController();
-  const run = new Run(source, { retention: runningRetention });
+  const run = new Run(source, { retention: liveRetention });
   const ended = run.start(stopping.signal, {
     onEvent(event) {
       if (event.kind === "sent") seen.messages++;

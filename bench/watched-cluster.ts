@@ -2,8 +2,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ClientSessions, type Action } from "../src/cluster/index.ts";
-import { runningRetention, type History } from "../src/run/history/index.ts";
-import { Run, submit, type RunWatcher, type Submitted } from "../src/run/index.ts";
+import { liveRetention, type History } from "../src/run/history/index.ts";
+import { Run, submit, type RunWatcher, type SubmitResult } from "../src/run/index.ts";
 import { openLiveSource, type LiveSource, type OpenOptions } from "../src/sources/live/index.ts";
 import { runMetadataOf, RunStorage } from "../src/sources/saved/index.ts";
 import type { PanelUpdate } from "../src/views/panel/index.ts";
@@ -36,7 +36,7 @@ export class WatchedCluster {
 
   private constructor(folder: string, source: LiveSource, failed: (error: unknown) => void) {
     const cluster = source.control;
-    const run = new Run(source, { retention: runningRetention });
+    const run = new Run(source, { retention: liveRetention });
     const { history } = run;
     this.folder = folder;
     this.#run = run;
@@ -94,7 +94,7 @@ export class WatchedCluster {
    * Submits a command as the extension does: repeats it until it is committed, even if the leader
    * changes.
    */
-  submit(command: string): Promise<Submitted> {
+  submit(command: string): Promise<SubmitResult> {
     const target = {
       watch: this.watch,
       sessions: this.#sessions,

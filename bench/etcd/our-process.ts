@@ -5,7 +5,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runningRetention } from "../../src/run/history/index.ts";
+import { liveRetention } from "../../src/run/history/index.ts";
 import { openLiveSource } from "../../src/sources/live/index.ts";
 import { Run } from "../../src/run/index.ts";
 import { leaderIn, type ClusterView } from "../../src/trace/index.ts";
@@ -32,7 +32,7 @@ const source = await openLiveSource({
   signal: never,
 });
 const cluster = source.control;
-const run = new Run(source, { retention: runningRetention });
+const run = new Run(source, { retention: liveRetention });
 const { watch } = run;
 const stopping = new AbortController();
 const ended = run.start(stopping.signal, {

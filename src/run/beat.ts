@@ -21,7 +21,7 @@ export interface Beat {
   readonly drawn?: readonly SceneLayer[];
   /** The groups of nodes that this picture points out. */
   readonly marks?: readonly { readonly nodes: readonly NodeId[]; readonly label: string }[];
-  readonly commentary?: Commentary;
+  readonly commentary?: BeatCommentary;
 }
 
 /** A choice with a node can also be made by a click on this node. */
@@ -34,7 +34,7 @@ export const sceneLayers = ["roles", "timers", "heartbeats", "clients", "logs", 
 export type SceneLayer = (typeof sceneLayers)[number];
 
 /** The longer texts of a beat that explains the panel and the paper. */
-export interface Commentary {
+export interface BeatCommentary {
   /** The text on the way to the beat: it says what to look at. */
   readonly watch: string;
   readonly paragraphs: readonly string[];

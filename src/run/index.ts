@@ -1,18 +1,18 @@
-export { Outcomes, type ActionOutcome } from "./outcomes.ts";
-export { sceneLayers, type Beat, type Commentary, type SceneLayer } from "./beat.ts";
+export { OutcomeWaiter, type ActionOutcome } from "./outcomes.ts";
+export { sceneLayers, type Beat, type BeatCommentary, type SceneLayer } from "./beat.ts";
 export { Run, type RunListener, type RunOptions } from "./run.ts";
-export { search } from "./search.ts";
+export { findMomentWhere } from "./search.ts";
 export {
   feedEvents,
-  inSteps,
-  stopped,
-  type Beginning,
+  runWithPauses,
+  untilAborted,
   type Bookmark,
-  type Control,
-  type Description,
-  type RunInput,
+  type RunControl,
+  type RunDescription,
+  type RunSink,
   type RunSource,
+  type RunStart,
 } from "./source.ts";
-export { submit, type Submitted } from "./submit.ts";
+export { submit, type SubmitResult } from "./submit.ts";
 export { RunWatcher } from "./run-watcher.ts";
-export { Packer, Unpacker, type Pack } from "./packed-events.ts";
+export { EventPacker, EventUnpacker, type EventBatch } from "./packed-events.ts";

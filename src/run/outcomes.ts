@@ -25,7 +25,7 @@ export type ActionOutcome =
   | { readonly kind: "nothingYet" };
 
 /** Waits until actions end. It must get every event of the stream, in order. */
-export class Outcomes {
+export class OutcomeWaiter {
   readonly #waiting = new Map<ActionId, (outcome: ActionOutcome) => void>();
   #ended = false;
 
@@ -45,11 +45,11 @@ export class Outcomes {
     return new Promise((resolve) => {
       const end = (outcome: ActionOutcome) => {
         this.#waiting.delete(action);
-        signal.removeEventListener("abort", giveUp);
+        signal.removeEventListener("abort", onAbort);
         resolve(outcome);
       };
-      const giveUp = () => end({ kind: "nothingYet" });
-      signal.addEventListener("abort", giveUp);
+      const onAbort = () => end({ kind: "nothingYet" });
+      signal.addEventListener("abort", onAbort);
       this.#waiting.set(action, end);
     });
   }

@@ -10,7 +10,7 @@ export interface PackedEvent {
   readonly entries: Uint32Array | null;
 }
 
-export interface Pack {
+export interface EventBatch {
   readonly events: readonly PackedEvent[];
   /** The entries that no earlier pack contained. */
   readonly entries: readonly Entry[];
@@ -22,9 +22,9 @@ export interface Pack {
 const maxNumbers = 100_000;
 
 /** Packs events in the thread that makes them. */
-export class Packer {
+export class EventPacker {
   readonly #numbers = new Map<Entry, number>();
-  #fresh: Entry[] = [];
+  #newEntries: Entry[] = [];
   #events: PackedEvent[] = [];
   #weight = 0;
 
@@ -36,22 +36,22 @@ export class Packer {
   add(event: TraceEvent): void {
     const entries = entriesOf(event);
     this.#weight += 1 + entries.length / entriesPerEvent;
-    const isBare = entries.length === 0;
+    const hasNoEntries = entries.length === 0;
     this.#events.push({
-      event: isBare ? event : withEntries(event, []),
-      entries: isBare ? null : Uint32Array.from(entries, (entry) => this.#numberOf(entry)),
+      event: hasNoEntries ? event : withEntries(event, []),
+      entries: hasNoEntries ? null : Uint32Array.from(entries, (entry) => this.#numberOf(entry)),
     });
   }
 
   /** The events that were added since the last call, and their new entries. */
-  take(): Pack {
+  take(): EventBatch {
     const isLastToName = this.#numbers.size > maxNumbers;
-    const pack = { events: this.#events, entries: this.#fresh, isLastToName };
+    const batch = { events: this.#events, entries: this.#newEntries, isLastToName };
     if (isLastToName) this.#numbers.clear();
     this.#events = [];
-    this.#fresh = [];
+    this.#newEntries = [];
     this.#weight = 0;
-    return pack;
+    return batch;
   }
 
   #numberOf(entry: Entry): number {
@@ -59,7 +59,7 @@ export class Packer {
     if (known !== undefined) return known;
     const number = this.#numbers.size;
     this.#numbers.set(entry, number);
-    this.#fresh.push(entry);
+    this.#newEntries.push(entry);
     return number;
   }
 }
@@ -68,10 +68,10 @@ export class Packer {
 const entriesPerEvent = 50;
 
 /** Unpacks events in the thread that shows them. It needs every pack, in order. */
-export class Unpacker {
+export class EventUnpacker {
   readonly #entries: Entry[] = [];
 
-  *unpack({ events, entries, isLastToName }: Pack): Iterable<TraceEvent> {
+  *unpack({ events, entries, isLastToName }: EventBatch): Iterable<TraceEvent> {
     for (const entry of entries) this.#entries.push(entry);
     for (const { event, entries: numbers } of events) {
       yield numbers === null ? event : withEntries(event, this.#resolveEntries(numbers));

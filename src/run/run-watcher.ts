@@ -9,14 +9,14 @@ import {
   type Moment,
   type TraceEvent,
 } from "../trace/index.ts";
-import { Outcomes } from "./outcomes.ts";
+import { OutcomeWaiter } from "./outcomes.ts";
 
 /** The present of a run: the current view, the findings of the checks, and the actions that have not ended. */
 export class RunWatcher {
-  readonly outcomes = new Outcomes();
+  readonly outcomes = new OutcomeWaiter();
   readonly #checker: Checker | undefined;
-  readonly #waiting = new Set<() => void>();
-  readonly #awaitingLeader = new Set<(leader: NodeId | undefined) => void>();
+  readonly #viewListeners = new Set<() => void>();
+  readonly #leaderListeners = new Set<(leader: NodeId | undefined) => void>();
   readonly #logFileBegins = new Map<NodeId, LogIndex>();
   #view: ClusterView;
   #leader: NodeId | undefined;
@@ -69,18 +69,18 @@ export class RunWatcher {
     this.#checker?.take(event);
     this.outcomes.take(event);
     if (this.#view === before) return;
-    for (const recheck of this.#waiting) recheck();
+    for (const recheck of this.#viewListeners) recheck();
     const leader = leaderIn(this.#view)?.id;
     if (leader === this.#leader) return;
     this.#leader = leader;
-    for (const listener of this.#awaitingLeader) listener(leader);
+    for (const listener of this.#leaderListeners) listener(leader);
   }
 
   /** The cluster has ended. All that still wait for something get their result now. */
   end(): void {
     this.#isEnded = true;
     this.outcomes.end();
-    for (const recheck of this.#waiting) recheck();
+    for (const recheck of this.#viewListeners) recheck();
   }
 
   /**
@@ -88,8 +88,8 @@ export class RunWatcher {
    * for all other events, so thousands of submissions can use it at once.
    */
   onLeader(listener: (leader: NodeId | undefined) => void): () => void {
-    this.#awaitingLeader.add(listener);
-    return () => void this.#awaitingLeader.delete(listener);
+    this.#leaderListeners.add(listener);
+    return () => void this.#leaderListeners.delete(listener);
   }
 
   /** Returns true when the run has ended, and false if `signal` aborts first. */
@@ -102,22 +102,22 @@ export class RunWatcher {
    * Returns true as soon as `isSo` is true of the view. Returns false if the cluster ends or
    * `signal` aborts first.
    */
-  until(isSo: (view: ClusterView) => boolean, signal: AbortSignal): Promise<boolean> {
-    if (isSo(this.#view)) return Promise.resolve(true);
+  until(predicate: (view: ClusterView) => boolean, signal: AbortSignal): Promise<boolean> {
+    if (predicate(this.#view)) return Promise.resolve(true);
     if (this.#isEnded || signal.aborted) return Promise.resolve(false);
     return new Promise((resolve) => {
       const end = (answer: boolean) => {
-        this.#waiting.delete(recheck);
-        signal.removeEventListener("abort", giveUp);
+        this.#viewListeners.delete(recheck);
+        signal.removeEventListener("abort", onAbort);
         resolve(answer);
       };
       const recheck = () => {
-        if (isSo(this.#view)) end(true);
+        if (predicate(this.#view)) end(true);
         else if (this.#isEnded) end(false);
       };
-      const giveUp = () => end(false);
-      signal.addEventListener("abort", giveUp);
-      this.#waiting.add(recheck);
+      const onAbort = () => end(false);
+      signal.addEventListener("abort", onAbort);
+      this.#viewListeners.add(recheck);
     });
   }
 }

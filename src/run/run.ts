@@ -5,7 +5,7 @@ import type { Finding } from "../rules/index.ts";
 import type { ActionId, TraceEvent } from "../trace/index.ts";
 import { History, type HistoryOptions } from "./history/index.ts";
 import type { ActionOutcome } from "./outcomes.ts";
-import type { Beginning, Control, Description, RunInput, RunSource } from "./source.ts";
+import type { RunControl, RunDescription, RunSink, RunSource, RunStart } from "./source.ts";
 import { RunWatcher } from "./run-watcher.ts";
 
 export interface RunOptions {
@@ -24,20 +24,20 @@ export interface RunListener {
 /** One run, from whichever source: its past, its findings, and the way to act on it. */
 export class Run<Result = unknown> {
   /** Missing if the user can only watch. */
-  readonly control: Control | undefined;
+  readonly control: RunControl | undefined;
   readonly #bringsFindings: boolean;
   readonly #retention: RunOptions["retention"];
   /** A branch may still answer actions of the run before it. With this in their ids, new ones differ. */
   readonly #firstEvent: number;
   /** Dropped at the start, because a source may hold whole files. */
   #source: RunSource<Result> | undefined;
-  #description: Description;
+  #description: RunDescription;
   #members: readonly Member[];
   #history: History;
   #watcher: RunWatcher;
   #listener: RunListener = {};
   #signal: AbortSignal | undefined;
-  #actions = 0;
+  #actionCount = 0;
 
   constructor(source: RunSource<Result>, { retention, continues }: RunOptions = {}) {
     this.control = source.control;
@@ -51,7 +51,7 @@ export class Run<Result = unknown> {
     this.#watcher = this.#createWatcher();
   }
 
-  get description(): Description {
+  get description(): RunDescription {
     return this.#description;
   }
 
@@ -83,7 +83,7 @@ export class Run<Result = unknown> {
     this.#signal = signal;
     this.#listener = listener;
     try {
-      return await source.feed(this.#input(), signal);
+      return await source.feed(this.#createSink(), signal);
     } finally {
       this.#listener = {};
       this.#watcher.end();
@@ -93,14 +93,14 @@ export class Run<Result = unknown> {
   /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
   perform(action: Action, signal: AbortSignal): Promise<ActionOutcome> {
     invariant(this.control !== undefined, "only a run with a control takes actions");
-    const id: ActionId = `action ${this.#firstEvent}.${++this.#actions}`;
+    const id: ActionId = `action ${this.#firstEvent}.${++this.#actionCount}`;
     const outcome = this.#watcher.outcomes.of(id, signal);
     this.control.act(id, action);
     return outcome;
   }
 
-  #input(): RunInput {
-    const pace = new TimeSlicer();
+  #createSink(): RunSink {
+    const slicer = new TimeSlicer();
     return {
       begin: (beginning) => this.#begin(beginning),
       take: (event) => {
@@ -110,11 +110,11 @@ export class Run<Result = unknown> {
       },
       note: (finding) => this.#addSourceFinding(finding),
       describe: (change) => void (this.#description = { ...this.#description, ...change }),
-      rest: () => (pace.isOver ? pace.rest() : undefined),
+      rest: () => (slicer.isOver ? slicer.rest() : undefined),
     };
   }
 
-  #begin({ members, from, landed }: Beginning): void {
+  #begin({ members, from, landed }: RunStart): void {
     invariant(this.#history.count === 0, "a source begins before its first event");
     this.#members = members;
     if (from === undefined && landed === undefined) return;

@@ -11,28 +11,28 @@ import type { Excerpt } from "./history/index.ts";
  * file. A source keeps no past and knows no view. `Result` is what only its caller needs.
  */
 export interface RunSource<Result = void> {
-  readonly description: Description;
+  readonly description: RunDescription;
   /** The members before event 0. A source that learns them later calls `begin`. */
   readonly members?: readonly Member[];
   /** Missing if the user can only watch. */
-  readonly control?: Control;
+  readonly control?: RunControl;
   /** True if the source checks its events itself. Otherwise the checks run over them. */
   readonly bringsFindings?: boolean;
   /**
    * Resolves when the run has ended. `signal` ends a run that would go on for ever; any other source then
    * rejects, or resolves with what it has.
    */
-  feed(into: RunInput, signal: AbortSignal): Promise<Result>;
+  feed(sink: RunSink, signal: AbortSignal): Promise<Result>;
 }
 
 /** Acts on the nodes of a run, and reads their clock. */
-export interface Control extends Pick<Cluster, "act"> {
+export interface RunControl extends Pick<Cluster, "act"> {
   /** The cluster's time up to which the run has got all events. */
   readTime(): Millis;
 }
 
 /** What a source says about its run. It is plain data. */
-export interface Description {
+export interface RunDescription {
   /** Null if the source does not know, as in a saved run of version 1. */
   readonly about: RunOrigin | null;
   /** The kinds of events that the source has without gaps. */
@@ -95,14 +95,14 @@ export interface Bookmark {
 }
 
 /** Takes what a source makes. */
-export interface RunInput {
+export interface RunSink {
   /** Names the first members, and the first moment if that is not event 0. Call it before the first event. */
-  begin(beginning: Beginning): void;
+  begin(beginning: RunStart): void;
   take(event: TraceEvent): void;
   /** Adds a finding about events that were taken before. A source may name an event by its `seq`. */
   note(finding: Finding<TraceEvent | number>): void;
   /** Replaces parts of the description. */
-  describe(change: Partial<Description>): void;
+  describe(change: Partial<RunDescription>): void;
   /**
    * A fast source waits for this between events, so that it blocks nothing and does not run far ahead.
    * Undefined if it need not wait yet.
@@ -110,19 +110,19 @@ export interface RunInput {
   rest(): Promise<void> | undefined;
 }
 
-export type Beginning = Pick<Excerpt, "members"> & Partial<Pick<Excerpt, "from" | "landed">>;
+export type RunStart = Pick<Excerpt, "members"> & Partial<Pick<Excerpt, "from" | "landed">>;
 
 /** Does long work of a source in steps. A step may take a few milliseconds at most. */
-export async function inSteps<T>(
+export async function runWithPauses<T>(
   steps: Generator<void, T>,
-  into: Pick<RunInput, "rest">,
+  sink: Pick<RunSink, "rest">,
   signal: AbortSignal,
 ): Promise<T> {
   for (;;) {
     signal.throwIfAborted();
     const step = steps.next();
     if (step.done === true) return step.value;
-    const rest = into.rest();
+    const rest = sink.rest();
     if (rest !== undefined) await rest;
   }
 }
@@ -130,17 +130,17 @@ export async function inSteps<T>(
 /** Feeds events that the source has already. */
 export function feedEvents(
   events: Iterable<TraceEvent>,
-  into: Pick<RunInput, "rest" | "take">,
+  sink: Pick<RunSink, "rest" | "take">,
   signal: AbortSignal,
 ): Promise<void> {
   function* steps(): Generator<void, void> {
-    for (const event of events) yield into.take(event);
+    for (const event of events) yield sink.take(event);
   }
-  return inSteps(steps(), into, signal);
+  return runWithPauses(steps(), sink, signal);
 }
 
 /** Resolves when the signal aborts. A cluster runs until then. */
-export function stopped(signal: AbortSignal): Promise<void> {
+export function untilAborted(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();
     else signal.addEventListener("abort", () => resolve(), { once: true });

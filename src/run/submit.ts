@@ -26,7 +26,7 @@ export interface SubmitTarget {
   perform(action: Action, signal: AbortSignal): Promise<ActionOutcome>;
 }
 
-export interface Submission {
+export interface SubmitRequest {
   /** The node that gets the command; null for the leader. */
   readonly node: NodeId | null;
   readonly command: string;
@@ -37,7 +37,7 @@ export interface Submission {
 }
 
 /** The outcome of a submission. */
-export type Submitted =
+export type SubmitResult =
   | {
       readonly kind: "committed";
       readonly node: NodeId;
@@ -80,7 +80,10 @@ const retryDelayMillis = 100;
  * dissertation §6.3). If a given node does not lead, or has lost the command to another leader's entry, the
  * submission ends and says so.
  */
-export async function submit(target: SubmitTarget, submission: Submission): Promise<Submitted> {
+export async function submit(
+  target: SubmitTarget,
+  submission: SubmitRequest,
+): Promise<SubmitResult> {
   const client = new Client(target, submission);
   try {
     return await client.submit();
@@ -92,7 +95,7 @@ export async function submit(target: SubmitTarget, submission: Submission): Prom
 /** A client with one command. */
 class Client {
   readonly #target: SubmitTarget;
-  readonly #submission: Submission;
+  readonly #submission: SubmitRequest;
   #session: ClientSession;
   /** The node that gets the command next; null for the leader. */
   #node: NodeId | null;
@@ -100,13 +103,13 @@ class Client {
    * Set when a node has got the command and has not answered. The submission ends with this if nothing more
    * becomes known.
    */
-  #doubt: Submitted | undefined;
+  #indeterminateResult: SubmitResult | undefined;
   /** Set when a node has answered that the command was replaced. That matters more than a later refusal. */
-  #replaced: Submitted | undefined;
+  #replaced: SubmitResult | undefined;
   /** The time at which the wait for a leader ends, on the clock of `performance.now`. */
   #deadline: number;
 
-  constructor(target: SubmitTarget, submission: Submission) {
+  constructor(target: SubmitTarget, submission: SubmitRequest) {
     this.#target = target;
     this.#submission = submission;
     this.#session = target.sessions.begin();
@@ -118,12 +121,13 @@ class Client {
     this.#target.sessions.end(this.#session);
   }
 
-  async submit(): Promise<Submitted> {
+  async submit(): Promise<SubmitResult> {
     const { watch } = this.#target;
     for (;;) {
-      const obstacle = this.#node === null ? await this.#withoutLeader() : undefined;
-      if (obstacle !== undefined) return this.#doubt ?? this.#replaced ?? obstacle;
-      if (watch.isEnded) return this.#doubt ?? { kind: "refused", reason: { kind: "stopped" } };
+      const obstacle = this.#node === null ? await this.#waitForLeader() : undefined;
+      if (obstacle !== undefined) return this.#indeterminateResult ?? this.#replaced ?? obstacle;
+      if (watch.isEnded)
+        return this.#indeterminateResult ?? { kind: "refused", reason: { kind: "stopped" } };
       const end = await this.#handleOutcome(await this.#submitOnce());
       if (end !== undefined) return end;
     }
@@ -136,28 +140,28 @@ class Client {
     const node = this.#node;
     const initialLeader = leaderIn(watch.view)?.id;
     const action = { kind: "submit", node, command, session: this.#session } as const;
-    return await stoppable(signal, async (waiting, stop) => {
-      const forget = watch.onLeader((leader) => {
-        if (this.#mayRepeat && node === null && leader !== undefined && leader !== initialLeader)
+    return await withChildSignal(signal, async (waiting, stop) => {
+      const unsubscribe = watch.onLeader((leader) => {
+        if (this.#canRetry && node === null && leader !== undefined && leader !== initialLeader)
           stop();
       });
       try {
         return await this.#target.perform(action, waiting);
       } finally {
-        forget();
+        unsubscribe();
       }
     });
   }
 
   /** The outcome of the submission; undefined if the command must be submitted again. */
-  async #handleOutcome(outcome: ActionOutcome): Promise<Submitted | undefined> {
+  async #handleOutcome(outcome: ActionOutcome): Promise<SubmitResult | undefined> {
     switch (outcome.kind) {
       case "unanswered":
       case "nothingYet":
         if (this.#submission.signal.aborted) return outcome;
-        if (outcome.kind === "unanswered" && !this.#mayRepeat)
+        if (outcome.kind === "unanswered" && !this.#canRetry)
           return { ...outcome, kind: "unknown" };
-        this.#doubt = outcome;
+        this.#indeterminateResult = outcome;
         this.#node = null;
         // First another leader must be elected, so the wait begins anew.
         this.#deadline = this.#newDeadline();
@@ -178,10 +182,10 @@ class Client {
     }
   }
 
-  async #handleResponse(response: ClientAnswer, node: NodeId): Promise<Submitted | undefined> {
+  async #handleResponse(response: ClientAnswer, node: NodeId): Promise<SubmitResult | undefined> {
     if (response.kind === "committed") return { ...response, node };
     if (response.kind === "confirmed") return { kind: "confirmed", node };
-    const next = afterAnswer(response, this.#doubt !== undefined);
+    const next = afterAnswer(response, this.#indeterminateResult !== undefined);
     if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
     if (response.kind === "superseded") {
       this.#replaced = { kind: "replaced", node };
@@ -189,31 +193,32 @@ class Client {
     }
     if (response.kind === "notLeader" && this.#node !== null)
       return this.#replaced ?? { ...response, node };
-    if (next.kind === "end" || this.#isImpatient)
-      return this.#doubt ?? this.#replaced ?? submitted(response);
-    if (next.kind === "again") await this.#patiently((signal) => sleep(retryDelayMillis, signal));
+    if (next.kind === "end" || this.#isPastDeadline)
+      return this.#indeterminateResult ?? this.#replaced ?? rejectionResult(response);
+    if (next.kind === "again")
+      await this.#withDeadline((signal) => sleep(retryDelayMillis, signal));
     return undefined;
   }
 
   /** Waits for a leader. Returns why there is none. */
-  async #withoutLeader(): Promise<Submitted | undefined> {
+  async #waitForLeader(): Promise<SubmitResult | undefined> {
     const { watch } = this.#target;
     if (leaderIn(watch.view) === undefined) {
       if (watch.view.paused) return { kind: "noLeaderWhilePaused" };
-      await this.#patiently((signal) =>
+      await this.#withDeadline((signal) =>
         watch.until((view) => leaderIn(view) !== undefined, signal),
       );
     }
     if (watch.isEnded) return { kind: "refused", reason: { kind: "stopped" } };
     if (this.#submission.signal.aborted) return { kind: "cancelled" };
-    return this.#isImpatient ? { kind: "noLeader" } : undefined;
+    return this.#isPastDeadline ? { kind: "noLeader" } : undefined;
   }
 
-  get #mayRepeat(): boolean {
+  get #canRetry(): boolean {
     return this.#target.history?.isObserved !== true;
   }
 
-  get #isImpatient(): boolean {
+  get #isPastDeadline(): boolean {
     return this.#submission.signal.aborted || performance.now() >= this.#deadline;
   }
 
@@ -224,8 +229,8 @@ class Client {
   }
 
   /** Waits until the deadline at most. Most submissions need no wait, and so no timer. */
-  async #patiently(wait: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
-    await stoppable(this.#submission.signal, async (signal, stop) => {
+  async #withDeadline(wait: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    await withChildSignal(this.#submission.signal, async (signal, stop) => {
       const timer = setTimeout(() => {
         // A timer can be a little early on this clock.
         this.#deadline = Math.min(this.#deadline, performance.now());
@@ -242,25 +247,25 @@ class Client {
  * the same, but it leaves weak references behind. After thousands of submissions, they hold up the process
  * for 100 ms at each major garbage collection.
  */
-async function stoppable<T>(
+async function withChildSignal<T>(
   signal: AbortSignal,
   wait: (waiting: AbortSignal, stop: () => void) => Promise<T>,
 ): Promise<T> {
-  const stopping = new AbortController();
-  const stop = () => stopping.abort();
+  const controller = new AbortController();
+  const stop = () => controller.abort();
   if (signal.aborted) stop();
   signal.addEventListener("abort", stop);
   try {
-    return await wait(stopping.signal, stop);
+    return await wait(controller.signal, stop);
   } finally {
     signal.removeEventListener("abort", stop);
   }
 }
 
 /** The outcome if no node has taken the command and no other node is tried. */
-function submitted(
+function rejectionResult(
   response: Exclude<ClientAnswer, { kind: "committed" | "confirmed" }>,
-): Submitted {
+): SubmitResult {
   if (response.kind === "refused" || response.kind === "busy") return response;
   return { kind: "noLeader" };
 }

@@ -53,7 +53,7 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "a refusal is explained by whatever its node did last",
     id: "",
-    file: "run/history/behind.ts",
+    file: "run/history/step-of-event.ts",
     find: "steps.findLast((step) => sends(step, event.message))",
     replace: "steps.at(-1)",
     caughtBy: [

@@ -1,9 +1,9 @@
-import { feedEvents, Run, type Description } from "../../src/run/index.ts";
+import { feedEvents, Run, type RunDescription } from "../../src/run/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 
 /** A run of these events that is over, without findings. */
 export async function finishedRun(
-  description: Description,
+  description: RunDescription,
   events: readonly TraceEvent[] = [],
 ): Promise<Run> {
   const run = new Run({

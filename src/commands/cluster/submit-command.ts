@@ -6,7 +6,7 @@ import {
   refusalText,
   replacementText,
 } from "../../views/wording/sentences/index.ts";
-import { submit, type Submitted } from "../../run/index.ts";
+import { submit, type SubmitResult } from "../../run/index.ts";
 import type { Confirmed, Refused, Stored } from "../host/command-results.ts";
 import { nodeArgument, submitArgument } from "../host/arguments.ts";
 import type { Host, NotificationAction } from "../host/host.ts";
@@ -73,7 +73,7 @@ async function submitAndWait(
   command: string,
   running: RunningCluster,
   host: Host,
-): Promise<Submitted> {
+): Promise<SubmitResult> {
   const cancelling = new AbortController();
   const result = submit(running, { node, command, signal: cancelling.signal, timeoutMillis });
   if (running.watch.view.paused) await offerResume(result, running, host);
@@ -90,7 +90,7 @@ async function submitAndWait(
 
 /** Ends when the cluster resumes, or the submission ends. */
 async function offerResume(
-  result: Promise<Submitted>,
+  result: Promise<SubmitResult>,
   { watch }: RunningCluster,
   host: Host,
 ): Promise<void> {
@@ -235,7 +235,7 @@ interface Submission {
 
 /** Tells the user how a submission has ended, and makes the result for programs. */
 function reportSubmitResult(
-  submitted: Submitted,
+  submitted: SubmitResult,
   given: Submission,
   running: RunningCluster,
   host: Host,

@@ -1,4 +1,4 @@
-import { momentWorthSeeing } from "../../run/history/index.ts";
+import { firstMomentToShow } from "../../run/history/index.ts";
 import type { Run } from "../../run/index.ts";
 import {
   panelCommands,
@@ -277,7 +277,7 @@ export abstract class Panel {
   #seekToDiagnosis(run: Run | undefined, session: PanelSession | undefined): void {
     const { diagnoses = [] } = run?.description ?? {};
     if (run === undefined || diagnoses.length === 0 || session?.isPast !== false) return;
-    session.seek(momentWorthSeeing(run.history, diagnoses));
+    session.seek(firstMomentToShow(run.history, diagnoses));
   }
 
   async #onMessageWhileClosed(raw: unknown): Promise<void> {

@@ -1,10 +1,10 @@
 import { ClientSessions, type Action, type Cluster, type Member } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
-import { runningRetention, type History } from "../../run/history/index.ts";
+import { liveRetention, type History } from "../../run/history/index.ts";
 import {
   Run,
   type ActionOutcome,
-  type Control,
+  type RunControl,
   type RunListener,
   type RunOptions,
   type RunSource,
@@ -15,7 +15,7 @@ import type { Recipe, RunPosition } from "../../sources/simulator/index.ts";
 import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
 
 /** A cluster that runs in step with real time until it is closed. */
-export interface HostedCluster extends Cluster, Control {
+export interface HostedCluster extends Cluster, RunControl {
   /** All members that the cluster has ever had. */
   readonly known: readonly Member[];
   /** The cluster's time by which the sessions of clients expire (dissertation §6.3). */
@@ -65,7 +65,7 @@ export function runningCluster(
   options: Pick<RunOptions, "continues"> = {},
 ): RunningCluster {
   const cluster = source.control;
-  const run = new Run(source, { ...options, retention: runningRetention });
+  const run = new Run(source, { ...options, retention: liveRetention });
   const { watch, history } = run;
   const isOwnProgram = source.description.about?.kind === "ownNodes";
   const stopping = new AbortController();

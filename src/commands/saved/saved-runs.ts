@@ -1,4 +1,4 @@
-import { momentWorthSeeing } from "../../run/history/index.ts";
+import { firstMomentToShow } from "../../run/history/index.ts";
 import type { Run } from "../../run/index.ts";
 import type { OpenedRun } from "../../sources/saved/reading/index.ts";
 import type { Refused } from "../host/command-results.ts";
@@ -51,7 +51,7 @@ function withPercent<Result>(host: Host, title: string, work: FileWork<Result>) 
 export function showOpenedRun(run: Run, panel: Panel): void {
   panel.showOtherRun(run);
   const { history, description } = run;
-  if (history.isObserved) panel.session?.seek(momentWorthSeeing(history, description.diagnoses));
+  if (history.isObserved) panel.session?.seek(firstMomentToShow(history, description.diagnoses));
 }
 
 export function refuseNothingToSave(host: Host): Refused {

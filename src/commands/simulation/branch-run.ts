@@ -1,5 +1,5 @@
 import type { Action } from "../../cluster/index.ts";
-import type { History, Journey } from "../../run/history/index.ts";
+import type { History, MessageJourney } from "../../run/history/index.ts";
 import type { Run } from "../../run/index.ts";
 import { paperTiming } from "../../raft/index.ts";
 import {
@@ -142,7 +142,7 @@ function weatherAt(history: History, seq: number): Weather {
   return { ...fairWeather, delay: { min, max } };
 }
 
-function delayOf({ sent, end }: Journey): readonly number[] {
+function delayOf({ sent, end }: MessageJourney): readonly number[] {
   return end?.how === "received" ? [end.time - sent] : [];
 }
 

@@ -1,5 +1,5 @@
 import type { Action } from "../../cluster/index.ts";
-import { stopped, type RunOptions } from "../../run/index.ts";
+import { untilAborted, type RunOptions } from "../../run/index.ts";
 import { simulationSource, type Recipe } from "../../sources/simulator/index.ts";
 import type { CommandContext } from "../lab/command.ts";
 import { runningCluster, type RunningCluster } from "../lab/running-cluster.ts";
@@ -32,7 +32,7 @@ export async function hostSimulation(
   const source = simulationSource(recipe, first, advice, options.continues?.seq ?? 0);
   const running = runningCluster(source, null, host.t, options);
   lab.follow(running);
-  await Promise.race([source.begun, stopped(signal)]);
+  await Promise.race([source.begun, untilAborted(signal)]);
   if (signal.aborted) await running.stop();
   signal.throwIfAborted();
   return running;

@@ -1,7 +1,12 @@
-import { Awaited, holdsAlready, newestTerm, type WaitCondition } from "../../run/history/index.ts";
+import {
+  ConditionMatcher,
+  holdsAlready,
+  newestTerm,
+  type WaitCondition,
+} from "../../run/history/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
-import { search } from "../../run/index.ts";
+import { findMomentWhere } from "../../run/index.ts";
 import type { Reached, Refused } from "../host/command-results.ts";
 import { conditionArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
@@ -53,7 +58,7 @@ export async function runUntil(
   if (stopping.signal.aborted) return undefined;
   if (!panel.isOpen) panel.show();
   const found = await host.withProgressIfLong(host.t("Searching the run: {0}", text), (signal) =>
-    search(condition, session.seq, history, AbortSignal.any([signal, stopping.signal])),
+    findMomentWhere(condition, session.seq, history, AbortSignal.any([signal, stopping.signal])),
   );
   if (found === "cancelled") return undefined;
   if (found !== undefined) {
@@ -137,7 +142,7 @@ async function wait(waiting: Waiting, host: Host): Promise<Reached | Refused | u
 
 function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
   const { history, watch } = running;
-  const awaited = new Awaited(condition, history.moment(history.count));
+  const awaited = new ConditionMatcher(condition, history.moment(history.count));
   const waiting = new AbortController();
   return new Promise((resolve) => {
     const end = (how: End) => {

@@ -12,16 +12,16 @@ import {
   type Snapshot,
 } from "../../raft/index.ts";
 import { isObserved, snapshotOf, type Moment } from "../../trace/index.ts";
-import { firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter } from "./sliding-list.ts";
 
 /** One assignment in the state machine: the value, and the index of the entry that set it. */
-interface Setting {
+interface VersionedValue {
   readonly index: LogIndex;
   readonly value: string;
 }
 
 /** What a node has at a moment. */
-interface Holding {
+interface ReplicaData {
   readonly log: Log;
   /** The last entry that the node has applied. */
   readonly applied: LogIndex;
@@ -30,7 +30,7 @@ interface Holding {
 }
 
 /** Which values of a state machine are wanted. */
-export interface ValuesWanted {
+export interface AppliedValuesQuery {
   /** At most this many names; all by default. */
   readonly limit?: number;
   /** The last entry to apply. By default, it is the last one that the node has applied. */
@@ -48,16 +48,16 @@ export class AppliedStates {
   valuesOf(
     node: NodeId,
     moment: Moment,
-    { limit = Infinity, upTo }: ValuesWanted,
+    { limit = Infinity, upTo }: AppliedValuesQuery,
   ): ReadonlyMap<string, string> {
     const nodeView = moment.view.nodes.get(node);
     if (nodeView === undefined || isObserved(moment)) return new Map();
     const { log, lastApplied, appliedLog } = nodeView;
-    const holding = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
+    const replica = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
     // Values are reused on the strength of Log Matching, which does not hold for these entries.
-    if (appliedLog) return new AppliedState().valuesAt({ ...holding, log: appliedLog }, limit);
+    if (appliedLog) return new AppliedState().valuesAt({ ...replica, log: appliedLog }, limit);
     const state = getOrInsert(this.#states, node, () => new AppliedState());
-    return state.valuesAt(holding, limit);
+    return state.valuesAt(replica, limit);
   }
 }
 
@@ -72,35 +72,36 @@ const maxRead: Amount = { entries: 40_000, characters: 4_000_000 };
  */
 export class AppliedState {
   /** The names stand in the order in which they were first set, as in the state machine. */
-  readonly #settings = new Map<string, Setting[]>();
+  readonly #versionsByName = new Map<string, VersionedValue[]>();
   #log = emptyLog;
   /** The values are known from this index on. */
   #start: LogIndex = 0;
-  #read: LogIndex = 0;
-  /** The length of the commands from `#start` to `#read`. */
+  #lastReadIndex: LogIndex = 0;
+  /** The length of the commands from `#start` to `#lastReadIndex`. */
   #characters = 0;
 
   /** The first `limit` names, with their values as JSON, after all entries up to `applied` were applied. */
-  valuesAt(holding: Holding, limit: number): ReadonlyMap<string, string> {
-    const { log, applied } = holding;
-    if (!this.#isContinuedBy(holding)) this.#restart(holding);
+  valuesAt(replica: ReplicaData, limit: number): ReadonlyMap<string, string> {
+    const { log, applied } = replica;
+    if (!this.#isContinuedBy(replica)) this.#reset(replica);
     this.#readUpTo(log, applied);
     const values = new Map<string, string>();
-    for (const [name, settings] of this.#settings) {
+    for (const [name, versions] of this.#versionsByName) {
       if (values.size >= limit) break;
-      const setting = settings[firstIndexAfter(settings, ({ index }) => index > applied) - 1];
+      const version = versions[firstIndexAfter(versions, ({ index }) => index > applied) - 1];
       // All names after this one were first set even later, so none of them has a value yet.
-      if (setting === undefined) break;
-      values.set(name, setting.value);
+      if (version === undefined) break;
+      values.set(name, version.value);
     }
     return values;
   }
 
-  #isContinuedBy({ log, applied, snapshot }: Holding): boolean {
-    const common = Math.min(applied, this.#read);
+  #isContinuedBy({ log, applied, snapshot }: ReplicaData): boolean {
+    const common = Math.min(applied, this.#lastReadIndex);
     const isFull = applied - this.#start > maxRead.entries || this.#characters > maxRead.characters;
     const isLong = isFull && (snapshot?.index ?? 0) > this.#start;
-    if (common < this.#start || this.#read < Math.min(applied, log.start) || isLong) return false;
+    if (common < this.#start || this.#lastReadIndex < Math.min(applied, log.start) || isLong)
+      return false;
     if (common === this.#start) return true;
     // If two logs have the same entry at an index, all earlier entries are the same, too (§5.3). Entries
     // after `applied` may differ: a later call compares them, and reads the log again if they do.
@@ -108,8 +109,8 @@ export class AppliedState {
     return (known && asked && sameEntry(known, asked)) === true;
   }
 
-  #restart({ log, applied, snapshot }: Holding): void {
-    this.#settings.clear();
+  #reset({ log, applied, snapshot }: ReplicaData): void {
+    this.#versionsByName.clear();
     this.#characters = 0;
     this.#log = log;
     this.#start = Math.min(log.start, applied);
@@ -118,22 +119,22 @@ export class AppliedState {
       this.#start = snapshot.index;
       for (const [name, value] of machine.values) this.#set(name, snapshot.index, value);
     }
-    this.#read = this.#start;
+    this.#lastReadIndex = this.#start;
   }
 
   #readUpTo(log: Log, applied: LogIndex): void {
-    if (applied <= this.#read) return;
-    for (const [at, entry] of slice(log, this.#read + 1, applied).entries()) {
+    if (applied <= this.#lastReadIndex) return;
+    for (const [at, entry] of slice(log, this.#lastReadIndex + 1, applied).entries()) {
       if (entry.kind !== "command") continue;
-      const index = this.#read + 1 + at;
+      const index = this.#lastReadIndex + 1 + at;
       this.#characters += entry.command.length;
       for (const [name, value] of memberTextsOf(entry.command) ?? []) this.#set(name, index, value);
     }
     this.#log = log;
-    this.#read = applied;
+    this.#lastReadIndex = applied;
   }
 
   #set(name: string, index: LogIndex, value: string): void {
-    addToGroup(this.#settings, name, { index, value });
+    addToGroup(this.#versionsByName, name, { index, value });
   }
 }

@@ -1,6 +1,6 @@
 import { membersIn, newestConfiguration, type NodeId, type Term } from "../../raft/index.ts";
 import type { Moment } from "../../trace/index.ts";
-import { hasVoters, isUp } from "./reach.ts";
+import { hasVoters, isUp } from "./reachability.ts";
 
 export type Ballot = "granted" | "refused" | "none";
 

@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Term } from "../../raft/index.ts";
 import type { ClusterView, TraceEvent } from "../../trace/index.ts";
-import { Growing, firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter, SlidingList } from "./sliding-list.ts";
 
 /** The first time that any node knew: all entries up to `index` are committed. */
 export interface FirstCommit {
@@ -13,35 +13,35 @@ export interface FirstCommit {
 }
 
 /** Remembers when each entry was committed, for the part of the trace that is kept. */
-export class Commits {
-  #commits = new Growing<FirstCommit>();
+export class CommitHistory {
+  #commits = new SlidingList<FirstCommit>();
   /** The highest committed index before the first commit in `#commits`. */
-  readonly #known: LogIndex;
-  #newest: LogIndex;
+  readonly #initialCommitIndex: LogIndex;
+  #commitIndex: LogIndex;
 
   /** `known` is the highest committed index before the first event. */
   constructor(known: LogIndex) {
-    this.#known = known;
-    this.#newest = known;
+    this.#initialCommitIndex = known;
+    this.#commitIndex = known;
   }
 
   /** A copy with only the commits until the moment `seq`. `known` is the highest committed index then. */
-  upTo(seq: number, known: LogIndex): Commits {
-    const commits = new Commits(this.#known);
+  upTo(seq: number, known: LogIndex): CommitHistory {
+    const commits = new CommitHistory(this.#initialCommitIndex);
     const { items, end } = this.#commits;
     const later = items.length - firstIndexAfter(items, (commit) => commit.seq > seq);
     commits.#commits = this.#commits.upTo(end - later);
-    commits.#newest = commits.#commits.newest?.index ?? known;
+    commits.#commitIndex = commits.#commits.newest?.index ?? known;
     return commits;
   }
 
   /** `after` is the view of the cluster after the event. */
   take(event: TraceEvent, after: ClusterView): void {
-    if (event.kind !== "committed" || event.index <= this.#newest) return;
+    if (event.kind !== "committed" || event.index <= this.#commitIndex) return;
     const { node: by, index, seq } = event;
     const term = after.nodes.get(by)?.currentTerm ?? 0;
     this.#commits.push({ index, by, term, seq: seq + 1 });
-    this.#newest = index;
+    this.#commitIndex = index;
   }
 
   /**
@@ -49,7 +49,7 @@ export class Commits {
    * commit was forgotten.
    */
   of(index: LogIndex): FirstCommit | undefined {
-    if (index <= this.#known) return undefined;
+    if (index <= this.#initialCommitIndex) return undefined;
     const { items } = this.#commits;
     const position = firstIndexAfter(items, (commit) => commit.index >= index);
     // Older commits were forgotten, and one of them may have included this entry.

@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Role, Term } from "../../raft/index.ts";
 import { isObserved, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
-import { clusterCommit } from "./entry-status.ts";
+import { maxCommitIndex } from "./entry-status.ts";
 
 /** A condition that a user can wait for in a run. */
 export type WaitCondition =
@@ -24,18 +24,18 @@ export function holdsAlready(condition: WaitCondition, moment: Moment): boolean 
   // In a recording, each test starts again at term 0 and index 0, so the condition can come true again.
   if (isObserved(moment)) return false;
   if (condition.kind === "term") return newestTerm(moment) >= condition.term;
-  return condition.kind === "commit" && clusterCommit(moment) >= (condition.index ?? Infinity);
+  return condition.kind === "commit" && maxCommitIndex(moment) >= (condition.index ?? Infinity);
 }
 
 /** Takes the events after a moment, one by one, and finds the first that makes the condition true. */
-export class Awaited {
+export class ConditionMatcher {
   readonly #condition: WaitCondition;
   #commitIndex: LogIndex;
   #role: Role["kind"];
 
   constructor(condition: WaitCondition, moment: Moment) {
     this.#condition = condition;
-    this.#commitIndex = clusterCommit(moment);
+    this.#commitIndex = maxCommitIndex(moment);
     const node = condition.kind === "role" ? condition.node : "";
     this.#role = moment.view.nodes.get(node)?.role ?? "follower";
   }
@@ -49,7 +49,7 @@ export class Awaited {
       case "finding":
         return hasFinding;
       case "commit":
-        return this.#commits(event, condition.index);
+        return this.#advancesCommit(event, condition.index);
       case "crash":
         return event.kind === "crashed" || event.kind === "failed";
       case "restart":
@@ -61,7 +61,7 @@ export class Awaited {
           event.term >= condition.term
         );
       case "role":
-        return event.node === condition.node && this.#becomesAnother(event);
+        return event.node === condition.node && this.#changesRole(event);
       default: {
         const role = condition.kind === "election" ? "candidate" : "leader";
         return event.kind === "roleChanged" && event.role === role;
@@ -73,16 +73,16 @@ export class Awaited {
    * True if the node gets another role. A candidate that begins its next election keeps its role. A node
    * becomes a follower when it starts, but that does not count as a change.
    */
-  #becomesAnother(event: TraceEvent): boolean {
-    const isBirth = event.kind === "started" || event.kind === "appeared";
-    if (event.kind !== "roleChanged" && !isBirth) return false;
+  #changesRole(event: TraceEvent): boolean {
+    const isStart = event.kind === "started" || event.kind === "appeared";
+    if (event.kind !== "roleChanged" && !isStart) return false;
     const before = this.#role;
-    this.#role = isBirth ? "follower" : event.role;
+    this.#role = isStart ? "follower" : event.role;
     return event.kind === "roleChanged" && this.#role !== before;
   }
 
   /** True if the event commits a new entry. Followers learn of the same commit later; that does not count. */
-  #commits(event: TraceEvent, index: LogIndex | null): boolean {
+  #advancesCommit(event: TraceEvent, index: LogIndex | null): boolean {
     if (event.kind !== "committed" || event.index <= this.#commitIndex) return false;
     this.#commitIndex = event.index;
     return index === null || event.index >= index;

@@ -16,38 +16,38 @@ import {
 } from "../../raft/index.ts";
 import { isObserved, leaderIn, linkName, type Moment, type NodeView } from "../../trace/index.ts";
 import type { FirstCommit } from "./commits.ts";
-import { hasVoters } from "./reach.ts";
+import { hasVoters } from "./reachability.ts";
 
 /** Whether the entry at an index is committed at a moment, and which nodes have it. */
 export interface EntryStatus {
   readonly index: LogIndex;
-  /** The valid entry at this index: see `entriesThatCount`. Null if no log is that long. */
+  /** The valid entry at this index: see `authoritativeEntryLookup`. Null if no log is that long. */
   readonly entry: Entry | null;
-  readonly copies: readonly Copy[];
+  readonly copies: readonly ReplicaStatus[];
   /** How many durable copies make a majority. */
   readonly needed: number;
   /** The two majorities that are needed during a change of the members (§6); null at other times. */
-  readonly joint: { readonly incoming: Majority; readonly outgoing: Majority } | null;
+  readonly joint: { readonly incoming: MajorityCount; readonly outgoing: MajorityCount } | null;
   readonly verdict: CommitVerdict;
   /** The nodes run a recorded program, so we do not know which copies their leader has counted. */
   readonly isObserved: boolean;
 }
 
 /** `held` of `of` nodes have the entry on their disk. `needed` nodes are a majority. */
-export interface Majority {
+export interface MajorityCount {
   readonly held: number;
   readonly of: number;
   readonly needed: number;
 }
 
 /** What one voter has at the index of the entry. */
-export interface Copy {
+export interface ReplicaStatus {
   readonly node: NodeId;
   readonly isUp: boolean;
-  readonly what: CopyKind;
+  readonly what: ReplicaState;
 }
 
-export type CopyKind =
+export type ReplicaState =
   | { readonly kind: "saved" }
   /** The entry is in the node's log, but perhaps not on its disk yet. The node confirms it only then. */
   | { readonly kind: "saving" }
@@ -123,22 +123,22 @@ export function computeEntryStatus(
   moment: Moment,
   commit: FirstCommit | undefined,
 ): EntryStatus {
-  const entry = entriesThatCount(moment)(index) ?? null;
-  const configuration = configurationIn(moment);
+  const entry = authoritativeEntryLookup(moment)(index) ?? null;
+  const configuration = effectiveConfiguration(moment);
   const voters = membersIn(configuration).filter((id) => isVoter(configuration, id));
-  const copies = voters.map((id) => copyAt(id, index, entry, moment));
+  const copies = voters.map((id) => replicaStatusAt(id, index, entry, moment));
   const needed = majorityOf(configuration.voters.length);
-  const joint = jointOf(configuration, copies);
+  const joint = jointMajorities(configuration, copies);
   const known = { index, entry, copies, needed, joint, isObserved: isObserved(moment) };
   return { ...known, verdict: verdictOn({ ...known, moment, commit }) };
 }
 
-function jointOf(
+function jointMajorities(
   { voters, outgoing }: Configuration,
-  copies: readonly Copy[],
+  copies: readonly ReplicaStatus[],
 ): EntryStatus["joint"] {
   if (outgoing.length === 0) return null;
-  const majority = (nodes: readonly NodeId[]): Majority => {
+  const majority = (nodes: readonly NodeId[]): MajorityCount => {
     const held = copies.filter(({ node, what }) => what.kind === "saved" && nodes.includes(node));
     return { held: held.length, of: nodes.length, needed: majorityOf(nodes.length) };
   };
@@ -146,7 +146,7 @@ function jointOf(
 }
 
 /** The highest commitIndex of any node. */
-export function clusterCommit({ view }: Moment): LogIndex {
+export function maxCommitIndex({ view }: Moment): LogIndex {
   let newest = 0;
   for (const { commitIndex } of view.nodes.values()) newest = Math.max(newest, commitIndex);
   return newest;
@@ -159,7 +159,7 @@ export function clusterCommit({ view }: Moment): LogIndex {
  * If any log has entries of a newer term than the leader's, there has been a newer leader. Then the old
  * leader's log has no priority.
  */
-export function entriesThatCount(moment: Moment): (index: LogIndex) => Entry | undefined {
+export function authoritativeEntryLookup(moment: Moment): (index: LogIndex) => Entry | undefined {
   const nodes = [...moment.view.nodes.values()].toSorted(newerLogFirst);
   const authority = leaderIn(moment.view);
   const isDeposed = nodes.some(({ log }) => lastTerm(log) > (authority?.currentTerm ?? 0));
@@ -177,15 +177,15 @@ export function entriesThatCount(moment: Moment): (index: LogIndex) => Entry | u
 }
 
 /**
- * A node's entry at an index. If a snapshot of the node has replaced it, this is `counting`, the valid entry
+ * A node's entry at an index. If a snapshot of the node has replaced it, this is `authoritativeEntry`, the valid entry
  * there: only committed entries are replaced (§7).
  */
 export function entryHeldBy(
   { log }: NodeView,
   index: LogIndex,
-  counting: Entry | undefined,
+  authoritativeEntry: Entry | undefined,
 ): Entry | undefined {
-  return index <= log.start ? counting : entryAt(log, index);
+  return index <= log.start ? authoritativeEntry : entryAt(log, index);
 }
 
 function newerLogFirst({ log: one }: NodeView, { log: other }: NodeView): number {
@@ -196,7 +196,7 @@ function newerLogFirst({ log: one }: NodeView, { log: other }: NodeView): number
  * The configuration that counts: the leader's, or else that of the running node with the most up-to-date
  * log (§5.4.1). If no running node knows any members, as a new node does not, all nodes are voters.
  */
-export function configurationIn({ view }: Moment): Configuration {
+export function effectiveConfiguration({ view }: Moment): Configuration {
   const leader = leaderIn(view);
   const knowing = [...view.nodes.values()]
     .filter(({ life, configuration }) => life.kind === "running" && hasVoters({ configuration }))
@@ -205,20 +205,25 @@ export function configurationIn({ view }: Moment): Configuration {
   return authority?.configuration ?? simpleConfiguration([...view.nodes.keys()]);
 }
 
-function copyAt(node: NodeId, index: LogIndex, counts: Entry | null, moment: Moment): Copy {
+function replicaStatusAt(
+  node: NodeId,
+  index: LogIndex,
+  expectedEntry: Entry | null,
+  moment: Moment,
+): ReplicaStatus {
   const nodeView = moment.view.nodes.get(node);
   const isUp = nodeView?.life.kind === "running";
-  const entry = nodeView && entryHeldBy(nodeView, index, counts ?? undefined);
+  const entry = nodeView && entryHeldBy(nodeView, index, expectedEntry ?? undefined);
   if (nodeView === undefined || entry === undefined) {
-    return { node, isUp, what: { kind: "lacks", ...comingTo(node, index, moment) } };
+    return { node, isUp, what: { kind: "lacks", ...whyLogIsShort(node, index, moment) } };
   }
-  if (entry.term !== counts?.term) {
+  if (entry.term !== expectedEntry?.term) {
     return { node, isUp, what: { kind: "conflicts", term: entry.term } };
   }
   return { node, isUp, what: { kind: index <= nodeView.savedIndex ? "saved" : "saving" } };
 }
 
-function comingTo(node: NodeId, index: LogIndex, moment: Moment): WhyLogIsShort {
+function whyLogIsShort(node: NodeId, index: LogIndex, moment: Moment): WhyLogIsShort {
   const leader = leaderIn(moment.view);
   const role = leader === undefined ? undefined : moment.states.get(leader.id)?.role;
   const nextIndex = role?.kind === "leader" ? (progressOf(role, node)?.nextIndex ?? null) : null;
@@ -235,15 +240,15 @@ function comingTo(node: NodeId, index: LogIndex, moment: Moment): WhyLogIsShort 
   return { isCut: false, isComing: false, nextIndex };
 }
 
-interface Case extends Omit<EntryStatus, "verdict"> {
+interface VerdictInput extends Omit<EntryStatus, "verdict"> {
   readonly moment: Moment;
   readonly commit: FirstCommit | undefined;
 }
 
-function verdictOn({ index, entry, copies, moment, commit }: Case): CommitVerdict {
+function verdictOn({ index, entry, copies, moment, commit }: VerdictInput): CommitVerdict {
   if (entry === null) return { kind: "nowhere" };
   const nodes = [...moment.view.nodes.values()];
-  if (index <= clusterCommit(moment)) {
+  if (index <= maxCommitIndex(moment)) {
     const knownBy = nodes.filter((node) => node.commitIndex >= index).map(({ id }) => id);
     return { kind: "committed", knownBy, how: howCommitted(entry, commit) };
   }
@@ -252,7 +257,7 @@ function verdictOn({ index, entry, copies, moment, commit }: Case): CommitVerdic
   if (entryAt(leader.log, index) === undefined) return { kind: "leaderLacks", leader: leader.id };
 
   const holders = copies.filter(({ what }) => what.kind === "saved").map(({ node }) => node);
-  const isHeld = isQuorum(configurationIn(moment), (node) => holders.includes(node));
+  const isHeld = isQuorum(effectiveConfiguration(moment), (node) => holders.includes(node));
   if (isHeld && entry.term < leader.currentTerm) {
     const { id, currentTerm: leaderTerm } = leader;
     return { kind: "olderTerm", leader: id, leaderTerm, ownEntry: firstOwnEntry(leader) };

@@ -6,17 +6,17 @@ import {
   type NodeStep,
   type TraceEvent,
 } from "../../trace/index.ts";
-import { Growing, firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter, SlidingList } from "./sliding-list.ts";
 
 /** Remembers which events followed which rules of Figure 2. */
 export class FiredRules {
   /** For each rule, the `seq` of every event that followed it. */
-  readonly #events = new Map<FigureRule, Growing<number>>();
+  readonly #events = new Map<FigureRule, SlidingList<number>>();
 
   /** `step` is the step of the node that began with this event. Undefined if the event was no input. */
   take(event: TraceEvent, step: NodeStep | undefined): void {
     for (const rule of rulesOf(event, step)) {
-      const events = getOrInsert(this.#events, rule, () => new Growing());
+      const events = getOrInsert(this.#events, rule, () => new SlidingList());
       events.push(event.seq);
     }
   }
@@ -50,7 +50,7 @@ export class FiredRules {
     const rules = new FiredRules();
     for (const [rule, { items }] of this.#events) {
       const count = firstIndexAfter(items, (each) => each >= seq);
-      if (count > 0) rules.#events.set(rule, new Growing(items.slice(0, count)));
+      if (count > 0) rules.#events.set(rule, new SlidingList(items.slice(0, count)));
     }
     return rules;
   }

@@ -1,16 +1,16 @@
 import { isQuorum, type NodeId } from "../../raft/index.ts";
 import { leaderIn, type Moment } from "../../trace/index.ts";
 import { ballotsOf } from "./ballots.ts";
-import type { Coming } from "./coming.ts";
+import type { Prediction } from "./prediction.ts";
 import { newestTerm } from "./condition.ts";
-import { missingOf } from "./missing.ts";
-import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reach.ts";
+import { quorumShortfall } from "./quorum-shortfall.ts";
+import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reachability.ts";
 
 // A recording of a student's program has no timers, and often no nextIndex or matchIndex. So this
 // forecast uses only the nodes that are up, the links that are whole, and the votes that have arrived.
 
 /** What comes next for a node that is up. */
-export function forecastObservedNode(node: NodeId, moment: Moment): readonly Coming[] {
+export function forecastObservedNode(node: NodeId, moment: Moment): readonly Prediction[] {
   const nodeView = moment.view.nodes.get(node);
   if (nodeView === undefined) return [];
   const { currentTerm: term, configuration, role } = nodeView;
@@ -21,7 +21,7 @@ export function forecastObservedNode(node: NodeId, moment: Moment): readonly Com
     const hasVote = (each: NodeId) => ballots?.get(each) === "granted";
     const isOpen = (each: NodeId) =>
       ballots?.get(each) === "none" && canRoundTrip(moment, node, each);
-    const missing = missingOf(configuration, hasVote, isOpen);
+    const missing = quorumShortfall(configuration, hasVote, isOpen);
     return [
       missing === null
         ? { kind: "cannotWin", node, term }
@@ -39,7 +39,7 @@ export function forecastObservedNode(node: NodeId, moment: Moment): readonly Com
  * What comes next for a recorded cluster: the forecast of its leader, or else of its candidate with the newest
  * term.
  */
-export function forecastObservedCluster(moment: Moment): readonly Coming[] {
+export function forecastObservedCluster(moment: Moment): readonly Prediction[] {
   const { view } = moment;
   const candidates = [...view.nodes.values()]
     .filter(({ id, role }) => role === "candidate" && isUp(moment, id))

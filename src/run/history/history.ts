@@ -11,30 +11,34 @@ import {
   type TraceEvent,
   type NodeStep,
 } from "../../trace/index.ts";
-import { AppliedStates, type ValuesWanted } from "./applied-state.ts";
-import { Assignments } from "./assignments.ts";
-import { stepOfLast } from "./behind.ts";
-import { EventCircumstances, type Circumstance } from "./circumstances.ts";
-import { Commits, type FirstCommit } from "./commits.ts";
-import { episodesAfter, episodesFrom, type Episodes } from "./episodes/episodes.ts";
+import { AppliedStates, type AppliedValuesQuery } from "./applied-state.ts";
+import { AssignmentHistory } from "./assignment-history.ts";
+import { stepOfLastEvent } from "./step-of-event.ts";
+import { EventAnnotations, type EventAnnotation } from "./event-annotations.ts";
+import { CommitHistory, type FirstCommit } from "./commits.ts";
+import { episodesAfter, initialEpisodes, type Episodes } from "./episodes/episodes.ts";
 import { FiredRules } from "./fired-rules.ts";
-import { firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter } from "./sliding-list.ts";
 import type { Member } from "../../cluster/index.ts";
-import { Journeys, type Around, type Journey } from "./journeys.ts";
-import { Members } from "./members.ts";
-import { Prints } from "./prints.ts";
-import { Replaced, type DatedReplacement } from "./replaced.ts";
 import {
-  charactersIn,
+  MessageJourneys,
+  type MessageJourney,
+  type NearbyMessagesQuery,
+} from "./message-journeys.ts";
+import { MembershipHistory } from "./membership-history.ts";
+import { PrintHistory } from "./prints.ts";
+import { ReplacementHistory, type DatedReplacement } from "./replacement-history.ts";
+import {
+  countExpiredChunks,
   defaultRetention,
-  spareChunks,
+  eventTextLength,
   type Retention,
-  type Totals,
+  type RetentionTotals,
 } from "./retention.ts";
 import { MomentBuilder } from "./moment-builder.ts";
-import { clusterCommit, computeEntryStatus, type EntryStatus } from "./entry-status.ts";
-import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
-import { Timeline, type Cut } from "./timeline.ts";
+import { computeEntryStatus, maxCommitIndex, type EntryStatus } from "./entry-status.ts";
+import { beginStep, endOfSimultaneousEvents, endOfStep, startOfStep } from "./steps.ts";
+import { Timeline, type TimelineCheckpoint } from "./timeline.ts";
 
 export interface HistoryOptions extends Partial<Retention> {
   /** The moment at which the trace begins. By default it is the moment before event 0. */
@@ -51,11 +55,11 @@ const minLookbackEvents = 256;
 /** The number of steps to keep, because a panel asks for the same few again and again. */
 const maxCachedSteps = 16;
 
-interface Chunk extends Totals {
+interface Chunk extends RetentionTotals {
   readonly from: Moment;
   readonly events: TraceEvent[];
   /** The state of the timeline at the start of the chunk. */
-  readonly cut: Cut;
+  readonly cut: TimelineCheckpoint;
   /** The deleted commands whose fate was still open at the start of the chunk. */
   readonly replacements: Replacements;
   readonly episodes: Episodes;
@@ -71,23 +75,23 @@ interface Chunk extends Totals {
  */
 export class History {
   readonly #retention: Retention;
-  /** The sum of `charactersIn` over all events so far. */
+  /** The sum of `eventTextLength` over all events so far. */
   #characters = 0;
   #timeline: Timeline;
-  #journeys: Journeys;
-  #commits: Commits;
-  #members: Members;
-  #replaced: Replaced;
+  #journeys: MessageJourneys;
+  #commits: CommitHistory;
+  #members: MembershipHistory;
+  #replaced: ReplacementHistory;
   #episodes: Episodes;
   #rules = new FiredRules();
-  #prints = new Prints();
-  #assignments = new Assignments();
-  #circumstances = new EventCircumstances();
+  #prints = new PrintHistory();
+  #assignments = new AssignmentHistory();
+  #annotations = new EventAnnotations();
   #findings: Finding[] = [];
   readonly #applied = new AppliedStates();
-  readonly #stepsBehind = new Map<number, NodeStep | undefined>();
-  readonly #newest: MomentBuilder;
-  readonly #inFlight = (id: MessageId) => this.#newest.message(id);
+  readonly #stepCache = new Map<number, NodeStep | undefined>();
+  readonly #head: MomentBuilder;
+  readonly #inFlight = (id: MessageId) => this.#head.message(id);
   readonly #messageOf = (id: MessageId) => this.#journeys.message(id);
   #chunks: Chunk[];
   /**
@@ -95,22 +99,22 @@ export class History {
    * moment, so the replay continues from here.
    */
   #replayCursor: MomentBuilder | undefined;
-  #latest: Moment | undefined;
+  #cachedHeadMoment: Moment | undefined;
   /** The id of the message that the network copied last. */
-  #copied: MessageId = 0;
+  #lastDuplicatedId: MessageId = 0;
 
   constructor(options: HistoryOptions = {}) {
     const { from = beginning, landed, ...retention } = options;
     this.#retention = { ...defaultRetention, ...retention };
     this.#timeline = new Timeline(from);
-    this.#journeys = new Journeys(from, landed);
-    this.#commits = new Commits(clusterCommit(from));
-    this.#members = Members.of(from);
-    this.#replaced = new Replaced(new Replacements(from));
-    this.#episodes = episodesFrom(from.view);
-    this.#newest = new MomentBuilder(from, () => this.#journeys.message(this.#copied));
+    this.#journeys = new MessageJourneys(from, landed);
+    this.#commits = new CommitHistory(maxCommitIndex(from));
+    this.#members = MembershipHistory.of(from);
+    this.#replaced = new ReplacementHistory(new Replacements(from));
+    this.#episodes = initialEpisodes(from.view);
+    this.#head = new MomentBuilder(from, () => this.#journeys.message(this.#lastDuplicatedId));
     this.#chunks = [this.#chunkFrom(from)];
-    this.#latest = from;
+    this.#cachedHeadMoment = from;
   }
 
   /**
@@ -118,21 +122,21 @@ export class History {
    * share the old events, so a branch of a long run needs little memory.
    */
   fork(seq: number): History {
-    const wanted = this.#within(seq);
+    const wanted = this.#clampSeq(seq);
     const chunk = this.#chunkOf(wanted);
     const { from, cut } = chunk;
     const fork = new History({ ...this.#retention, from });
     fork.#characters = chunk.characters;
     fork.#timeline = this.#timeline.upTo(cut);
     fork.#journeys = this.#journeys.upTo(from.seq);
-    fork.#commits = this.#commits.upTo(from.seq, clusterCommit(from));
+    fork.#commits = this.#commits.upTo(from.seq, maxCommitIndex(from));
     fork.#members = this.#members.upTo(from.seq);
     fork.#replaced = this.#replaced.upTo(from.seq, chunk.replacements);
     fork.#episodes = chunk.episodes;
     fork.#rules = this.#rules.upTo(from.seq);
     fork.#prints = this.#prints.upTo(from.seq);
     fork.#assignments = this.#assignments.upTo(from.seq);
-    fork.#circumstances = this.#circumstances;
+    fork.#annotations = this.#annotations;
     fork.#findings = this.#findings.filter(({ at }) => at.seq < from.seq);
     fork.#chunks = [
       ...this.#chunks.slice(0, this.#chunks.indexOf(chunk)),
@@ -152,28 +156,28 @@ export class History {
   }
 
   /** What a program in virtual time has printed. */
-  get prints(): Pick<Prints, "all" | "byNode"> {
+  get prints(): Pick<PrintHistory, "all" | "byNode"> {
     return this.#prints;
   }
 
   /** When the variables of a program in virtual time changed. */
-  get assignments(): Pick<Assignments, "of"> {
+  get assignments(): Pick<AssignmentHistory, "of"> {
     return this.#assignments;
   }
 
   /** The number of events so far, which is also the newest moment. */
   get count(): number {
-    return this.#newest.seq;
+    return this.#head.seq;
   }
 
   /** What the events so far tell about the cluster. */
   get view(): ClusterView {
-    return this.#newest.view;
+    return this.#head.view;
   }
 
   /** The time of the newest event. */
   get end(): Millis {
-    return this.#newest.time;
+    return this.#head.time;
   }
 
   /** The oldest moment that is still kept. */
@@ -184,7 +188,7 @@ export class History {
 
   /** Whether the run is a recording of a student's program. No simulation can go on from it. */
   get isObserved(): boolean {
-    return this.#newest.isObserved || this.#timeline.chapters.length > 0;
+    return this.#head.isObserved || this.#timeline.chapters.length > 0;
   }
 
   get findings(): readonly Finding[] {
@@ -195,16 +199,16 @@ export class History {
   take(event: TraceEvent): void {
     invariant(event.seq === this.count, "a trace is taken event by event, from its first");
     this.#chunkForNext().events.push(event);
-    this.#characters += charactersIn(event);
-    const before = this.#newest.view;
-    if (event.kind === "duplicated") this.#copied = event.id;
-    const step = beginStep(event, this.#newest);
-    this.#newest.take(event);
-    if (!this.#newest.isObserved) this.#rules.take(event, step());
-    const { view } = this.#newest;
+    this.#characters += eventTextLength(event);
+    const before = this.#head.view;
+    if (event.kind === "duplicated") this.#lastDuplicatedId = event.id;
+    const step = beginStep(event, this.#head);
+    this.#head.take(event);
+    if (!this.#head.isObserved) this.#rules.take(event, step());
+    const { view } = this.#head;
     this.#journeys.take(event, this.#inFlight);
     this.#timeline.take(event, before, view);
-    if (!this.#newest.isObserved) {
+    if (!this.#head.isObserved) {
       this.#commits.take(event, view);
       this.#episodes = episodesAfter(this.#episodes, event, view);
     }
@@ -212,8 +216,8 @@ export class History {
     this.#replaced.take(event, before, view);
     this.#prints.take(event);
     this.#assignments.take(event, before);
-    this.#circumstances.take(event, before);
-    this.#latest = undefined;
+    this.#annotations.take(event, before);
+    this.#cachedHeadMoment = undefined;
   }
 
   /** Adds a finding about an event that was taken before. */
@@ -227,8 +231,8 @@ export class History {
    * the nearest one.
    */
   moment(seq: number): Moment {
-    const wanted = this.#within(seq);
-    if (wanted === this.count) return (this.#latest ??= this.#newest.moment());
+    const wanted = this.#clampSeq(seq);
+    if (wanted === this.count) return (this.#cachedHeadMoment ??= this.#head.moment());
     const { from } = this.#chunkOf(wanted);
     let builder = this.#replayCursor;
     if (builder === undefined || builder.seq > wanted || builder.seq < from.seq) {
@@ -251,7 +255,7 @@ export class History {
 
   /** The events between two moments. */
   events(from: number, to: number): readonly TraceEvent[] {
-    const [first, last] = [this.#within(from), this.#within(to)];
+    const [first, last] = [this.#clampSeq(from), this.#clampSeq(to)];
     const found: TraceEvent[] = [];
     for (let at = this.#chunkIndexOf(first); at < this.#chunks.length; at++) {
       const chunk = this.#chunks[at];
@@ -283,21 +287,21 @@ export class History {
   }
 
   timeAt(seq: number): Millis {
-    return this.eventBefore(this.#within(seq))?.time ?? this.start.time;
+    return this.eventBefore(this.#clampSeq(seq))?.time ?? this.start.time;
   }
 
   /** The nearest moment that has a mark on the timeline, after `seq` (direction 1) or before it (-1). */
-  nextInteresting(seq: number, direction: 1 | -1): number | undefined {
+  nextMarkSeq(seq: number, direction: 1 | -1): number | undefined {
     return this.#timeline.next(seq, direction)?.seq;
   }
 
   /** The messages that were under way around a time. If there are too many, the nearest to that time. */
-  messages(around: Around): readonly Journey[] {
+  messages(around: NearbyMessagesQuery): readonly MessageJourney[] {
     return this.#journeys.around(around);
   }
 
   /** The newest messages that were sent between two moments. */
-  sentBetween(from: number, to: number, limit: number): readonly Journey[] {
+  sentBetween(from: number, to: number, limit: number): readonly MessageJourney[] {
     return this.#journeys.sentBetween(from, to, limit);
   }
 
@@ -305,7 +309,7 @@ export class History {
    * The message with this id. It tells how the message ended, even if the user looks at an earlier
    * moment.
    */
-  journey(id: MessageId): Journey | undefined {
+  journey(id: MessageId): MessageJourney | undefined {
     return this.#journeys.of(id);
   }
 
@@ -329,8 +333,8 @@ export class History {
     return this.#commits.of(index);
   }
 
-  circumstanceOf(event: TraceEvent): Circumstance | undefined {
-    return this.#circumstances.of(event);
+  annotationOf(event: TraceEvent): EventAnnotation | undefined {
+    return this.#annotations.of(event);
   }
 
   /** The deleted commands whose fate became certain between two moments. */
@@ -345,13 +349,13 @@ export class History {
 
   /** The step of a node that caused the event before the moment `seq`. Undefined if no step did. */
   stepBehind(seq: number): NodeStep | undefined {
-    if (this.#stepsBehind.has(seq)) return this.#stepsBehind.get(seq);
+    if (this.#stepCache.has(seq)) return this.#stepCache.get(seq);
     const event = this.eventBefore(seq);
     if (event === undefined || event.node === null) return undefined;
     const { from } = this.#chunkOf(seq - minLookbackEvents);
-    const step = stepOfLast(event, this.events(from.seq, seq), from, this.#messageOf);
-    if (this.#stepsBehind.size >= maxCachedSteps) this.#stepsBehind.clear();
-    this.#stepsBehind.set(seq, step);
+    const step = stepOfLastEvent(event, this.events(from.seq, seq), from, this.#messageOf);
+    if (this.#stepCache.size >= maxCachedSteps) this.#stepCache.clear();
+    this.#stepCache.set(seq, step);
     return step;
   }
 
@@ -378,12 +382,13 @@ export class History {
    * The next moment after `seq` at which a node followed the rule. After the last one, the search begins
    * again at the start of the run. If `seq` is the end of the run, the result is the last one.
    */
-  nextFollowing(rule: FigureRule, seq: number): number | undefined {
+  nextFiringOf(rule: FigureRule, seq: number): number | undefined {
     const eventBefore = (each: number) => this.eventBefore(each);
     const found =
       seq >= this.count
         ? this.#rules.newest(rule)
-        : (this.#rules.next(rule, endOfOccasion(seq, eventBefore)) ?? this.#rules.next(rule, 0));
+        : (this.#rules.next(rule, endOfSimultaneousEvents(seq, eventBefore)) ??
+          this.#rules.next(rule, 0));
     return found === undefined ? undefined : endOfStep(found + 1, eventBefore);
   }
 
@@ -391,7 +396,7 @@ export class History {
   stateMachine(
     node: NodeId,
     moment: Moment,
-    wanted: ValuesWanted = {},
+    wanted: AppliedValuesQuery = {},
   ): ReadonlyMap<string, string> {
     return this.#applied.valuesOf(node, moment, wanted);
   }
@@ -402,7 +407,7 @@ export class History {
     return first;
   }
 
-  #within(seq: number): number {
+  #clampSeq(seq: number): number {
     return Math.min(Math.max(seq, this.#firstChunk.from.seq), this.count);
   }
 
@@ -419,15 +424,15 @@ export class History {
   #chunkForNext(): Chunk {
     const chunk = this.#chunkOf(this.count);
     if (chunk.events.length < chunkSize) return chunk;
-    const next = this.#chunkFrom(this.#newest.moment());
+    const next = this.#chunkFrom(this.#head.moment());
     this.#chunks.push(next);
-    this.#forget();
+    this.#evictExpiredChunks();
     return next;
   }
 
   #chunkFrom(from: Moment): Chunk {
     const cut = this.#timeline.cut(from.seq);
-    const totals = { committed: clusterCommit(from), characters: this.#characters };
+    const totals = { committed: maxCommitIndex(from), characters: this.#characters };
     return {
       from,
       events: [],
@@ -438,10 +443,10 @@ export class History {
     };
   }
 
-  #forget(): void {
-    const spare = spareChunks(this.#chunks, this.#retention);
-    if (spare <= 0) return;
-    this.#chunks = this.#chunks.slice(spare);
+  #evictExpiredChunks(): void {
+    const expiredCount = countExpiredChunks(this.#chunks, this.#retention);
+    if (expiredCount <= 0) return;
+    this.#chunks = this.#chunks.slice(expiredCount);
     const { from } = this.#firstChunk;
     // This scene would keep the logs of a forgotten moment in memory.
     if (this.#replayCursor !== undefined && this.#replayCursor.seq < from.seq)

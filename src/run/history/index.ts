@@ -1,9 +1,9 @@
-export { assignedBy } from "./assignments.ts";
+export { countAssignmentsUpTo } from "./assignment-history.ts";
 export { ballotsOf, type Ballot } from "./ballots.ts";
-export type { Coming } from "./coming.ts";
-export { Awaited, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
+export type { Prediction } from "./prediction.ts";
+export { ConditionMatcher, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
 export { electionObstacle } from "./episodes/elections.ts";
-export { pendingIn, uncommittedIn, type PendingEntries } from "./episodes/entries.ts";
+export { countUncommitted, findPendingEntries, type PendingEntries } from "./episodes/entries.ts";
 export {
   maxEpisodeEvents,
   type ElectionObstacle,
@@ -17,26 +17,26 @@ export {
 } from "./episodes/episode.ts";
 export type { Episodes } from "./episodes/episodes.ts";
 export { holdsCommitted } from "./episodes/restarts.ts";
-export { firstIndexAfter } from "./growing.ts";
+export { firstIndexAfter } from "./sliding-list.ts";
 export { History, type HistoryOptions } from "./history.ts";
-export type { Journey, JourneyEnd } from "./journeys.ts";
-export type { Missing } from "./missing.ts";
+export type { JourneyEnd, MessageJourney } from "./message-journeys.ts";
+export type { QuorumShortfall } from "./quorum-shortfall.ts";
 export type { Moment } from "../../trace/index.ts";
-export { OutageFinder, outageIn, type HistoryMoment, type Outage } from "./outage-finder.ts";
+export { findFirstOutage, OutageFinder, type HistoryMoment, type Outage } from "./outage-finder.ts";
 export { forecastCluster, forecastEntry, forecastNode } from "./forecast.ts";
-export { printedBy, type Print } from "./prints.ts";
+export { countPrintsUpTo, type PrintEvent } from "./prints.ts";
 export {
-  clusterCommit,
-  entriesThatCount,
+  authoritativeEntryLookup,
   entryHeldBy,
+  maxCommitIndex,
   type CommitVerdict,
-  type Copy,
   type EntryStatus,
   type HowCommitted,
+  type ReplicaStatus,
 } from "./entry-status.ts";
 export { momentOfStatement } from "./statement-moment.ts";
 export { excerptOf, type Excerpt } from "./excerpt.ts";
-export { momentWorthSeeing } from "./worth-seeing.ts";
-export type { Chapter, Mark, MarkKind, Stretch, Timeline, LeaderSpan } from "./timeline.ts";
+export { firstMomentToShow } from "./first-moment-to-show.ts";
+export type { LeaderSpan, Mark, MarkKind, RoleSpan, TestSpan, Timeline } from "./timeline.ts";
 export { NewestEvents } from "./newest-events.ts";
-export { runningRetention } from "./retention.ts";
+export { liveRetention } from "./retention.ts";

@@ -70,7 +70,7 @@ export class MomentBuilder {
 
   /** The current moment. It is a copy: later events do not change it. */
   moment(): Moment {
-    this.#forgetLost();
+    this.#pruneLost();
     return {
       seq: this.#seq,
       time: this.#time,
@@ -141,7 +141,7 @@ export class MomentBuilder {
     if (flight !== undefined) this.#lost.set(id, { ...flight, lost });
   }
 
-  #forgetLost(): void {
+  #pruneLost(): void {
     for (const [id, { lost }] of this.#lost) {
       // The messages are in the order of their loss, so all later ones must still be shown.
       if (lost.time >= this.#time - lostShownMillis) return;

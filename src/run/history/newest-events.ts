@@ -10,28 +10,28 @@ import { History } from "./history.ts";
 export class NewestEvents {
   readonly #keep: number;
   #buffer: TraceEvent[] = [];
-  #later: History | undefined;
+  #history: History | undefined;
 
   constructor(keep: number) {
     this.#keep = keep;
   }
 
   take(event: TraceEvent): void {
-    if (this.#later === undefined && this.#buffer.length < this.#keep) {
+    if (this.#history === undefined && this.#buffer.length < this.#keep) {
       this.#buffer.push(event);
       return;
     }
-    if (this.#later === undefined) {
-      this.#later = new History({ keep: this.#keep });
-      for (const each of this.#buffer) this.#later.take(each);
+    if (this.#history === undefined) {
+      this.#history = new History({ keep: this.#keep });
+      for (const each of this.#buffer) this.#history.take(each);
       this.#buffer = [];
     }
-    this.#later.take(event);
+    this.#history.take(event);
   }
 
   /** The events that are held. `members` are those before event 0. */
   excerpt(members: readonly Member[]): Pick<Excerpt, "events" | "members"> & Partial<Excerpt> {
-    if (this.#later === undefined) return { members, events: this.#buffer };
-    return excerptOf(this.#later, this.#later.start.seq, members);
+    if (this.#history === undefined) return { members, events: this.#buffer };
+    return excerptOf(this.#history, this.#history.start.seq, members);
   }
 }

@@ -1,6 +1,6 @@
 import type { NodeId, Term } from "../../raft/index.ts";
 import { leaderIn, type TraceEvent } from "../../trace/index.ts";
-import { lacksMajority } from "./circumstances.ts";
+import { lacksMajority } from "./event-annotations.ts";
 import type { History } from "./history.ts";
 
 /** The first moment that shows something, in one of a cluster's histories. */
@@ -20,7 +20,7 @@ export interface Outage {
 }
 
 /** The first outage in the histories of one cluster, oldest first. */
-export function outageIn(histories: readonly History[]): Outage | undefined {
+export function findFirstOutage(histories: readonly History[]): Outage | undefined {
   const finder = new OutageFinder();
   for (const history of histories) {
     const { start, count } = history;

@@ -10,10 +10,10 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import type { Moment } from "../../trace/index.ts";
-import { arrivesAt } from "./reach.ts";
+import { canDeliver } from "./reachability.ts";
 
 /** A message that is under way, and the state of its receiver after the message has arrived. */
-export interface Arrival {
+export interface PredictedArrival {
   readonly from: NodeId;
   readonly message: Message["kind"];
   readonly at: Millis;
@@ -24,9 +24,9 @@ export interface Arrival {
 
 export interface ArrivalForecast {
   /** The first message that changes term, role or commitIndex of the node; null if none will. */
-  readonly change: Arrival | null;
+  readonly change: PredictedArrival | null;
   /** The first message that makes the node start its election timeout again; null if none will. */
-  readonly renewal: Arrival | null;
+  readonly renewal: PredictedArrival | null;
 }
 
 /**
@@ -35,7 +35,7 @@ export interface ArrivalForecast {
  */
 export function predictArrivals(state: RaftState, moment: Moment): ArrivalForecast {
   const node = RaftNode.at(state);
-  let renewal: Arrival | null = null;
+  let renewal: PredictedArrival | null = null;
   for (const { message, at } of messagesTo(state.id, moment)) {
     const before = node.state;
     // The election timeout ends before the message arrives, so the node becomes a candidate first.
@@ -64,7 +64,7 @@ function messagesTo(
 ): readonly { readonly message: Message; readonly at: Millis }[] {
   const arriving: { readonly message: Message; readonly at: Millis }[] = [];
   for (const { message, arrival } of inFlight.values()) {
-    if (message.to !== node || arrival === null || !arrivesAt(view, message.from, node)) continue;
+    if (message.to !== node || arrival === null || !canDeliver(view, message.from, node)) continue;
     arriving.push({ message, at: Math.max(arrival, time) });
   }
   return arriving.toSorted((one, other) => one.at - other.at);

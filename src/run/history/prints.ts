@@ -1,20 +1,20 @@
 import { addToGroup } from "../../platform/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
-import { firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter } from "./sliding-list.ts";
 
-export type Print = EventOf<"printed">;
+export type PrintEvent = EventOf<"printed">;
 
 /** What a recorded program has printed. All lists are oldest first, and change with the run. */
-export class Prints {
-  readonly #all: Print[] = [];
-  readonly #byNode = new Map<NodeId, Print[]>();
+export class PrintHistory {
+  readonly #all: PrintEvent[] = [];
+  readonly #byNode = new Map<NodeId, PrintEvent[]>();
 
-  get all(): readonly Print[] {
+  get all(): readonly PrintEvent[] {
     return this.#all;
   }
 
-  get byNode(): ReadonlyMap<NodeId, readonly Print[]> {
+  get byNode(): ReadonlyMap<NodeId, readonly PrintEvent[]> {
     return this.#byNode;
   }
 
@@ -26,18 +26,19 @@ export class Prints {
   }
 
   /** A copy with the prints before the moment `seq`. */
-  upTo(seq: number): Prints {
-    const copy = new Prints();
-    for (const print of this.#all.slice(0, printedBy(this.#all, seq))) copy.take(print);
+  upTo(seq: number): PrintHistory {
+    const copy = new PrintHistory();
+    for (const print of this.#all.slice(0, countPrintsUpTo(this.#all, seq))) copy.take(print);
     return copy;
   }
 
   forgetBefore(seq: number): void {
-    for (const list of [this.#all, ...this.#byNode.values()]) list.splice(0, printedBy(list, seq));
+    for (const list of [this.#all, ...this.#byNode.values()])
+      list.splice(0, countPrintsUpTo(list, seq));
   }
 }
 
 /** How many of these prints had been printed at the moment `seq`. */
-export function printedBy(prints: readonly Print[], seq: number): number {
+export function countPrintsUpTo(prints: readonly PrintEvent[], seq: number): number {
   return firstIndexAfter(prints, (print) => print.seq >= seq);
 }

@@ -1,6 +1,6 @@
 import type { LogIndex } from "../../raft/index.ts";
 import { rememberedLandings, type TraceEvent } from "../../trace/index.ts";
-import { firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter } from "./sliding-list.ts";
 
 /** How much of its past a history keeps. The limit that is reached first decides. */
 export interface Retention {
@@ -25,7 +25,7 @@ export const defaultRetention: Retention = {
  * For a cluster that runs in the editor, perhaps all day. Under load one event brings many entries, and one
  * entry may have 64 KB. So the number of events alone does not limit the memory.
  */
-export const runningRetention: Retention = {
+export const liveRetention: Retention = {
   keep: 150_000,
   keepEntries: 50_000,
   keepCharacters: 16_000_000,
@@ -34,7 +34,7 @@ export const runningRetention: Retention = {
 };
 
 /** How much a run had produced when a chunk of its trace began. */
-export interface Totals {
+export interface RetentionTotals {
   readonly from: { readonly seq: number };
   readonly committed: LogIndex;
   readonly characters: number;
@@ -44,7 +44,10 @@ export interface Totals {
 const minChunks = 4;
 
 /** How many of the oldest chunks are beyond a limit. The last chunk has just begun. */
-export function spareChunks(chunks: readonly Totals[], retention: Retention): number {
+export function countExpiredChunks(
+  chunks: readonly RetentionTotals[],
+  retention: Retention,
+): number {
   const now = chunks.at(-1);
   if (now === undefined) return 0;
   const { keep, keepEntries, keepCharacters } = retention;
@@ -64,7 +67,7 @@ export function spareChunks(chunks: readonly Totals[], retention: Retention): nu
  * The length of the texts that an event brings into memory. A command counts when it is requested; the
  * messages and logs that carry it later share its text.
  */
-export function charactersIn(event: TraceEvent): number {
+export function eventTextLength(event: TraceEvent): number {
   switch (event.kind) {
     case "requested":
       return event.requests.reduce((sum, { command }) => sum + command.length, 0);

@@ -13,7 +13,7 @@ import {
 type EventBefore = (seq: number) => TraceEvent | undefined;
 
 /** The nodes and the messages under way, after the last event that was taken. */
-interface World {
+interface ReplayState {
   stateOf(node: NodeId): RaftState | undefined;
   readonly message: MessageOf;
 }
@@ -22,12 +22,12 @@ interface World {
  * Call this before the event is replayed, and call its result after that. The result returns the step
  * that the event began, or undefined if the event was no input.
  */
-export function beginStep(event: TraceEvent, world: World): () => NodeStep | undefined {
+export function beginStep(event: TraceEvent, replay: ReplayState): () => NodeStep | undefined {
   if (event.node === null) return () => undefined;
-  const before = world.stateOf(event.node);
-  const input = before && inputOf(event, (id) => world.message(id));
+  const before = replay.stateOf(event.node);
+  const input = before && inputOf(event, (id) => replay.message(id));
   return () => {
-    const after = world.stateOf(event.node);
+    const after = replay.stateOf(event.node);
     if (before === undefined || input === undefined || after === undefined) return undefined;
     return { before, input, after, now: clockOf(event) };
   };
@@ -64,7 +64,7 @@ export function endOfStep(seq: number, eventBefore: EventBefore): number {
  * The moment after all events that the same node had at the same time. For example, a leader sends to all
  * followers at once, and users want to see that as one thing.
  */
-export function endOfOccasion(seq: number, eventBefore: EventBefore): number {
+export function endOfSimultaneousEvents(seq: number, eventBefore: EventBefore): number {
   const here = eventBefore(seq);
   let end = seq;
   for (;;) {

@@ -17,7 +17,7 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../trace/index.ts";
-import { Growing } from "./growing.ts";
+import { SlidingList } from "./sliding-list.ts";
 
 export type MarkKind =
   | "election"
@@ -55,7 +55,7 @@ export interface LeaderSpan {
 }
 
 /** The role and the term of a node from a time on, until its next stretch begins. */
-export interface Stretch {
+export interface RoleSpan {
   readonly from: Millis;
   /** `unknown`: the lines of a played log do not show the role. */
   readonly what: Role["kind"] | "down" | "unknown";
@@ -63,16 +63,16 @@ export interface Stretch {
 }
 
 /** One test of a recording. Each test has its own cluster. */
-export interface Chapter {
+export interface TestSpan {
   readonly name: string;
   readonly from: Millis;
   /** The first moment of the test. */
   readonly seq: number;
   /** The tester's verdict, once it is known. */
-  readonly end: ChapterEnd | null;
+  readonly end: TestSpanEnd | null;
 }
 
-export interface ChapterEnd {
+export interface TestSpanEnd {
   readonly time: Millis;
   /** The first moment that shows the verdict. */
   readonly seq: number;
@@ -89,7 +89,7 @@ const spacingMillis = 100;
 const markLimit = 10_000;
 
 /** The state of a timeline at some moment. From it, `upTo` can rebuild the timeline as it was then. */
-export interface Cut {
+export interface TimelineCheckpoint {
   readonly seq: number;
   readonly leaders: number;
   readonly lanes: ReadonlyMap<NodeId, number>;
@@ -102,84 +102,84 @@ type ViewedMoment = Pick<Moment, "seq" | "time" | "view">;
 
 /** An overview of the run: its leaders, its important events, and the role of each node at any time. */
 export class Timeline {
-  #leaders = new Growing<LeaderSpan>();
-  #marks = new Growing<Mark>();
-  readonly #lanes = new Map<NodeId, Growing<Stretch>>();
-  #chapters: readonly Chapter[] = [];
-  #born = new Set<NodeId>();
-  #lastOf = new Map<MarkKind, Millis>();
+  #leaders = new SlidingList<LeaderSpan>();
+  #marks = new SlidingList<Mark>();
+  readonly #lanes = new Map<NodeId, SlidingList<RoleSpan>>();
+  #chapters: readonly TestSpan[] = [];
+  #startedNodes = new Set<NodeId>();
+  #lastMarkTimes = new Map<MarkKind, Millis>();
   #commitIndex: LogIndex = 0;
 
   /** `from` is the moment before the first event. */
   constructor(from: Moment) {
     for (const { id, commitIndex } of from.view.nodes.values()) {
       this.#updateLane(id, from);
-      this.#born.add(id);
+      this.#startedNodes.add(id);
       this.#commitIndex = Math.max(this.#commitIndex, commitIndex);
     }
   }
 
   /** The state of the timeline after `seq` events. */
-  cut(seq: number): Cut {
+  cut(seq: number): TimelineCheckpoint {
     return {
       seq,
       leaders: this.#leaders.end,
       lanes: new Map([...this.#lanes].map(([id, { end }]) => [id, end])),
-      born: new Set(this.#born),
-      lastOf: new Map(this.#lastOf),
+      born: new Set(this.#startedNodes),
+      lastOf: new Map(this.#lastMarkTimes),
       commitIndex: this.#commitIndex,
     };
   }
 
   /** A copy of the timeline as it was at that moment. */
-  upTo({ seq, leaders, lanes, born, lastOf, commitIndex }: Cut): Timeline {
+  upTo({ seq, leaders, lanes, born, lastOf, commitIndex }: TimelineCheckpoint): Timeline {
     const timeline = new Timeline(beginning);
     const marks = this.#marks.items.filter((mark) => mark.seq <= seq);
     timeline.#leaders = this.#leaders.upTo(leaders);
-    timeline.#marks = new Growing(marks, this.#marks.end - this.#marks.items.length);
+    timeline.#marks = new SlidingList(marks, this.#marks.end - this.#marks.items.length);
     for (const [id, end] of lanes) {
       const lane = this.#lanes.get(id);
       if (lane !== undefined) timeline.#lanes.set(id, lane.upTo(end));
     }
     timeline.#chapters = this.#chapters.filter((chapter) => chapter.seq <= seq);
-    timeline.#born = new Set(born);
-    timeline.#lastOf = new Map(lastOf);
+    timeline.#startedNodes = new Set(born);
+    timeline.#lastMarkTimes = new Map(lastOf);
     timeline.#commitIndex = commitIndex;
     return timeline;
   }
 
-  get leaders(): Pick<Growing<LeaderSpan>, "items" | "since" | "end"> {
+  get leaders(): Pick<SlidingList<LeaderSpan>, "items" | "since" | "end"> {
     return this.#leaders;
   }
 
-  get marks(): Pick<Growing<Mark>, "items" | "since" | "end"> {
+  get marks(): Pick<SlidingList<Mark>, "items" | "since" | "end"> {
     return this.#marks;
   }
 
-  get lanes(): ReadonlyMap<NodeId, Pick<Growing<Stretch>, "items" | "since" | "end">> {
+  get lanes(): ReadonlyMap<NodeId, Pick<SlidingList<RoleSpan>, "items" | "since" | "end">> {
     return this.#lanes;
   }
 
   /** The tests of a recording, oldest first. Other runs have none. */
-  get chapters(): readonly Chapter[] {
+  get chapters(): readonly TestSpan[] {
     return this.#chapters;
   }
 
   /** `before` and `after` are the views of the cluster before and after the event. */
   take(event: TraceEvent, before: ClusterView, after: ClusterView): void {
     const kind = this.#kindOf(event);
-    if (kind !== undefined) this.#mark(kind, event);
+    if (kind !== undefined) this.#addMark(kind, event);
     const moment = { seq: event.seq + 1, time: event.time, view: after };
     if (event.node !== null && after !== before) this.#updateLane(event.node, moment);
-    if (event.kind === "nodeRemoved") this.#end(event.member, event.time);
+    if (event.kind === "nodeRemoved") this.#endLane(event.member, event.time);
     if (event.kind === "testBegan") this.#beginTest(event);
     if (event.kind === "testEnded") this.#endTest(event);
-    if (event.kind === "appeared") this.#endOthers(event);
+    if (event.kind === "appeared") this.#endAbsentLanes(event);
     if (after.nodes.size !== before.nodes.size) this.#noteLeader(moment);
   }
 
   addFinding(finding: Finding): void {
-    this.#mark("finding", finding.at, finding);
+    this.#addMark("finding", finding.at, finding);
   }
 
   /** The nearest mark after the moment `seq` (direction 1) or before it (-1). */
@@ -196,8 +196,8 @@ export class Timeline {
 
   /** Forgets everything that had ended by `time`. */
   forgetBefore(time: Millis): void {
-    this.#leaders.forgetFirst(endedBy(this.#leaders, time));
-    for (const lane of this.#lanes.values()) lane.forgetFirst(endedBy(lane, time));
+    this.#leaders.forgetFirst(countEndedBy(this.#leaders, time));
+    for (const lane of this.#lanes.values()) lane.forgetFirst(countEndedBy(lane, time));
     const kept = this.#marks.items.findIndex((mark) => mark.time >= time);
     this.#marks.forgetFirst(kept === -1 ? this.#marks.items.length : kept);
     const first = this.#chapters.findLastIndex(({ from }) => from <= time);
@@ -207,16 +207,20 @@ export class Timeline {
   /** A test has a new cluster, so indices start again at 0. */
   #beginTest({ name, time, seq }: Extract<TraceEvent, { readonly kind: "testBegan" }>): void {
     this.#chapters = [...this.#chapters, { name, from: time, seq: seq + 1, end: null }];
-    this.#born = new Set();
+    this.#startedNodes = new Set();
     this.#commitIndex = 0;
   }
 
   /** Ends the lanes of the nodes that were only in an earlier test. A log does not say that they are down. */
-  #endOthers({ members, time, namedBy }: Extract<TraceEvent, { readonly kind: "appeared" }>): void {
+  #endAbsentLanes({
+    members,
+    time,
+    namedBy,
+  }: Extract<TraceEvent, { readonly kind: "appeared" }>): void {
     const present = new Set(members);
     for (const [id, lane] of this.#lanes) {
       if (present.has(id)) continue;
-      if (namedBy === undefined) this.#end(id, time);
+      if (namedBy === undefined) this.#endLane(id, time);
       else if (lane.newest?.what !== "unknown") lane.push({ from: time, what: "unknown", term: 0 });
     }
   }
@@ -235,7 +239,7 @@ export class Timeline {
     const { currentTerm: term, role, life } = node;
     const known = node.logged?.hasRole === false ? "unknown" : role;
     const what = life.kind === "running" ? known : "down";
-    const lane = getOrInsert(this.#lanes, id, () => new Growing());
+    const lane = getOrInsert(this.#lanes, id, () => new SlidingList());
     const last = lane.newest;
     if (last?.what === what && last.term === term) return;
     lane.push({ from: time, what, term });
@@ -253,7 +257,7 @@ export class Timeline {
   }
 
   /** Shows the node as down from now on, because it was removed or the next test does not have it. */
-  #end(id: NodeId, time: Millis): void {
+  #endLane(id: NodeId, time: Millis): void {
     const lane = this.#lanes.get(id);
     const last = lane?.newest;
     if (last !== undefined && last.what !== "down") {
@@ -261,11 +265,11 @@ export class Timeline {
     }
   }
 
-  #mark(kind: MarkKind, event: TraceEvent, finding: Finding | null = null): void {
+  #addMark(kind: MarkKind, event: TraceEvent, finding: Finding | null = null): void {
     const { time, seq } = event;
     if (kind === "commit" || kind === "submit") {
-      if (time < (this.#lastOf.get(kind) ?? -Infinity) + spacingMillis) return;
-      this.#lastOf.set(kind, time);
+      if (time < (this.#lastMarkTimes.get(kind) ?? -Infinity) + spacingMillis) return;
+      this.#lastMarkTimes.set(kind, time);
     }
     this.#marks.push({ kind, time, seq: seq + 1, event, finding });
     if (this.#marks.items.length > markLimit) this.#marks.forgetFirst(markLimit / 10);
@@ -278,8 +282,8 @@ export class Timeline {
         return "test";
       case "started":
       case "appeared": {
-        const isRestart = this.#born.has(event.node);
-        this.#born.add(event.node);
+        const isRestart = this.#startedNodes.has(event.node);
+        this.#startedNodes.add(event.node);
         return isRestart ? "restart" : undefined;
       }
       case "crashed":
@@ -329,6 +333,6 @@ function markOfFact(fact: LoggedFact): MarkKind | undefined {
 }
 
 /** The number of items that had ended by `time`. Each item ends when the next one begins. */
-function endedBy({ items }: Growing<{ readonly from: Millis }>, time: Millis): number {
+function countEndedBy({ items }: SlidingList<{ readonly from: Millis }>, time: Millis): number {
   return items.findLastIndex(({ from }) => from <= time);
 }

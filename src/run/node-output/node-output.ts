@@ -22,15 +22,15 @@ import {
 import { formatNodeOutputLine, type NodeOutputLine, type OutputLineCategory } from "./line.ts";
 import { NodeReplacementTracker } from "./node-replacement-tracker.ts";
 import {
-  outputFailureText,
+  entrySpanText,
   logStartText,
+  outputFailureText,
   outputNoticeText,
   replacedText,
-  span,
 } from "./sentences.ts";
 
 /** The term and the role of a node before the first event of its output. */
-export interface OutputStart {
+export interface InitialOutputState {
   readonly term: Term;
   readonly role: Role["kind"];
   /** The cluster at that time. Without it, the node reports no replaced commands until it starts again. */
@@ -61,7 +61,7 @@ export class NodeOutput {
   constructor(
     self: NodeId,
     members: readonly Member[],
-    { term, role, moment }: OutputStart = { term: 0, role: "follower" },
+    { term, role, moment }: InitialOutputState = { term: 0, role: "follower" },
   ) {
     this.#self = self;
     this.#replacements = new NodeReplacementTracker(self, moment);
@@ -71,7 +71,7 @@ export class NodeOutput {
   }
 
   /** Adds a node that joined the cluster after this node output began. */
-  know(member: Member): void {
+  addMember(member: Member): void {
     this.#members.set(member.id, member);
   }
 
@@ -152,7 +152,7 @@ export class NodeOutput {
       case "truncated":
         return [`deletes entry ${event.from} and all that follow it`];
       case "appended":
-        return [`stores ${span(event.first, event.entries.length)}`];
+        return [`stores ${entrySpanText(event.first, event.entries.length)}`];
       case "committed":
         return [`commit index is now ${event.index}`];
       case "requested":
@@ -238,7 +238,7 @@ export class NodeOutput {
       case "superseded":
         return `not written: ${this.#takeWriteName(id)}; another leader's entry ${answer.index} was committed instead`;
       case "notLeader":
-        return `not written: ${this.#takeWriteName(id)}; ${this.#hint(answer.leaderId)}`;
+        return `not written: ${this.#takeWriteName(id)}; ${this.#leaderHint(answer.leaderId)}`;
       case "sessionExpired":
         return `not written: ${this.#takeWriteName(id)}; the client's session has expired`;
       case "busy":
@@ -250,7 +250,7 @@ export class NodeOutput {
           ? `done writing ${this.#takeWriteName(id)}`
           : `done reading ${this.#takeReadName(id)}`;
       case "readRefused":
-        return `not read: ${this.#takeReadName(id)}; ${this.#hint(answer.leaderId)}`;
+        return `not read: ${this.#takeReadName(id)}; ${this.#leaderHint(answer.leaderId)}`;
       default:
         return unreachable(answer);
     }
@@ -347,7 +347,7 @@ export class NodeOutput {
         const last = prevLogIndex + entries.length;
         if (entries.length === 0 || last <= (this.#reportedUpTo.get(message.to) ?? 0)) return [];
         this.#reportedUpTo.set(message.to, last);
-        return [`sends ${peer} ${span(prevLogIndex + 1, entries.length)}`];
+        return [`sends ${peer} ${entrySpanText(prevLogIndex + 1, entries.length)}`];
       }
       case "AppendEntriesReply":
         return message.outcome.success
@@ -367,7 +367,7 @@ export class NodeOutput {
   }
 
   /** Where a node sends the client that it refuses. */
-  #hint(leader: NodeId | null): string {
+  #leaderHint(leader: NodeId | null): string {
     return leader === null ? "the node names no leader" : `the leader is ${this.#address(leader)}`;
   }
 

@@ -3,7 +3,7 @@ import { unreachable } from "../../raft/index.ts";
 import type { Failure, Notice, Replacement } from "../../trace/index.ts";
 
 /** `entry 4`, `entries 4 to 6`. */
-export function span(first: number, count: number): string {
+export function entrySpanText(first: number, count: number): string {
   return count === 1 ? `entry ${first}` : `entries ${first} to ${first + count - 1}`;
 }
 

@@ -1,1 +1,1 @@
-export { inThread, sourceJob } from "./in-thread.ts";
+export { createSourceJob, createThreadedSource } from "./threaded-source.ts";

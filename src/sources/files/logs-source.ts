@@ -1,5 +1,5 @@
 import { observedEventKinds } from "../../rules/checks/index.ts";
-import { feedEvents, inSteps, type RunSource } from "../../run/index.ts";
+import { feedEvents, runWithPauses, type RunSource } from "../../run/index.ts";
 import type { LabLog, LineForm } from "../logs/index.ts";
 import { runIn, type LoggedRun } from "./logged-run.ts";
 import { LabFolder } from "./lab-folder.ts";
@@ -30,9 +30,9 @@ export function logsSource({ name, logs, forms, logFiles }: LogsTask): RunSource
       folder.forms = forms;
       for (const log of logs) {
         if ("statements" in log) folder.put(log);
-        else await inSteps(folder.setInSteps(log.name, log.text, "labLog"), into, signal);
+        else await runWithPauses(folder.setInSteps(log.name, log.text, "labLog"), into, signal);
       }
-      const logged = await inSteps(runIn(folder), into, signal);
+      const logged = await runWithPauses(runIn(folder), into, signal);
       into.describe({ logSummary: logged.logSummary });
       await feedEvents(logged.events, into, signal);
       for (const finding of logged.findings) into.note(finding);

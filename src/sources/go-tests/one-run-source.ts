@@ -1,6 +1,6 @@
 import { observedEventKinds } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
-import type { RunInput, RunSource } from "../../run/index.ts";
+import type { RunSink, RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./running/builds.ts";
 import { recordTests } from "./recording/record-tests.ts";
@@ -47,13 +47,13 @@ export function recordingDescription(group: string | undefined): RunSource["desc
 
 /** Passes events on, and keeps the name of the test and the tester's complaint in the description. */
 export class DescribingInput {
-  readonly #into: RunInput;
+  readonly #into: RunSink;
   readonly #seed: { readonly seed?: string };
   readonly #names: readonly string[] | undefined;
   #complaint: { readonly complaint?: string } = {};
 
   /** Without `names`, any name is a title. */
-  constructor(into: RunInput, names: readonly string[] | undefined, seed?: CompleteSeed) {
+  constructor(into: RunSink, names: readonly string[] | undefined, seed?: CompleteSeed) {
     this.#into = into;
     this.#seed = seed === undefined ? {} : { seed: seedText(seed) };
     this.#names = names;

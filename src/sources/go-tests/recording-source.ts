@@ -1,6 +1,6 @@
 import { exportedFinding, type Diagnosis, type ExportedFinding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
-import { feedEvents, type RunInput, type RunSource } from "../../run/index.ts";
+import { feedEvents, type RunSink, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { Builds } from "./running/builds.ts";
 import { DescribingInput, oneRunSource, recordingDescription } from "./one-run-source.ts";
@@ -76,7 +76,7 @@ export function recordingSource(
 async function inRealTime(
   { folder, go, group, isRace = false, run, repeat, keep, names }: RecordingTask,
   onMessage: MessageListener,
-  into: RunInput,
+  into: RunSink,
   signal: AbortSignal,
 ): Promise<TestsResult | undefined> {
   // The marks of `-v` show to which test a line of the output belongs.
@@ -96,7 +96,7 @@ async function inVirtualTime(
   task: RecordingTask,
   aim: VirtualTask["aim"],
   onMessage: MessageListener,
-  into: RunInput,
+  into: RunSink,
   signal: AbortSignal,
 ): Promise<TestsResult | undefined> {
   const { folder, go, group, isRace = false, run, search } = task;
@@ -135,7 +135,7 @@ async function untilFailure(
   options: RecordOptions & { readonly signal: AbortSignal },
   { times, millis, atOnce, keep, names }: Repeat & Pick<RecordingTask, "keep" | "names">,
   onMessage: MessageListener,
-  into: RunInput,
+  into: RunSink,
 ): Promise<TestsResult | undefined> {
   const failing = new AbortController();
   const signal = AbortSignal.any([options.signal, failing.signal]);
@@ -193,7 +193,7 @@ async function recordRound(
 async function feedRound(
   round: Round,
   names: readonly string[],
-  into: RunInput,
+  into: RunSink,
   signal: AbortSignal,
 ): Promise<void> {
   const { events, ...beginning } = round.events.excerpt([]);

@@ -1,6 +1,6 @@
 import { shortTestName } from "../../rules/lab-check/index.ts";
 import { isHeartbeatExcess } from "../../rules/observed/index.ts";
-import type { RunInput, RunSource } from "../../run/index.ts";
+import type { RunSink, RunSource } from "../../run/index.ts";
 import { Builds } from "./running/builds.ts";
 import { goEnvironment } from "./running/go-environment.ts";
 import { labIn } from "./lab/lab.ts";
@@ -100,12 +100,12 @@ class VirtualRun {
   readonly #task: VirtualTask;
   readonly #options: RecordOptions & { readonly signal: AbortSignal };
   readonly #builds: Builds;
-  readonly #into: RunInput;
+  readonly #into: RunSink;
   readonly #notices: VirtualNotice[] = [];
   #seed: CompleteSeed | null = null;
   #count: SearchCount | null = null;
 
-  constructor(task: VirtualTask, builds: Builds, into: RunInput, signal: AbortSignal) {
+  constructor(task: VirtualTask, builds: Builds, into: RunSink, signal: AbortSignal) {
     const { aim, onMessage, onTried: _, ...options } = task;
     const seed = aim.kind === "seed" ? aim.seed : undefined;
     [this.#task, this.#builds, this.#into] = [task, builds, into];

@@ -257,7 +257,7 @@ export class LiveCluster implements Cluster {
     const file = new AppendFile(path, (error) =>
       this.#options.fileFailed(member.id, basename(path), error),
     );
-    for (const other of this.#nodeOutputs.values()) other.nodeOutput.know(member);
+    for (const other of this.#nodeOutputs.values()) other.nodeOutput.addMember(member);
     this.#nodeOutputs.set(member.id, { nodeOutput, file });
   }
 

@@ -1,5 +1,5 @@
 import type { Listener } from "../../cluster/index.ts";
-import { stopped, type RunSource } from "../../run/index.ts";
+import { untilAborted, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 import { openCluster, type OpenOptions } from "./open-cluster.ts";
@@ -24,7 +24,7 @@ export async function openLiveSource(options: Omit<OpenOptions, "listener">): Pr
       try {
         listener = (event) => into.take(event);
         for (const event of early.splice(0)) listener(event);
-        await stopped(signal);
+        await untilAborted(signal);
       } finally {
         await cluster.close();
       }

@@ -3,7 +3,7 @@ import type { NodeId } from "../../raft/index.ts";
 import type { OwnNodesProgress } from "../../rules/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
 import type { Coverage } from "../../rules/observed/index.ts";
-import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
+import type { ActionOutcome, RunControl, RunSource } from "../../run/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import type { MessageGuess } from "./reading/index.ts";
 import type { ClientApiSummary, ClientOperation, ClientOutcome, OperationName } from "./wire.ts";
@@ -18,7 +18,7 @@ export interface OwnNodesSource extends RunSource<OwnNodesResult> {
   readonly control: OwnNodesControl;
 }
 
-export interface OwnNodesControl extends Control {
+export interface OwnNodesControl extends RunControl {
   readonly members: readonly Member[];
   /** What clients can ask. Empty if their protocol is unknown. It may shrink while `isLearningClient`. */
   readonly operations: readonly OperationName[];

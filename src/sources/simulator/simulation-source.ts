@@ -1,5 +1,5 @@
 import type { Action, Listener } from "../../cluster/index.ts";
-import { stopped, type RunSource } from "../../run/index.ts";
+import { untilAborted, type RunSource } from "../../run/index.ts";
 import type { Recipe } from "./recipe.ts";
 import { SimulatedCluster, type RealTime } from "./simulated-cluster.ts";
 
@@ -43,7 +43,7 @@ export function simulationSource(
       listener = (event) => into.take(event);
       first.forEach((action, at) => cluster.act(`first ${at}`, action));
       cluster.start(hasBegun);
-      await stopped(signal);
+      await untilAborted(signal);
       cluster.close();
     },
   };

@@ -1,4 +1,4 @@
-import { clusterCommit, type Moment } from "../../run/history/index.ts";
+import { maxCommitIndex, type Moment } from "../../run/history/index.ts";
 import {
   lastIndex,
   membersIn,
@@ -226,7 +226,7 @@ export function logsCaption(moment: Moment, commit: KnownCommit, format: FormatC
       : commitTexts(commit, format);
   // The picture shows what the nodes know.
   const forgotten =
-    commit.index > clusterCommit(moment)
+    commit.index > maxCommitIndex(moment)
       ? [t("After their start, the nodes must learn this again.")]
       : [];
   return [...texts, ...(commit.known === "notAtAll" ? [] : [...committed, ...forgotten])].join(" ");

@@ -1,4 +1,4 @@
-import { ballotsOf, outageIn, type HistoryMoment } from "../../run/history/index.ts";
+import { ballotsOf, findFirstOutage, type HistoryMoment } from "../../run/history/index.ts";
 import { invariant, type NodeId } from "../../raft/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
 import type { Section } from "./model.ts";
@@ -13,7 +13,7 @@ export function outageSection(telling: Telling): Section {
   const { t, nameOf } = format;
   const heading = t("No majority, no leader");
   const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
-  const outage = outageIn(histories);
+  const outage = findFirstOutage(histories);
   if (outage === undefined) return { heading, blocks: [] };
   const { node, attempts, recovery } = outage;
   const last = toPartMoment(outage.lastAttempt, details);

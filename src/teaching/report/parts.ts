@@ -1,6 +1,6 @@
 import type { Member } from "../../cluster/index.ts";
 import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../raft/index.ts";
-import { clusterCommit, type History } from "../../run/history/index.ts";
+import { maxCommitIndex, type History } from "../../run/history/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { timeText, type Translate } from "../../views/wording/index.ts";
 
@@ -106,7 +106,7 @@ export interface KnownCommit {
 /** The nodes of a cluster that was started again know no commit until they have a leader. The earlier parts show it. */
 export function commitAt({ part, seq }: PartMoment): KnownCommit {
   const { history, committedBefore, gaps } = part;
-  const own = clusterCommit(history.moment(seq));
+  const own = maxCommitIndex(history.moment(seq));
   const index = Math.max(own, committedBefore);
   if (history.isObserved) return { index, known: "notAtAll" };
   const mayBeMore = gaps > 0 && (own === 0 || own < committedBefore);

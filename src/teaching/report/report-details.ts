@@ -1,4 +1,4 @@
-import type { Chapter, History } from "../../run/history/index.ts";
+import type { History, TestSpan } from "../../run/history/index.ts";
 import {
   invariant,
   majorityOf,
@@ -80,7 +80,7 @@ export interface ReportDetails extends Pick<ReportedPart, "history" | "from" | "
   /** The number of gaps: before the first part, between the parts, and after the last one. */
   readonly gaps: number;
   /** If the run is a recording of tests, the one test that the report is about; undefined for other runs. */
-  readonly test: Chapter | undefined;
+  readonly test: TestSpan | undefined;
   /** In order of their terms. If a node leads already when the history begins, its term comes first. */
   readonly elections: readonly Election[];
   readonly attempts: readonly OtherElection[];
@@ -132,7 +132,7 @@ export function collectReportDetails(runs: readonly RunPart[], lacksEnd: boolean
 /**
  * Chooses the test with the first certain finding, or else the first test that failed, or else the last test.
  */
-function testToReport({ timeline, findings, start }: History): Chapter | undefined {
+function testToReport({ timeline, findings, start }: History): TestSpan | undefined {
   const kept = timeline.chapters.filter(({ end }) => end === null || end.seq > start.seq);
   const known = findings.filter(({ at }) => at.seq >= start.seq);
   const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);

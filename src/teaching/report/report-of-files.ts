@@ -1,5 +1,5 @@
 import type { Member } from "../../cluster/index.ts";
-import { clusterCommit } from "../../run/history/index.ts";
+import { maxCommitIndex } from "../../run/history/index.ts";
 import { causesIn, isSerious, type FolderView, type LabFolder } from "../../sources/files/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
@@ -103,7 +103,7 @@ function entriesBlocks(lab: LabFolder, figures: Figures, format: FormatContext):
   if (lab.logs().length === 0) return [];
   const { history } = figures;
   const seq = history.count;
-  const commit = { index: clusterCommit(history.moment(seq)), known: "partly" } as const;
+  const commit = { index: maxCommitIndex(history.moment(seq)), known: "partly" } as const;
   const caption = logsCaption(history.moment(seq), commit, format);
   return [
     figures.draw({ kind: "logs", seq, caption }),

@@ -1,4 +1,4 @@
-import { feedEvents, inSteps, type RunSource } from "../../run/index.ts";
+import { feedEvents, runWithPauses, type RunSource } from "../../run/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { namesOf } from "../../views/wording/sentences/index.ts";
 import { paperBeats } from "./paper-beats.ts";
@@ -12,7 +12,7 @@ export function paperTourSource(t: Translate, hasRealCluster: boolean): RunSourc
   return {
     description: { about: null, recorded: "everything" },
     async feed(into, signal) {
-      const recorded = await inSteps(recordTour(), into, signal);
+      const recorded = await runWithPauses(recordTour(), into, signal);
       const { events, members, seed } = recorded;
       const beats = paperBeats(recorded, namesOf(members), t, hasRealCluster);
       into.describe({ about: { kind: "simulation", recipe: { seed } }, beats });

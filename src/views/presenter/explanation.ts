@@ -1,6 +1,6 @@
 import { shortened, type Member } from "../../cluster/index.ts";
 import { detailsOf, type Cause, type Diagnosis, type Finding } from "../../rules/index.ts";
-import type { Chapter, History } from "../../run/history/index.ts";
+import type { History, TestSpan } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import {
   causeHeading,
@@ -75,7 +75,7 @@ export function explanationOf(explained: ExplainedMoment, t: FormatContext["t"])
 interface Matter {
   readonly finding: Finding | undefined;
   /** The test in which it happened; undefined if the run was no test, or if its start was not kept. */
-  readonly test: Chapter | undefined;
+  readonly test: TestSpan | undefined;
   readonly verdict: Extract<TraceEvent, { readonly kind: "testEnded" }> | undefined;
   /** The moment after the event that is explained. */
   readonly seq: number;
@@ -167,7 +167,7 @@ function listOf(items: readonly string[]): readonly string[] {
   return items.length === 0 ? [] : [items.map((item) => `- ${escapeInline(item)}`).join("\n")];
 }
 
-function verdictOf(test: Chapter | undefined, history: History): Matter["verdict"] {
+function verdictOf(test: TestSpan | undefined, history: History): Matter["verdict"] {
   const { count } = history;
   const event =
     test === undefined

@@ -1,7 +1,7 @@
 // The jobs of thread.test.ts.
 import { getHeapStatistics } from "node:v8";
 import { serveJobs, type ThreadChannel } from "../../../src/platform/node/index.ts";
-import { stopped } from "../../../src/run/index.ts";
+import { untilAborted } from "../../../src/run/index.ts";
 
 /** Sends numbers as fast as it may. `ahead[0]` counts those that it has sent. */
 async function count(
@@ -18,7 +18,7 @@ async function count(
 
 async function cleanUp(_: null, link: ThreadChannel<string>): Promise<never> {
   link.send("working");
-  await stopped(link.signal);
+  await untilAborted(link.signal);
   link.send("cleaned up");
   throw new Error("stopped");
 }

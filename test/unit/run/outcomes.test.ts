@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Outcomes } from "../../../src/run/outcomes.ts";
+import { OutcomeWaiter } from "../../../src/run/outcomes.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../src/trace/index.ts";
 
 const never = new AbortController().signal;
@@ -15,7 +15,7 @@ function inCluster(happening: ClusterHappening): TraceEvent {
 }
 
 test("the response to a submission is its outcome, with the node that gave it", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const outcome = outcomes.of("a1", never);
   outcomes.take(at("n2", { kind: "requested", requests: [{ id: "a1", command: "{}" }] }));
   const answer = { kind: "committed", index: 5, term: 3 } as const;
@@ -24,7 +24,7 @@ test("the response to a submission is its outcome, with the node that gave it", 
 });
 
 test("each wait gets the outcome of its own action only", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const [first, second] = [outcomes.of("a1", never), outcomes.of("a2", never)];
   outcomes.take(inCluster({ kind: "refused", action: "a2", reason: { kind: "noLeader" } }));
   outcomes.take(inCluster({ kind: "paused", action: "a1" }));
@@ -33,7 +33,7 @@ test("each wait gets the outcome of its own action only", async () => {
 });
 
 test("a crash and a start are done when the event carries the action", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const crash = outcomes.of("a1", never);
   outcomes.take(at("n1", { kind: "crashed", unsaved: 0, action: null }));
   outcomes.take(at("n2", { kind: "crashed", unsaved: 1, action: "a1" }));
@@ -41,7 +41,7 @@ test("a crash and a start are done when the event carries the action", async () 
 });
 
 test("a node that cannot be restarted says why", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const restart = outcomes.of("a1", never);
   const failure = { kind: "missingWal", file: "127.0.0.1_8000.wal" } as const;
   outcomes.take(at("n1", { kind: "failed", failure, action: "a1" }));
@@ -49,14 +49,14 @@ test("a node that cannot be restarted says why", async () => {
 });
 
 test("a submission whose node stopped is left unanswered", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const outcome = outcomes.of("a1", never);
   outcomes.take(at("n3", { kind: "unanswered", action: "a1" }));
   assert.deepEqual(await outcome, { kind: "unanswered", node: "n3" });
 });
 
 test("a wait ends with its signal, and what comes later is nobody's", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const cancelling = new AbortController();
   const outcome = outcomes.of("a1", cancelling.signal);
   cancelling.abort();
@@ -66,7 +66,7 @@ test("a wait ends with its signal, and what comes later is nobody's", async () =
 });
 
 test("when the cluster is stopped, everyone who waits is told so", async () => {
-  const outcomes = new Outcomes();
+  const outcomes = new OutcomeWaiter();
   const waits = [outcomes.of("a1", never), outcomes.of("a2", never)];
   outcomes.end();
   const stopped = { kind: "stopped" };

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Packer, Unpacker } from "../../../src/run/packed-events.ts";
+import { EventPacker, EventUnpacker } from "../../../src/run/packed-events.ts";
 import { paperTiming, type Entry } from "../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
@@ -11,7 +11,7 @@ import { longTest } from "../../support/long-test.ts";
  * the packs.
  */
 function handedOver(events: readonly TraceEvent[], size: number) {
-  const [packer, unpacker] = [new Packer(), new Unpacker()];
+  const [packer, unpacker] = [new EventPacker(), new EventUnpacker()];
   const [got, sent]: [TraceEvent[], Entry[]] = [[], []];
   for (let at = 0; at < events.length; at += size) {
     for (const event of events.slice(at, at + size)) packer.add(event);

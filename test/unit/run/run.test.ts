@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { observedEventKinds } from "../../../src/rules/checks/index.ts";
 import { citeRule } from "../../../src/rules/index.ts";
 import { excerptOf } from "../../../src/run/history/index.ts";
-import { feedEvents, Run, stopped, type RunSource } from "../../../src/run/index.ts";
+import { feedEvents, Run, untilAborted, type RunSource } from "../../../src/run/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { sessionOptionsOf } from "../../../src/views/presenter/index.ts";
@@ -76,7 +76,7 @@ test("an action that has not ended when its run ends is answered as stopped", as
     act: (_id: string, action: unknown) => void asked.push(action),
     readTime: () => 0,
   };
-  const run = runOf({ control, feed: (_into, signal) => stopped(signal) });
+  const run = runOf({ control, feed: (_into, signal) => untilAborted(signal) });
   const stopping = new AbortController();
   const ended = run.start(stopping.signal);
   const outcome = run.perform({ kind: "pause" }, never);

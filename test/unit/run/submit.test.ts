@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ActionOutcome } from "../../../src/run/outcomes.ts";
-import { submit, type Submission, type Submitted } from "../../../src/run/submit.ts";
+import { submit, type SubmitRequest, type SubmitResult } from "../../../src/run/submit.ts";
 import { RunWatcher } from "../../../src/run/run-watcher.ts";
 import { ClientSessions } from "../../../src/cluster/index.ts";
 import { emptyLog, paperTiming, type NodeId } from "../../../src/raft/index.ts";
@@ -29,7 +29,7 @@ function cluster(...outcomes: (ActionOutcome | "silence")[]) {
     happen(node, { kind: "termChanged", term });
     happen(node, { kind: "roleChanged", role: "leader", term });
   };
-  const give = (submission: Partial<Submission>): Promise<Submitted> =>
+  const give = (submission: Partial<SubmitRequest>): Promise<SubmitResult> =>
     submit(
       {
         watch,

@@ -12,7 +12,7 @@ import {
 import { caseCount } from "../../support/case-count.ts";
 import { longTest } from "../../support/long-test.ts";
 import { virtualRun } from "../../support/virtual-run.ts";
-import { grown, historyOf, runOf } from "../run/history/runs.ts";
+import { historyOf, runWithMembershipChanges, simulateRun } from "../run/history/runs.ts";
 
 // A trace may begin with any moment. Read back, the moment must be the same.
 
@@ -46,7 +46,7 @@ function plain(moment: Moment): Moment {
 
 longTest("a trace that begins with any moment of a stormy run is read back as it was", () => {
   for (let seed = 0; seed < caseCount(40); seed++) {
-    const { events } = runOf(seed, 30, true);
+    const { events } = simulateRun(seed, 30, true);
     const history = historyOf(events);
     const random = new RandomGenerator(seed);
     for (let i = 0; i < 4; i++) {
@@ -59,7 +59,7 @@ longTest("a trace that begins with any moment of a stormy run is read back as it
 });
 
 longTest("so is one of a cluster whose members change", () => {
-  const { events } = grown();
+  const { events } = runWithMembershipChanges();
   const history = historyOf(events);
   for (let seq = 1; seq <= events.length; seq += Math.ceil(events.length / caseCount(200))) {
     const from = history.moment(seq);
@@ -74,7 +74,7 @@ test("so is one of a test in virtual time, with the variables of its nodes", () 
 });
 
 test("the logs of all nodes take little more room than one", () => {
-  const { events } = runOf(3, 200);
+  const { events } = simulateRun(3, 200);
   const { view } = historyOf(events).moment(events.length);
   const entries = written(historyOf(events).moment(events.length), []).flatMap(
     (line) => line.match(/"command":/g) ?? [],
@@ -85,7 +85,7 @@ test("the logs of all nodes take little more room than one", () => {
 });
 
 test("a moment without one of its lines is no moment, or one that says so", () => {
-  const { events } = runOf(5, 30);
+  const { events } = simulateRun(5, 30);
   const lines = written(historyOf(events).moment(events.length), []);
   for (const [at, line] of lines.entries()) {
     if (!line.includes('"record":"log"')) continue;

@@ -1,4 +1,4 @@
-import { Run, type RunInput, type RunSource } from "../../../run/index.ts";
+import { Run, type RunSink, type RunSource } from "../../../run/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RecordArguments } from "./record-arguments.ts";
@@ -28,6 +28,6 @@ export async function runRecordingSource<Result>(
   return { result, chapters, run };
 }
 
-function discardingInput(take: RunInput["take"]): RunInput {
+function discardingInput(take: RunSink["take"]): RunSink {
   return { take, begin() {}, note() {}, describe() {}, rest: () => undefined };
 }

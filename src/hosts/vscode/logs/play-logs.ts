@@ -9,7 +9,7 @@ import {
   type TextDocument,
 } from "vscode";
 import { textOfBytes } from "../../../cluster/index.ts";
-import { momentWorthSeeing } from "../../../run/history/index.ts";
+import { firstMomentToShow } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
 import { formatDetectionBytes, isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
@@ -64,7 +64,7 @@ export async function playLogs(
   const isInFront = uri.toString() === activeFileUri()?.toString();
   if (isInFront && !panel.isOpen) panel.show(ViewColumn.Beside);
   panel.showOtherRun(run);
-  panel.session?.seek(momentWorthSeeing(run.history));
+  panel.session?.seek(firstMomentToShow(run.history));
   const uris = new Map(logs.map((log) => [log.name, log.uri]));
   PanelLogLineSynchronizer.follow(panel, run, logged, uris);
   panel.refresh();

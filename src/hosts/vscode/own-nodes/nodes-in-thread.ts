@@ -3,8 +3,8 @@ import type { HostedCluster } from "../../../commands/index.ts";
 import type { ThreadSpec } from "../../../platform/node/index.ts";
 import { unreachable, type Millis } from "../../../raft/index.ts";
 import type { Finding, OwnNodesSummary } from "../../../rules/index.ts";
-import type { Description, RunInput, RunSource } from "../../../run/index.ts";
-import { inThread } from "../../../run/node/index.ts";
+import type { RunDescription, RunSink, RunSource } from "../../../run/index.ts";
+import { createThreadedSource } from "../../../run/node/index.ts";
 import type {
   OwnNodesResult,
   OwnNodesWarning,
@@ -47,11 +47,11 @@ export class NodesInThread implements RunSource, HostedCluster {
   readonly #listener: NodesListener;
   readonly #stopping = new AbortController();
   readonly #subscribers = new Set<Listener>();
-  #description: Description = { about: null, recorded: new Set() };
+  #description: RunDescription = { about: null, recorded: new Set() };
   #members: readonly Member[] = [];
-  #into: RunInput | undefined;
+  #into: RunSink | undefined;
   /** What the thread has made before the run began. */
-  readonly #early: ((into: RunInput) => void)[] = [];
+  readonly #early: ((into: RunSink) => void)[] = [];
   #send: (request: OwnNodesRequest) => void = () => {};
   #time: Millis = 0;
   #hasStarted: () => void = () => {};
@@ -91,7 +91,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     return nodes;
   }
 
-  get description(): Description {
+  get description(): RunDescription {
     return this.#description;
   }
 
@@ -112,7 +112,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     return this.#series !== undefined;
   }
 
-  async feed(into: RunInput, signal: AbortSignal): Promise<void> {
+  async feed(into: RunSink, signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.#stopping.abort());
     if (signal.aborted) this.#stopping.abort();
     this.#into = into;
@@ -159,12 +159,12 @@ export class NodesInThread implements RunSource, HostedCluster {
   }
 
   async #work(thread: ThreadSpec, task: OwnNodesTask): Promise<NodesFailure | null> {
-    const source = inThread<OwnNodesMessage, NodesFailure | null>(thread, task, {
+    const source = createThreadedSource<OwnNodesMessage, NodesFailure | null>(thread, task, {
       onMessage: (message) => this.#onMessage(message),
       connect: (send) => void (this.#send = send),
       stopTimeoutMillis,
     });
-    const input: RunInput = {
+    const input: RunSink = {
       begin: ({ members }) => void (this.#members = members),
       describe: (change) => this.#describe(change),
       note: (finding) => {
@@ -242,12 +242,12 @@ export class NodesInThread implements RunSource, HostedCluster {
     if (warnings.length <= maxWarnings) this.#describe({ warnings });
   }
 
-  #describe(change: Partial<Description>): void {
+  #describe(change: Partial<RunDescription>): void {
     this.#description = { ...this.#description, ...change };
     this.#pass((into) => into.describe(change));
   }
 
-  #pass(call: (into: RunInput) => void): void {
+  #pass(call: (into: RunSink) => void): void {
     if (this.#into === undefined) this.#early.push(call);
     else call(this.#into);
   }

@@ -1,7 +1,7 @@
 import type { Action } from "../../../cluster/index.ts";
 import { unreachable, type Millis } from "../../../raft/index.ts";
-import type { Description, RunSource } from "../../../run/index.ts";
-import { sourceJob } from "../../../run/node/index.ts";
+import type { RunDescription, RunSource } from "../../../run/index.ts";
+import { createSourceJob } from "../../../run/node/index.ts";
 import {
   openOwnNodes,
   runSeries,
@@ -40,7 +40,7 @@ const timeMillis = 100;
 const guessMillis = 500;
 
 /** Runs a student's own nodes and their router. Its result is null, or why the nodes could not start. */
-export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure | null>(
+export const ownNodesJob = createSourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure | null>(
   async ({ setup, name, seed }, send, link) => {
     const onWarning = (warning: OwnNodesWarning) => send({ kind: "warning", warning });
     const onFolder = (folder: string) => send({ kind: "folder", folder });
@@ -100,7 +100,7 @@ function handlingRequests(
 }
 
 /** Without their counts, which would make the panel draw its head again and again. */
-function guessesOf(control: OwnNodesControl): NonNullable<Description["guesses"]> {
+function guessesOf(control: OwnNodesControl): NonNullable<RunDescription["guesses"]> {
   return control.guesses().map(({ name, kind, isCorrected }) => ({ name, kind, isCorrected }));
 }
 

@@ -1,8 +1,8 @@
 import { l10n, type TestRun } from "vscode";
 import type { Finding } from "../../../rules/index.ts";
-import { momentWorthSeeing } from "../../../run/history/index.ts";
+import { firstMomentToShow } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import { inThread } from "../../../run/node/index.ts";
+import { createThreadedSource } from "../../../run/node/index.ts";
 import {
   seedText,
   type RecordingMessage,
@@ -65,7 +65,7 @@ export async function record(
   const report = await TestExplorerReporter.of(testRun, tests, isPlain(config));
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
-  const source = inThread<RecordingMessage, TestsResult | undefined>(
+  const source = createThreadedSource<RecordingMessage, TestsResult | undefined>(
     threadFor("recording", extension),
     {
       folder: tests[0].lab.folder,
@@ -167,7 +167,7 @@ class Show {
     const isFollowed = panel.otherRun === this.#run && panel.session?.isPast === false;
     if (isFollowed && exitCode !== null) {
       const { history, description } = this.#run;
-      panel.session?.seek(momentWorthSeeing(history, description.diagnoses));
+      panel.session?.seek(firstMomentToShow(history, description.diagnoses));
     }
     this.#refreshing.schedule();
   }

@@ -1,4 +1,4 @@
-import { sourceJob } from "../../../run/node/index.ts";
+import { createSourceJob } from "../../../run/node/index.ts";
 import { recordingSource } from "../../../sources/go-tests/index.ts";
 
-export const recordingJob = sourceJob(recordingSource);
+export const recordingJob = createSourceJob(recordingSource);

@@ -1,4 +1,4 @@
-import { sourceJob } from "../../../run/node/index.ts";
+import { createSourceJob } from "../../../run/node/index.ts";
 import { scenarioSource } from "../../../sources/scenario/index.ts";
 
-export const scenarioJob = sourceJob(scenarioSource);
+export const scenarioJob = createSourceJob(scenarioSource);

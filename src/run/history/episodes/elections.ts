@@ -1,10 +1,10 @@
 import { isQuorum, lastIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import type { ClusterView, EventOf, NodeView, TraceEvent } from "../../../trace/index.ts";
-import { lacksMajority } from "../circumstances.ts";
-import { canRoundTrip, canRoundTripToQuorum } from "../reach.ts";
+import { lacksMajority } from "../event-annotations.ts";
+import { canRoundTrip, canRoundTripToQuorum } from "../reachability.ts";
 import {
-  groupFrom,
-  including,
+  createEventGroup,
+  withEventAdded,
   type ElectionObstacle,
   type ElectionSeries,
   type Episode,
@@ -15,7 +15,7 @@ import {
 const maxElections = 12;
 
 /** A candidacy continues the newest series, unless something other than a submit has happened since. */
-export function afterCandidacy(
+export function episodesAfterCandidacy(
   episodes: readonly Episode[],
   event: EventOf<"roleChanged">,
 ): readonly Episode[] {
@@ -24,12 +24,12 @@ export function afterCandidacy(
   const latest = episodes[at];
   if (latest !== undefined && electionsIn(latest).some((each) => each.term === term)) {
     return withElection(episodes, term, null, (election) => ({
-      ...including(election, event),
+      ...withEventAdded(election, event),
       candidates: [...election.candidates, node],
     }));
   }
   const election = electionFrom(event);
-  if (latest?.kind === "elections") return episodes.with(at, extended(latest, election));
+  if (latest?.kind === "elections") return episodes.with(at, appendElection(latest, election));
   const { seq, time } = election;
   return [
     ...episodes,
@@ -37,7 +37,7 @@ export function afterCandidacy(
   ];
 }
 
-export function afterVote(
+export function episodesAfterVote(
   episodes: readonly Episode[],
   event: EventOf<"voted">,
   view: ClusterView,
@@ -45,7 +45,7 @@ export function afterVote(
   return withElection(episodes, event.term, event.candidate, (election) => {
     const votes = new Map(election.votes).set(event.node, event.candidate);
     return {
-      ...including(election, event),
+      ...withEventAdded(election, event),
       votes,
       obstacle: electionObstacle({ ...election, votes }, view),
     };
@@ -53,24 +53,26 @@ export function afterVote(
 }
 
 /** Adds an event that decides nothing, such as a request for a vote. */
-export function afterElectionEvent(
+export function episodesAfterElectionEvent(
   episodes: readonly Episode[],
   event: TraceEvent,
   term: Term,
   candidate: NodeId | null,
 ): readonly Episode[] {
-  return withElection(episodes, term, candidate, (election) => including(election, event));
+  return withElection(episodes, term, candidate, (election) => withEventAdded(election, event));
 }
 
 /** The election leaves its series, and becomes an episode of its own. */
-export function afterWin(
+export function episodesAfterWin(
   episodes: readonly Episode[],
   event: EventOf<"roleChanged">,
   { id, log }: NodeView,
 ): readonly Episode[] {
-  const election = episodes.flatMap(electionsIn).findLast((each) => isOf(each, event.term, id));
+  const election = episodes
+    .flatMap(electionsIn)
+    .findLast((each) => matchesElection(each, event.term, id));
   const won: Episode = {
-    ...(election === undefined ? electionFrom(event) : including(election, event)),
+    ...(election === undefined ? electionFrom(event) : withEventAdded(election, event)),
     kind: "won",
     winner: id,
     index: lastIndex(log) + 1,
@@ -108,7 +110,7 @@ export function electionObstacle(
 
 function electionFrom(event: EventOf<"roleChanged">): TermElection {
   return {
-    ...groupFrom(event),
+    ...createEventGroup(event),
     term: event.term,
     candidates: [event.node],
     votes: new Map(),
@@ -116,7 +118,7 @@ function electionFrom(event: EventOf<"roleChanged">): TermElection {
   };
 }
 
-function extended(series: ElectionSeries, election: TermElection): ElectionSeries {
+function appendElection(series: ElectionSeries, election: TermElection): ElectionSeries {
   const all = [...series.newest, election];
   const dropped = all.slice(0, -maxElections).map(({ obstacle }) => obstacle);
   return {
@@ -133,7 +135,7 @@ function electionsIn(episode: Episode): readonly TermElection[] {
 }
 
 /** The sides of a partition may reach the same term at different times, so the candidate matters too. */
-function isOf(election: TermElection, term: Term, candidate: NodeId | null): boolean {
+function matchesElection(election: TermElection, term: Term, candidate: NodeId | null): boolean {
   return election.term === term && (candidate === null || election.candidates.includes(candidate));
 }
 
@@ -143,7 +145,7 @@ function withElection(
   candidate: NodeId | null,
   change: (election: TermElection) => TermElection,
 ): readonly Episode[] {
-  const isWanted = (election: TermElection) => isOf(election, term, candidate);
+  const isWanted = (election: TermElection) => matchesElection(election, term, candidate);
   const at = episodes.findLastIndex((each) => electionsIn(each).some(isWanted));
   const episode = episodes[at];
   if (episode?.kind === "won") return episodes.with(at, { ...episode, ...change(episode) });

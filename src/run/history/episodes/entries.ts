@@ -12,14 +12,14 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../../trace/index.ts";
-import { canRoundTripToQuorum } from "../reach.ts";
-import { groupFrom, including, type EntriesEpisode, type Episode } from "./episode.ts";
+import { canRoundTripToQuorum } from "../reachability.ts";
+import { createEventGroup, withEventAdded, type EntriesEpisode, type Episode } from "./episode.ts";
 
 /** Entries that follow each other faster than a user can click share an episode. */
 const burstMillis = 50;
 
 /** A leader has appended commands. The event before that is their request. */
-export function afterSubmit(
+export function episodesAfterSubmit(
   episodes: readonly Episode[],
   event: EventOf<"appended">,
 ): readonly Episode[] {
@@ -31,9 +31,9 @@ export function afterSubmit(
   const follows =
     latest?.kind === "entries" && latest.entry.term === entry.term && latest.last + 1 === first;
   if (follows && time - latest.lastTime < burstMillis) {
-    return episodes.with(episodes.length - 1, { ...including(latest, event), ...end });
+    return episodes.with(episodes.length - 1, { ...withEventAdded(latest, event), ...end });
   }
-  const group = { ...groupFrom(event), moments: [seq, seq + 1] };
+  const group = { ...createEventGroup(event), moments: [seq, seq + 1] };
   return [
     ...episodes,
     { ...group, kind: "entries", entry, first, ...end, committed: 0, isSuperseded: false },
@@ -41,21 +41,21 @@ export function afterSubmit(
 }
 
 /** Notes a commit. Index and term identify an entry (§5.3), and terms never decrease along a log. */
-export function afterCommit(
+export function episodesAfterCommit(
   episodes: readonly Episode[],
   { log, commitIndex }: NodeView,
 ): readonly Episode[] {
   return episodes.map((episode) => {
-    if (episode.kind !== "entries" || episode.isSuperseded || uncommittedIn(episode) === 0)
+    if (episode.kind !== "entries" || episode.isSuperseded || countUncommitted(episode) === 0)
       return episode;
-    const held = Math.min(heldIn(log, episode), commitIndex - episode.first + 1);
+    const held = Math.min(countHeldEntries(log, episode), commitIndex - episode.first + 1);
     const isSuperseded = (termAt(log, commitIndex) ?? 0) > episode.entry.term;
     return { ...episode, committed: Math.max(episode.committed, held), isSuperseded };
   });
 }
 
 /** Adds an event to the episodes of the entries that `log` has from one index to another. */
-export function afterLogEvent(
+export function episodesAfterLogEvent(
   episodes: readonly Episode[],
   event: TraceEvent,
   log: Log,
@@ -66,17 +66,17 @@ export function afterLogEvent(
     if (episode.kind === "won") {
       const { index, term } = episode;
       return from <= index && index <= to && termAt(log, index) === term
-        ? including(episode, event)
+        ? withEventAdded(episode, event)
         : episode;
     }
     if (episode.kind !== "entries" || episode.last < from || episode.first > to) return episode;
     return termAt(log, Math.max(from, episode.first)) === episode.entry.term
-      ? including(episode, event)
+      ? withEventAdded(episode, event)
       : episode;
   });
 }
 
-export function uncommittedIn({ first, last, committed }: EntriesEpisode): number {
+export function countUncommitted({ first, last, committed }: EntriesEpisode): number {
   return last - first + 1 - committed;
 }
 
@@ -89,9 +89,12 @@ export interface PendingEntries {
   readonly isStuck: boolean;
 }
 
-export function pendingIn(episode: EntriesEpisode, view: ClusterView): PendingEntries | undefined {
-  if (uncommittedIn(episode) === 0) return undefined;
-  const countOn = ({ log }: NodeView) => heldIn(log, episode) - episode.committed;
+export function findPendingEntries(
+  episode: EntriesEpisode,
+  view: ClusterView,
+): PendingEntries | undefined {
+  if (countUncommitted(episode) === 0) return undefined;
+  const countOn = ({ log }: NodeView) => countHeldEntries(log, episode) - episode.committed;
   const holders = [...view.nodes.values()].filter((node) => countOn(node) > 0);
   if (holders.length === 0) return undefined;
   const leader = leaderIn(view);
@@ -106,7 +109,7 @@ export function pendingIn(episode: EntriesEpisode, view: ClusterView): PendingEn
 }
 
 /** How many entries of the episode a log has, from the first on. */
-function heldIn(log: Log, { entry, first, last }: EntriesEpisode): number {
+function countHeldEntries(log: Log, { entry, first, last }: EntriesEpisode): number {
   const end = Math.min(last, firstIndexFromTerm(log, entry.term + 1) - 1);
   return termAt(log, end) === entry.term ? Math.max(0, end - first + 1) : 0;
 }

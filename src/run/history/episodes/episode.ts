@@ -78,10 +78,10 @@ export interface SimpleEpisode extends EventGroup {
 /** An episode refers to at most this many events. An election among 25 nodes has fewer. */
 export const maxEpisodeEvents = 200;
 
-export function groupFrom({ seq, time }: TraceEvent): EventGroup {
+export function createEventGroup({ seq, time }: TraceEvent): EventGroup {
   return { seq: seq + 1, time, moments: [seq + 1] };
 }
 
-export function including<Group extends EventGroup>(group: Group, { seq }: TraceEvent): Group {
+export function withEventAdded<Group extends EventGroup>(group: Group, { seq }: TraceEvent): Group {
   return { ...group, moments: [...group.moments.slice(1 - maxEpisodeEvents), seq + 1] };
 }

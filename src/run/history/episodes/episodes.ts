@@ -7,10 +7,20 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../../trace/index.ts";
-import { afterCandidacy, afterElectionEvent, afterVote, afterWin } from "./elections.ts";
-import { afterCommit, afterLogEvent, afterSubmit, pendingIn } from "./entries.ts";
-import { groupFrom, including, maxEpisodeEvents, type Episode } from "./episode.ts";
-import { afterCatchUp, restartFrom } from "./restarts.ts";
+import {
+  episodesAfterCandidacy,
+  episodesAfterElectionEvent,
+  episodesAfterVote,
+  episodesAfterWin,
+} from "./elections.ts";
+import {
+  episodesAfterCommit,
+  episodesAfterLogEvent,
+  episodesAfterSubmit,
+  findPendingEntries,
+} from "./entries.ts";
+import { createEventGroup, maxEpisodeEvents, withEventAdded, type Episode } from "./episode.ts";
+import { createRestartEpisode, episodesAfterCatchUp } from "./restarts.ts";
 
 /**
  * The newest episodes at one moment. The value never changes, so it knows nothing of later events. Episodes
@@ -27,10 +37,14 @@ export interface Episodes {
 /** Older episodes stay only while a log has uncommitted entries of theirs. */
 const maxEpisodes = 60;
 /** The events of one command come within this time. */
-const togetherMillis = 100;
+const mergeWindowMillis = 100;
 
-export function episodesFrom(view: ClusterView): Episodes {
-  return { list: [], view, furthest: [...view.nodes.values()].reduce(further, unborn("")) };
+export function initialEpisodes(view: ClusterView): Episodes {
+  return {
+    list: [],
+    view,
+    furthest: [...view.nodes.values()].reduce(maxByCommitIndex, unborn("")),
+  };
 }
 
 /** `view` is the one after the event. After a heartbeat, the result is the same object. */
@@ -42,16 +56,16 @@ export function episodesAfter(before: Episodes, event: TraceEvent, view: Cluster
       : afterNodeEvent(before, event, node ?? unborn(event.node), view);
   if (all === before.list && view === before.view) return before;
   const list = all.length > before.list.length ? withoutOldest(all, view) : all;
-  return { list, view, furthest: further(before.furthest, node) };
+  return { list, view, furthest: maxByCommitIndex(before.furthest, node) };
 }
 
-function further(one: NodeView, other: NodeView | undefined): NodeView {
+function maxByCommitIndex(one: NodeView, other: NodeView | undefined): NodeView {
   return other !== undefined && other.commitIndex > one.commitIndex ? other : one;
 }
 
 function withoutOldest(list: readonly Episode[], view: ClusterView): readonly Episode[] {
   const isPending = (episode: Episode) =>
-    episode.kind === "entries" && pendingIn(episode, view) !== undefined;
+    episode.kind === "entries" && findPendingEntries(episode, view) !== undefined;
   return list.filter((episode, at) => at >= list.length - maxEpisodes || isPending(episode));
 }
 
@@ -66,30 +80,30 @@ function afterNodeEvent(
   switch (event.kind) {
     case "started":
       return old === undefined
-        ? joining(list, event, Infinity)
-        : [...list, restartFrom(event, node, furthest)];
+        ? mergeOrAppendEpisode(list, event, Infinity)
+        : [...list, createRestartEpisode(event, node, furthest)];
     case "crashed":
     case "failed":
-      return adding(afterCatchUp(list, event, node), event);
+      return appendEpisode(episodesAfterCatchUp(list, event, node), event);
     case "roleChanged":
-      if (event.role === "candidate") return afterCandidacy(list, event);
-      if (event.role === "leader") return afterWin(list, event, node);
+      if (event.role === "candidate") return episodesAfterCandidacy(list, event);
+      if (event.role === "leader") return episodesAfterWin(list, event, node);
       return old?.role === "leader"
-        ? adding(list, event)
-        : afterElectionEvent(list, event, event.term, null);
+        ? appendEpisode(list, event)
+        : episodesAfterElectionEvent(list, event, event.term, null);
     case "voted":
-      return afterVote(list, event, view);
+      return episodesAfterVote(list, event, view);
     case "termChanged":
-      return afterElectionEvent(list, event, event.term, null);
+      return episodesAfterElectionEvent(list, event, event.term, null);
     case "sent":
       return afterSent(list, event, node);
     case "appended":
     case "applied": {
       const { kind, first, entries } = event;
       if (kind === "appended" && node.role === "leader" && entries[0]?.kind === "command")
-        return afterSubmit(list, event);
-      return afterLogEvent(
-        afterCatchUp(list, event, node),
+        return episodesAfterSubmit(list, event);
+      return episodesAfterLogEvent(
+        episodesAfterCatchUp(list, event, node),
         event,
         node.log,
         first,
@@ -97,13 +111,19 @@ function afterNodeEvent(
       );
     }
     case "committed": {
-      const decided = event.index > furthest.commitIndex ? afterCommit(list, node) : list;
+      const decided = event.index > furthest.commitIndex ? episodesAfterCommit(list, node) : list;
       const from = (old?.commitIndex ?? 0) + 1;
-      return afterLogEvent(afterCatchUp(decided, event, node), event, node.log, from, event.index);
+      return episodesAfterLogEvent(
+        episodesAfterCatchUp(decided, event, node),
+        event,
+        node.log,
+        from,
+        event.index,
+      );
     }
     case "truncated":
-      return afterLogEvent(
-        afterCatchUp(list, event, node),
+      return episodesAfterLogEvent(
+        episodesAfterCatchUp(list, event, node),
         event,
         (old ?? node).log,
         event.from,
@@ -111,25 +131,27 @@ function afterNodeEvent(
       );
     case "compacted":
     case "restored":
-      return afterCatchUp(list, event, node);
+      return episodesAfterCatchUp(list, event, node);
     case "answered": {
       const { answer, isFollowed } = event;
       if (answer.kind === "committed")
-        return afterLogEvent(list, event, node.log, answer.index, answer.index);
-      return answer.kind === "superseded" || isFollowed === true ? list : joining(list, event);
+        return episodesAfterLogEvent(list, event, node.log, answer.index, answer.index);
+      return answer.kind === "superseded" || isFollowed === true
+        ? list
+        : mergeOrAppendEpisode(list, event);
     }
     case "snapshotTaken":
-      return event.action === null ? list : adding(list, event);
+      return event.action === null ? list : appendEpisode(list, event);
     case "transferEnded":
-      return event.outcome.kind === "steppedDown" ? list : adding(list, event);
+      return event.outcome.kind === "steppedDown" ? list : appendEpisode(list, event);
     case "noticed":
       // Files lag after every crash.
-      return event.notice.kind === "fileCompleted" ? list : adding(list, event);
+      return event.notice.kind === "fileCompleted" ? list : appendEpisode(list, event);
     case "crashPlanned":
     case "transferRequested":
     case "membershipRequested":
     case "membershipEnded":
-      return adding(list, event);
+      return appendEpisode(list, event);
     default:
       return list;
   }
@@ -142,11 +164,11 @@ function afterSent(
 ): readonly Episode[] {
   const { message } = event;
   if (message.kind === "RequestVote")
-    return afterElectionEvent(list, event, message.term, message.from);
+    return episodesAfterElectionEvent(list, event, message.term, message.from);
   if (message.kind === "RequestVoteReply" && !message.voteGranted)
-    return afterElectionEvent(list, event, message.term, message.to);
+    return episodesAfterElectionEvent(list, event, message.term, message.to);
   const isMismatch = message.kind === "AppendEntriesReply" && !message.outcome.success;
-  return isMismatch ? afterCatchUp(list, event, node) : list;
+  return isMismatch ? episodesAfterCatchUp(list, event, node) : list;
 }
 
 function afterClusterEvent(list: readonly Episode[], event: ClusterEvent): readonly Episode[] {
@@ -155,33 +177,36 @@ function afterClusterEvent(list: readonly Episode[], event: ClusterEvent): reado
     case "linkHealed":
     case "disturbed":
     case "refused":
-      return joining(list, event);
+      return mergeOrAppendEpisode(list, event);
     case "dropped":
     case "duplicated":
-      return event.action === undefined ? list : adding(list, event);
+      return event.action === undefined ? list : appendEpisode(list, event);
     case "partitioned":
     case "allHealed":
     case "delayed":
     case "nodeAdded":
     case "nodeRemoved":
-      return adding(list, event);
+      return appendEpisode(list, event);
     default:
       return list;
   }
 }
 
-function adding(list: readonly Episode[], event: TraceEvent): readonly Episode[] {
-  return [...list, { ...groupFrom(event), kind: "simple", eventKind: event.kind }];
+function appendEpisode(list: readonly Episode[], event: TraceEvent): readonly Episode[] {
+  return [...list, { ...createEventGroup(event), kind: "simple", eventKind: event.kind }];
 }
 
 /** Adds the event to the newest episode, if that has just begun with an event of the same kind. */
-function joining(
+function mergeOrAppendEpisode(
   list: readonly Episode[],
   event: TraceEvent,
-  withinMillis = togetherMillis,
+  withinMillis = mergeWindowMillis,
 ): readonly Episode[] {
   const latest = list.at(-1);
-  if (latest?.kind !== "simple" || latest.eventKind !== event.kind) return adding(list, event);
+  if (latest?.kind !== "simple" || latest.eventKind !== event.kind)
+    return appendEpisode(list, event);
   const fits = event.time - latest.time < withinMillis && latest.moments.length < maxEpisodeEvents;
-  return fits ? list.with(list.length - 1, including(latest, event)) : adding(list, event);
+  return fits
+    ? list.with(list.length - 1, withEventAdded(latest, event))
+    : appendEpisode(list, event);
 }

@@ -1,14 +1,18 @@
 import { termAt, type Log } from "../../../raft/index.ts";
 import type { NodeView, TraceEvent } from "../../../trace/index.ts";
-import { groupFrom, including, type Episode, type RestartEpisode } from "./episode.ts";
+import { createEventGroup, withEventAdded, type Episode, type RestartEpisode } from "./episode.ts";
 
 /** `furthest` is the node that has committed most. */
-export function restartFrom(event: TraceEvent, node: NodeView, furthest: NodeView): RestartEpisode {
+export function createRestartEpisode(
+  event: TraceEvent,
+  node: NodeView,
+  furthest: NodeView,
+): RestartEpisode {
   const index = furthest.commitIndex;
   const target = { index, term: termAt(furthest.log, index) ?? 0 };
   const log = holdsCommitted(node.log, target) ? "complete" : "behind";
   return {
-    ...groupFrom(event),
+    ...createEventGroup(event),
     kind: "restart",
     node: node.id,
     target,
@@ -18,7 +22,7 @@ export function restartFrom(event: TraceEvent, node: NodeView, furthest: NodeVie
 }
 
 /** Adds an event to the restart of its node, if that node still catches up. */
-export function afterCatchUp(
+export function episodesAfterCatchUp(
   episodes: readonly Episode[],
   event: TraceEvent,
   node: NodeView,
@@ -29,7 +33,7 @@ export function afterCatchUp(
   if (node.life.kind !== "running") return episodes.with(at, { ...restart, isOver: true });
   const hasCaughtUp = restart.log === "behind" && holdsCommitted(node.log, restart.target);
   return episodes.with(at, {
-    ...including(restart, event),
+    ...withEventAdded(restart, event),
     log: hasCaughtUp ? "caughtUp" : restart.log,
     isOver: node.lastApplied >= restart.target.index,
   });

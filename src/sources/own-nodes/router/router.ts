@@ -8,7 +8,12 @@ import {
 import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
-import { Outcomes, stopped, type ActionOutcome, type RunInput } from "../../../run/index.ts";
+import {
+  OutcomeWaiter,
+  untilAborted,
+  type ActionOutcome,
+  type RunSink,
+} from "../../../run/index.ts";
 import type { ActionId, MessageId, Refusal, TraceEvent } from "../../../trace/index.ts";
 import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
 import type { MessageGuess, MessageReader, MessageReaderContext } from "../reading/index.ts";
@@ -84,13 +89,13 @@ export class Router implements Switchboard, OwnNodesControl {
   readonly #writer: RunWriter;
   readonly #blame: RaftosBlame | undefined;
   readonly #leaderless = new LeaderlessTime();
-  readonly #outcomes = new Outcomes();
+  readonly #outcomes = new OutcomeWaiter();
   readonly #listeners = new Set<(event: TraceEvent) => void>();
   readonly #senders = new Set<number>();
   /** The warning about each node that sends in a protocol which the wire cannot carry. */
   readonly #otherProtocols = new Map<number | null, string>();
   #onFailure: ((failure: StartFailure) => void) | undefined;
-  #into: RunInput | undefined;
+  #into: RunSink | undefined;
   /** The start of the run on the clock of `performance.now`. */
   #origin: number | undefined;
   #isStopped = false;
@@ -166,7 +171,7 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 
   /** Starts the nodes, and routes their messages until `signal` aborts. Settles when all have ended. */
-  async run(into: RunInput, signal: AbortSignal): Promise<OwnNodesResult> {
+  async run(into: RunSink, signal: AbortSignal): Promise<OwnNodesResult> {
     this.#into = into;
     this.#origin = performance.now();
     const ending = new AbortController();
@@ -181,7 +186,7 @@ export class Router implements Switchboard, OwnNodesControl {
     try {
       if (!signal.aborted) this.#lives.startAll();
       void this.#learnClient(ending.signal);
-      failure = await Promise.race([stopped(signal), failed, reading]);
+      failure = await Promise.race([untilAborted(signal), failed, reading]);
       if (failure === undefined && this.#now() >= startMillis) this.#reportSilence();
     } finally {
       ending.abort();
@@ -284,7 +289,7 @@ export class Router implements Switchboard, OwnNodesControl {
     return await this.#clients.ask(question, signal);
   }
 
-  async #read(into: RunInput, signal: AbortSignal): Promise<void> {
+  async #read(into: RunSink, signal: AbortSignal): Promise<void> {
     if (this.#options.wire.addressOf !== undefined) {
       this.members = await this.#membersWithAddresses(signal);
       into.begin({ members: this.members });

@@ -1,5 +1,5 @@
 import { lastIndex, type NodeId } from "../../../raft/index.ts";
-import { clusterCommit, OutageFinder, type History } from "../../../run/history/index.ts";
+import { maxCommitIndex, OutageFinder, type History } from "../../../run/history/index.ts";
 import { isSplit, type TraceEvent } from "../../../trace/index.ts";
 import type { Milestone } from "./history-files.ts";
 
@@ -54,7 +54,7 @@ export class MilestoneFinder {
         const isBehind =
           event.action === null
             ? Math.min(...ends) < Math.max(...ends)
-            : lastIndex(event.saved.log) < clusterCommit(moment);
+            : lastIndex(event.saved.log) < maxCommitIndex(moment);
         return isBehind ? "catchUp" : undefined;
       }
       case "linkCut":

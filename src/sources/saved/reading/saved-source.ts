@@ -7,7 +7,7 @@ import {
   type RuleVerdict,
 } from "../../../rules/checks/index.ts";
 import { citeRule, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
-import type { Bookmark, RunInput, RunSource } from "../../../run/index.ts";
+import type { Bookmark, RunSink, RunSource } from "../../../run/index.ts";
 import {
   diagnosisIn,
   lineLimit,
@@ -81,7 +81,7 @@ const oldScriptEnd = "Raft Lab: The script has ended.";
 class RunReader {
   readonly #decoder = new TraceDecoder();
   readonly #names = new NameLimits();
-  readonly #into: RunInput;
+  readonly #into: RunSink;
   readonly #signal: AbortSignal;
   /** Exists from the beginning of the run on. */
   #checker: Checker | undefined;
@@ -102,7 +102,7 @@ class RunReader {
   #lines = 0;
   #problem: RunProblem | undefined;
 
-  constructor(into: RunInput, signal: AbortSignal) {
+  constructor(into: RunSink, signal: AbortSignal) {
     this.#into = into;
     this.#signal = signal;
   }

@@ -2,7 +2,7 @@ import { firstSentence } from "../../../platform/index.ts";
 import { isSubmitted } from "../../../cluster/index.ts";
 import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
 import { hasRaftosViolation, type BookRuleId } from "../../../rules/index.ts";
-import { outageIn } from "../../../run/history/index.ts";
+import { findFirstOutage } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { scriptEndAction, type NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
@@ -38,7 +38,7 @@ export function checkRequirementsInRuns(
   });
   const histories = runs.map(({ opened }) => opened.history);
   const parted = runs.find(({ opened }) => partitionIn([opened.history]).share !== 0);
-  const outage = outageIn(histories);
+  const outage = findFirstOutage(histories);
   const withOutage = runs.find(({ opened }) => opened.history === outage?.lastAttempt.history);
   const rule = (
     isAbout: (id: string) => boolean,

@@ -9,7 +9,13 @@ import type {
   Timing,
 } from "../../../raft/index.ts";
 import type { SourceLocation } from "../../../rules/index.ts";
-import type { Ballot, Chapter, MarkKind, Stretch, LeaderSpan } from "../../../run/history/index.ts";
+import type {
+  Ballot,
+  LeaderSpan,
+  MarkKind,
+  RoleSpan,
+  TestSpan,
+} from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { CitedSentence, ForecastSentence, Strings } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, LoggedNode, OriginalMessage } from "../../../trace/index.ts";
@@ -312,9 +318,9 @@ export interface TimelinePicture {
   /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
   readonly marks: readonly MarkPicture[];
   /** The stretches of each node, oldest first. Each one lasts until the next begins. */
-  readonly lanes: Readonly<Record<NodeId, readonly Stretch[]>>;
+  readonly lanes: Readonly<Record<NodeId, readonly RoleSpan[]>>;
   /** The tests of a recording, oldest first. */
-  readonly chapters?: readonly Chapter[];
+  readonly chapters?: readonly TestSpan[];
 }
 
 /** What is new at the end of the timeline. `start` may have moved on. `chapters` has all tests. */

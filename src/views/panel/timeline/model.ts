@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { Stretch } from "../../../run/history/index.ts";
+import type { RoleSpan } from "../../../run/history/index.ts";
 import {
   isGoingOn,
   type ClockPicture,
@@ -178,7 +178,7 @@ export function ticksIn({ from, to }: TimeSpan, width: number, apart: number): r
 
 /** The part of a stretch that lies within the visible time. */
 export interface LanePiece extends TimeSpan {
-  readonly what: Stretch["what"];
+  readonly what: RoleSpan["what"];
   readonly term: number;
   /** The stretch begins within the visible time. */
   readonly hasStart: boolean;
@@ -187,7 +187,7 @@ export interface LanePiece extends TimeSpan {
 }
 
 export function lanePieces(
-  stretches: readonly Stretch[],
+  stretches: readonly RoleSpan[],
   { from, to }: TimeSpan,
 ): readonly LanePiece[] {
   const first = Math.max(

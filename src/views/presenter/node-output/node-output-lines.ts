@@ -137,7 +137,7 @@ export class NodeOutputLines {
     const { member: id, name, address } = event;
     const newcomer = { id, name, address };
     const members = this.#history.membersAt(event.seq + 1, this.#members);
-    for (const writer of this.#writers.values()) writer.know(newcomer);
+    for (const writer of this.#writers.values()) writer.addMember(newcomer);
     this.#writers.set(id, new NodeOutput(id, members));
   }
 

@@ -2,9 +2,9 @@ import {
   forecastCluster,
   forecastEntry,
   forecastNode,
-  type Coming,
   type History,
   type Moment,
+  type Prediction,
 } from "../../../run/history/index.ts";
 import type { ForecastPicture, ReadingAids, Selection } from "../../panel/index.ts";
 import type { Bookmarks } from "./bookmarks.ts";
@@ -93,7 +93,7 @@ export class Aids {
   #comingTo(
     moment: Moment,
     selection: Selection | null,
-  ): { readonly about: ForecastPicture["about"]; readonly coming: readonly Coming[] } {
+  ): { readonly about: ForecastPicture["about"]; readonly coming: readonly Prediction[] } {
     if (selection?.kind === "node") {
       return { about: "node", coming: forecastNode(selection.node, moment) };
     }

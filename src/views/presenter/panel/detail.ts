@@ -1,5 +1,5 @@
 import { shortened, valueText, type Member } from "../../../cluster/index.ts";
-import { entryHeldBy, type Journey, type Moment } from "../../../run/history/index.ts";
+import { entryHeldBy, type MessageJourney, type Moment } from "../../../run/history/index.ts";
 import type { Detail, EntryCopy, EntryLine, Selection } from "../../panel/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
 import {
@@ -65,7 +65,7 @@ export function detailOf(
 
 /** Why the receiver treated the message as it did. Empty before the message has arrived. */
 function receiptTexts(
-  { end }: Journey,
+  { end }: MessageJourney,
   { seq }: Moment,
   { history, format }: DetailOptions,
 ): readonly CitedSentence[] {

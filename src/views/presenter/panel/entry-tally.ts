@@ -1,13 +1,13 @@
 import { submittedCount } from "../../../cluster/index.ts";
 import { termAt } from "../../../raft/index.ts";
-import { pendingIn, type Episodes } from "../../../run/history/index.ts";
+import { findPendingEntries, type Episodes } from "../../../run/history/index.ts";
 import type { ClusterView, Replacement } from "../../../trace/index.ts";
 import type { EntryTally } from "../../panel/index.ts";
 
 /** Counts the submitted entries that are in some log, by what has become of them. */
 export function entryTally({ list, view, furthest }: Episodes): Omit<EntryTally, "lost"> {
   const pending = list.flatMap((episode) =>
-    episode.kind === "entries" ? (pendingIn(episode, view) ?? []) : [],
+    episode.kind === "entries" ? (findPendingEntries(episode, view) ?? []) : [],
   );
   const sum = (some: typeof pending) => some.reduce((all, { count }) => all + count, 0);
   const stuck = pending.filter(({ isStuck }) => isStuck);

@@ -1,10 +1,10 @@
 import { shortened } from "../../../cluster/index.ts";
 import { isJoint, majorityOf, unreachable, type NodeId } from "../../../raft/index.ts";
 import {
+  countUncommitted,
   electionObstacle,
+  findPendingEntries,
   holdsCommitted,
-  pendingIn,
-  uncommittedIn,
   type ElectionObstacle,
   type ElectionSeries,
   type EntriesEpisode,
@@ -83,7 +83,7 @@ function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
   const { view, format } = context;
   const { t } = format;
   const { first, last, entry, committed } = episode;
-  const pending = pendingIn(episode, view);
+  const pending = findPendingEntries(episode, view);
   if (last > first) return burstText(episode, pending, format);
   if (pending !== undefined) return pendingText(pending, episode, context);
   if (committed === 0) return goneText(episode, context);
@@ -134,8 +134,8 @@ function burstText(
 ): string {
   const { t } = format;
   const { first, last, committed } = episode;
-  if (uncommittedIn(episode) === 0) return t("and {0} more are committed", last - first);
-  const gone = uncommittedIn(episode) - (pending?.count ?? 0);
+  if (countUncommitted(episode) === 0) return t("and {0} more are committed", last - first);
+  const gone = countUncommitted(episode) - (pending?.count ?? 0);
   const counts = committed === 0 ? [] : [t("{0} committed", committed)];
   if (pending?.isStuck === true)
     counts.push(t("{0} stuck on {1}", pending.count, formatNodeNames(pending.holders, format)));

@@ -27,7 +27,7 @@ export function isDetail(event: TraceEvent, history: History): boolean {
     case "applied":
       return event.entries.every(({ kind }) => kind === "noOp");
     case "committed":
-      return history.circumstanceOf(event) === "onlyEmptyEntries";
+      return history.annotationOf(event) === "onlyEmptyEntries";
     default:
       return false;
   }

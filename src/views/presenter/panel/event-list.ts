@@ -168,7 +168,7 @@ export class EventList {
 
   /** A played log may not show that a node has started again. */
   #isHopeless(event: TraceEvent): boolean {
-    return this.#history.circumstanceOf(event) === "noMajorityUp" && !isPlayedLog(this.#source());
+    return this.#history.annotationOf(event) === "noMajorityUp" && !isPlayedLog(this.#source());
   }
 
   /**

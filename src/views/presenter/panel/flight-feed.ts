@@ -1,5 +1,5 @@
 import { shortened } from "../../../cluster/index.ts";
-import type { History, Journey, Moment } from "../../../run/history/index.ts";
+import type { History, MessageJourney, Moment } from "../../../run/history/index.ts";
 import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
@@ -94,12 +94,16 @@ export class FlightFeed {
   }
 }
 
-function isOnTime({ arrival, end }: Journey): boolean {
+function isOnTime({ arrival, end }: MessageJourney): boolean {
   return end?.how === "received" && end.time === arrival;
 }
 
 /** A message as it was known at the moment `seq`. What happened to it later is left out. */
-export function flightPicture(journey: Journey, seq: number, format: FormatContext): FlightPicture {
+export function flightPicture(
+  journey: MessageJourney,
+  seq: number,
+  format: FormatContext,
+): FlightPicture {
   const { id, message, sent, end } = journey;
   // In a recording, the arrival of a message is known only after it has arrived.
   const arrival = journey.arrival ?? (end?.how === "received" ? end.time : null);

@@ -1,5 +1,5 @@
 import { isStartEntry, shortened, type Member } from "../../../cluster/index.ts";
-import { entriesThatCount, entryHeldBy, type Moment } from "../../../run/history/index.ts";
+import { authoritativeEntryLookup, entryHeldBy, type Moment } from "../../../run/history/index.ts";
 import { noOpCommand, type LogTablePicture, type OtherCommand } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
 import { isObserved } from "../../../trace/index.ts";
@@ -42,7 +42,7 @@ export function logTablePicture(
     if (one.kind === "command") return other.kind === "command" && one.command === other.command;
     return textOf(one) === textOf(other);
   };
-  const entryOf = entriesThatCount(moment);
+  const entryOf = authoritativeEntryLookup(moment);
   const counted = Array.from({ length: Math.max(0, to - first + 1) }, (_, at) =>
     entryOf(first + at),
   );

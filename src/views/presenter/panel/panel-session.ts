@@ -1,5 +1,5 @@
 import type { Member } from "../../../cluster/index.ts";
-import { entriesThatCount, type History, type Moment } from "../../../run/history/index.ts";
+import { authoritativeEntryLookup, type History, type Moment } from "../../../run/history/index.ts";
 import {
   decodePanelRequest,
   isOfOwnNodes,
@@ -237,7 +237,7 @@ export class PanelSession {
   /** The whole command at an index, at the moment shown. If logs differ, it is from the entry that counts. */
   commandAt(index: LogIndex): string | undefined {
     const moment = this.#options.history.moment(this.seq);
-    const entry = entriesThatCount(moment)(index);
+    const entry = authoritativeEntryLookup(moment)(index);
     if (entry?.kind !== "command") return entry && entryText(entry, this.#format);
     return commandText(entry.command, Infinity);
   }
@@ -295,7 +295,7 @@ export class PanelSession {
         this.bookmarks.remove(request.seq);
         return undefined;
       case "toRule": {
-        const seq = this.#options.history.nextFollowing(request.rule, this.seq);
+        const seq = this.#options.history.nextFiringOf(request.rule, this.seq);
         if (seq !== undefined) this.seek(seq);
         return undefined;
       }
@@ -348,7 +348,7 @@ export class PanelSession {
   jump(direction: 1 | -1): void {
     const { history } = this.#options;
     const end = direction === 1 ? history.count : history.start.seq;
-    this.seek(history.nextInteresting(this.seq, direction) ?? end);
+    this.seek(history.nextMarkSeq(this.seq, direction) ?? end);
   }
 
   /**

@@ -1,10 +1,10 @@
 import { shortened } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import {
+  countPrintsUpTo,
   firstIndexAfter,
-  printedBy,
   type History,
-  type Print,
+  type PrintEvent,
 } from "../../../run/history/index.ts";
 import {
   everyPrint,
@@ -38,7 +38,7 @@ export class PrintFeed {
   readonly #format: FormatContext;
   #choice = everyPrint;
   /** The prints that match the choice, among the events up to the moment `searched`. */
-  #matches: { readonly prints: Print[]; searched: number } = { prints: [], searched: 0 };
+  #matches: { readonly prints: PrintEvent[]; searched: number } = { prints: [], searched: 0 };
   #lanes: { readonly from: Millis; readonly to: Millis } | null = null;
   #marks: { readonly key: string; readonly marks: PrintMarks } | null = null;
 
@@ -61,7 +61,7 @@ export class PrintFeed {
   picture(seq: number, events: ListedEvents): PrintsPicture {
     const choice = this.#choice;
     const prints = this.#filteredPrints();
-    const now = printedBy(prints, seq);
+    const now = countPrintsUpTo(prints, seq);
     const lines = choice.isAlone
       ? prints
           .slice(Math.max(0, now - alone.before), now + alone.after)
@@ -91,12 +91,16 @@ export class PrintFeed {
   }
 
   /** The lines for the prints between the events. `now` of the prints have been printed at the moment. */
-  #between(events: ListedEvents, prints: readonly Print[], now: number): PrintsPicture["lines"] {
+  #between(
+    events: ListedEvents,
+    prints: readonly PrintEvent[],
+    now: number,
+  ): PrintsPicture["lines"] {
     // A filter hides most events, so the prints that the user looks for have room.
     const { before, after } = this.#choice.filter === "" ? amongEvents : alone;
     const [first, last] = [
-      printedBy(prints, events.moments[0] ?? 0),
-      printedBy(prints, events.end),
+      countPrintsUpTo(prints, events.moments[0] ?? 0),
+      countPrintsUpTo(prints, events.end),
     ];
     const [nearFrom, nearTo] = [now - before, now + after];
     const cuts = [
@@ -104,7 +108,7 @@ export class PrintFeed {
       last,
       nearFrom,
       nearTo,
-      ...events.moments.map((at) => printedBy(prints, at)),
+      ...events.moments.map((at) => countPrintsUpTo(prints, at)),
     ]
       .filter((cut) => cut >= first && cut <= last)
       .toSorted((one, other) => one - other);
@@ -119,7 +123,7 @@ export class PrintFeed {
     });
   }
 
-  #filteredPrints(): readonly Print[] {
+  #filteredPrints(): readonly PrintEvent[] {
     const { prints, start, count } = this.#history;
     const { node, filter } = this.#choice;
     const all = node === null ? prints.all : (prints.byNode.get(node) ?? []);
@@ -129,18 +133,18 @@ export class PrintFeed {
     const named = [...prints.byNode.keys()].find((id) =>
       [id, this.#format.nameOf(id).toLowerCase()].includes(wanted),
     );
-    const isMatch = ({ node: by, text, file, line }: Print) =>
+    const isMatch = ({ node: by, text, file, line }: PrintEvent) =>
       named === undefined ? `${text} ${file}:${line}`.toLowerCase().includes(wanted) : by === named;
-    for (const print of all.slice(printedBy(all, matches.searched))) {
+    for (const print of all.slice(countPrintsUpTo(all, matches.searched))) {
       if (isMatch(print)) matches.prints.push(print);
     }
     matches.searched = count;
-    matches.prints.splice(0, printedBy(matches.prints, start.seq));
+    matches.prints.splice(0, countPrintsUpTo(matches.prints, start.seq));
     return matches.prints;
   }
 }
 
-export function printLine(print: Print, { nameOf }: FormatContext): PrintLine {
+export function printLine(print: PrintEvent, { nameOf }: FormatContext): PrintLine {
   const { seq, time, node, text, file, line, isLeftOver = false } = print;
   const by = node === null ? null : nameOf(node);
   const shown = shortened(text, lineLength);
@@ -149,11 +153,11 @@ export function printLine(print: Print, { nameOf }: FormatContext): PrintLine {
 
 /** Divides the prints between two times into about `max` groups at most. */
 function bunches(
-  prints: readonly Print[],
+  prints: readonly PrintEvent[],
   from: Millis,
   to: Millis,
   max: number,
-): readonly { readonly first: Print; readonly count: number }[] {
+): readonly { readonly first: PrintEvent; readonly count: number }[] {
   const length = Math.max(0, to - from) / max;
   const found = [];
   for (let at = firstIndexAfter(prints, ({ time }) => time >= from); ;) {

@@ -1,5 +1,5 @@
 import { shortened } from "../../../cluster/index.ts";
-import { assignedBy, printedBy, type History } from "../../../run/history/index.ts";
+import { countAssignmentsUpTo, countPrintsUpTo, type History } from "../../../run/history/index.ts";
 import type { NodeView, VariableWrite } from "../../../trace/index.ts";
 import type { ProgramDetail, VariableHistoryPage } from "../../panel/index.ts";
 import { printLine } from "./print-feed.ts";
@@ -26,15 +26,15 @@ export function programDetail(
 ): ProgramDetail | undefined {
   const test = testAround(seq, history);
   const own = history.prints.byNode.get(id) ?? [];
-  const printed = printedBy(own, seq);
+  const printed = countPrintsUpTo(own, seq);
   const prints = own
-    .slice(Math.max(printedBy(own, test.from), printed - shownPrints), printed)
+    .slice(Math.max(countPrintsUpTo(own, test.from), printed - shownPrints), printed)
     .map((print) => printLine(print, format))
     .toReversed();
   if (variables.size === 0 && prints.length === 0) return undefined;
   const values = [...variables].map(([name, value]) => {
     const assignments = history.assignments.of(id, name);
-    return { name, value, last: assignments[assignedBy(assignments, seq) - 1] };
+    return { name, value, last: assignments[countAssignmentsUpTo(assignments, seq) - 1] };
   });
   const newest = Math.max(0, ...values.map(({ last }) => last?.seq ?? 0));
   return {
@@ -51,8 +51,8 @@ export function programDetail(
 
   function pastOf(name: string): VariableHistoryPage {
     const all = history.assignments.of(id, name);
-    const [first, end] = [assignedBy(all, test.from), assignedBy(all, test.to)];
-    const page = Math.floor(Math.max(0, assignedBy(all, seq) - 1 - first) / pageSize);
+    const [first, end] = [countAssignmentsUpTo(all, test.from), countAssignmentsUpTo(all, test.to)];
+    const page = Math.floor(Math.max(0, countAssignmentsUpTo(all, seq) - 1 - first) / pageSize);
     const from = first + page * pageSize;
     const to = Math.min(end, from + pageSize);
     const others = (count: number, nearest: number) =>

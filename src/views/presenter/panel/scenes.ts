@@ -9,7 +9,7 @@ import {
   type Millis,
   type NodeId,
 } from "../../../raft/index.ts";
-import type { History, Journey, Moment } from "../../../run/history/index.ts";
+import type { History, MessageJourney, Moment } from "../../../run/history/index.ts";
 import type { Beat, SceneLayer } from "../../../run/index.ts";
 import {
   cutLinksAmong,
@@ -80,7 +80,7 @@ export class Scenes {
     const invited = isThere && isInvitation ? this.#invited(beat) : null;
     const hasClients = parts.includes("clients");
     const since = this.#beats[beat]?.chapter === undefined ? this.#beats[beat - 1] : position;
-    const textOf = (journey: Journey) => {
+    const textOf = (journey: MessageJourney) => {
       const text = this.#textOf(journey, parts, moment);
       const { from, to } = journey.message;
       // Texts would pile up at a cut that goes both ways. The heartbeats show that nothing gets through.
@@ -188,7 +188,7 @@ export class Scenes {
   }
 
   #textOf(
-    { id, message, end }: Journey,
+    { id, message, end }: MessageJourney,
     parts: readonly SceneLayer[],
     { seq, view }: Moment,
   ): string | undefined {
@@ -238,7 +238,7 @@ export class Scenes {
 export function sceneMessages(
   history: History,
   { seq, time, since }: Position & { readonly since: Millis },
-  textOf: (journey: Journey) => string | undefined,
+  textOf: (journey: MessageJourney) => string | undefined,
 ): readonly SceneMessage[] {
   const { nodes } = history.moment(seq).view;
   const journeys = history.messages({ from: since, time, to: time, limit: maxMessages });

@@ -1,4 +1,4 @@
-import type { History, LeaderSpan, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
+import type { History, LeaderSpan, Mark, RoleSpan, Timeline } from "../../../run/history/index.ts";
 import type { MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { eventText, inNames, type FormatContext } from "../../wording/sentences/index.ts";
@@ -137,7 +137,7 @@ function thinned<Item>(
  * If there are many stretches, leaves out those that are too short to be seen. The last one is
  * always kept.
  */
-function visibleRoleSpans(stretches: readonly Stretch[], apart: Millis): readonly Stretch[] {
+function visibleRoleSpans(stretches: readonly RoleSpan[], apart: Millis): readonly RoleSpan[] {
   if (stretches.length <= maxRoleSpans) return stretches.slice();
   return stretches.filter(({ from }, at) => (stretches[at + 1]?.from ?? Infinity) - from >= apart);
 }

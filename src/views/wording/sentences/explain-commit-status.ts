@@ -1,4 +1,9 @@
-import type { CommitVerdict, Copy, EntryStatus, HowCommitted } from "../../../run/history/index.ts";
+import type {
+  CommitVerdict,
+  EntryStatus,
+  HowCommitted,
+  ReplicaStatus,
+} from "../../../run/history/index.ts";
 import { unreachable, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import { joined, type CitedSentence } from "../index.ts";
 import type { FormatContext } from "./format-context.ts";
@@ -257,7 +262,7 @@ function olderTermTexts(
 /** Why a node lacks an entry, if others may lack it for the same reason. */
 type CommonReason = "coming" | "cut" | "down";
 
-function commonReason({ isUp, what }: Copy): CommonReason | null {
+function commonReason({ isUp, what }: ReplicaStatus): CommonReason | null {
   if (what.kind !== "lacks") return null;
   if (!isUp) return "down";
   if (what.isCut) return "cut";
@@ -265,7 +270,10 @@ function commonReason({ isUp, what }: Copy): CommonReason | null {
 }
 
 /** Says why nodes have no saved copy. Those that lack it for the same reason share a sentence. */
-function copiesTexts(copies: readonly Copy[], format: FormatContext): readonly CitedSentence[] {
+function copiesTexts(
+  copies: readonly ReplicaStatus[],
+  format: FormatContext,
+): readonly CitedSentence[] {
   return copies.flatMap((copy) => {
     const reason = commonReason(copy);
     const alike = copies.filter((other) => commonReason(other) === reason);
@@ -291,7 +299,10 @@ function commonText(reason: CommonReason, names: string, format: FormatContext):
   }
 }
 
-function copyTexts({ node, isUp, what }: Copy, format: FormatContext): readonly CitedSentence[] {
+function copyTexts(
+  { node, isUp, what }: ReplicaStatus,
+  format: FormatContext,
+): readonly CitedSentence[] {
   const name = format.nameOf(node);
   switch (what.kind) {
     case "saved":

@@ -1,17 +1,17 @@
-import type { Coming, Missing } from "../../../run/history/index.ts";
+import type { Prediction, QuorumShortfall } from "../../../run/history/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { joined, type ForecastSentence } from "../index.ts";
 import type { FormatContext } from "./format-context.ts";
 
 /** What must happen next, as sentences. `at` is the time, if it is already known. */
 export function forecastTexts(
-  coming: readonly Coming[],
+  coming: readonly Prediction[],
   format: FormatContext,
 ): readonly ForecastSentence[] {
   return coming.flatMap((each) => textsOf(each, format));
 }
 
-function textsOf(coming: Coming, format: FormatContext): readonly ForecastSentence[] {
+function textsOf(coming: Prediction, format: FormatContext): readonly ForecastSentence[] {
   const { t, nameOf } = format;
   switch (coming.kind) {
     case "down":
@@ -94,7 +94,7 @@ function textsOf(coming: Coming, format: FormatContext): readonly ForecastSenten
 }
 
 function arrivalText(
-  { node, was, arrival }: Extract<Coming, { readonly kind: "arrives" }>,
+  { node, was, arrival }: Extract<Prediction, { readonly kind: "arrives" }>,
   { t, nameOf }: FormatContext,
 ): ForecastSentence {
   const [name, from] = [nameOf(node), nameOf(arrival.from)];
@@ -120,7 +120,7 @@ function arrivalText(
   return line("§5.3", text, at);
 }
 
-function votesText(node: NodeId, { count, of }: Missing, format: FormatContext): string {
+function votesText(node: NodeId, { count, of }: QuorumShortfall, format: FormatContext): string {
   const { t, nameOf } = format;
   const [name, names] = [nameOf(node), listed(of, format)];
   if (count === null) {
@@ -133,7 +133,7 @@ function votesText(node: NodeId, { count, of }: Missing, format: FormatContext):
 }
 
 function copiesTexts(
-  { leader, first, index, missing }: Extract<Coming, { readonly kind: "needsCopies" }>,
+  { leader, first, index, missing }: Extract<Prediction, { readonly kind: "needsCopies" }>,
   format: FormatContext,
 ): readonly ForecastSentence[] {
   const copies = line("§5.3", copiesText(index, format.nameOf(leader), missing, format));
@@ -146,7 +146,7 @@ function copiesTexts(
 function copiesText(
   index: number,
   leader: string,
-  { count, of }: Missing,
+  { count, of }: QuorumShortfall,
   format: FormatContext,
 ): string {
   const { t } = format;
@@ -183,7 +183,7 @@ function copiesText(
 }
 
 function cutOffTexts(
-  { leader, by, stepsDown }: Extract<Coming, { readonly kind: "cutOff" }>,
+  { leader, by, stepsDown }: Extract<Prediction, { readonly kind: "cutOff" }>,
   { t, nameOf }: FormatContext,
 ): readonly ForecastSentence[] {
   const name = nameOf(leader);
@@ -200,7 +200,7 @@ function cutOffTexts(
 }
 
 function namesOrCount(
-  count: Extract<Coming, { readonly kind: "needsNodes" }>["count"],
+  count: Extract<Prediction, { readonly kind: "needsNodes" }>["count"],
   { t }: FormatContext,
 ): string {
   if (count === null) {

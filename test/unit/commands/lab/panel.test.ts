@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runningCluster } from "../../../../src/commands/lab/running-cluster.ts";
-import type { RunInput } from "../../../../src/run/index.ts";
+import type { RunSink } from "../../../../src/run/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 import { observedRun } from "../../../support/observed-run.ts";
@@ -14,7 +14,7 @@ test("nodes that stop with a diagnosis are shown at its moment", async (context)
     description: { about: { kind: "ownNodes", name: "mine", wire: "udp" }, recorded: [] },
     control: { known: [], readTime: () => 0 },
     bringsFindings: true,
-    async feed(into: RunInput, signal: AbortSignal) {
+    async feed(into: RunSink, signal: AbortSignal) {
       for (const event of observedRun()) into.take(event);
       await new Promise((stopped) => signal.addEventListener("abort", stopped));
       into.describe({ diagnoses: [{ ...diagnosis, seq: 9 }] });

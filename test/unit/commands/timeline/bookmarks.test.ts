@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PanelSession } from "../../../../src/views/presenter/index.ts";
 import { pausedSource } from "../../../support/sources.ts";
-import { historyOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, simulateRun } from "../../run/history/runs.ts";
 import { timelineCommands } from "../../../../src/commands/timeline/commands.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 
@@ -11,7 +11,7 @@ import { ScriptedHost } from "../scripted-host.ts";
 type Name = `${"add" | "remove" | "next" | "previous" | "goTo"}Bookmark`;
 
 function panelOf(hasRun = true) {
-  const { events, simulator } = runOf(2);
+  const { events, simulator } = simulateRun(2);
   const session = new PanelSession({
     history: historyOf(events),
     members: simulator.members,

@@ -7,7 +7,7 @@ import { logOf, slice, type Log } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // Tests the state machine of a node at any moment, which is found without applying all entries
 // again.
@@ -17,7 +17,7 @@ longTest(
   () => {
     let values = 0;
     for (let seed = 1; seed <= caseCount(20); seed++) {
-      const { events, simulator } = runOf(seed);
+      const { events, simulator } = simulateRun(seed);
       const history = historyOf(events);
       const random = new RandomGenerator(seed);
       for (let look = 0; look < 20; look++) {
@@ -34,7 +34,7 @@ longTest(
 );
 
 test("only the first names are told if that is asked for", () => {
-  const { events } = runOf(5);
+  const { events } = simulateRun(5);
   const history = historyOf(events);
   const moment = history.moment(events.length);
   const [first, second] = [...applied("n1", moment)];

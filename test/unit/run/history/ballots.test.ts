@@ -10,7 +10,7 @@ import {
 import { Recorder, type TraceEvent } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // Tests what each peer has answered a candidate.
 
@@ -19,7 +19,7 @@ longTest(
   () => {
     const seen = { granted: 0, refused: 0, none: 0 };
     for (let seed = 1; seed <= caseCount(25); seed++) {
-      const { events } = runOf(seed);
+      const { events } = simulateRun(seed);
       const history = historyOf(events);
       for (const [at, event] of events.entries()) {
         if (event.kind !== "received" && event.kind !== "saved") continue;
@@ -88,7 +88,7 @@ function told(ballots: ReadonlyMap<string, Ballot> | null): unknown {
 }
 
 test("who is no candidate has no ballots", () => {
-  const history = historyOf(runOf(1).events);
+  const history = historyOf(simulateRun(1).events);
   assert.equal(ballotsOf(history.moment(0), "n1"), null);
   assert.equal(ballotsOf(history.moment(1), "nobody"), null);
 });

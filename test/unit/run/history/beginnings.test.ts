@@ -6,7 +6,7 @@ import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { findingOf } from "../../../support/findings.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // A run can be explored from any of its moments on, and can go on from there in more than one way.
 
@@ -41,7 +41,7 @@ function landedBefore(events: readonly TraceEvent[], seq: number): ReadonlyMap<M
 test("a run that is explored from a moment on shows every later one as it was", () => {
   let copies = 0;
   for (const seed of seeds) {
-    const { events } = runOf(seed, 40);
+    const { events } = simulateRun(seed, 40);
     const whole = historyOf(events);
     const begin = 1 + new RandomGenerator(seed).below(events.length);
     const landed = landedBefore(events, begin);
@@ -59,7 +59,7 @@ test("a run that is explored from a moment on shows every later one as it was", 
 });
 
 test("its timeline begins with what each node was", () => {
-  const { events } = runOf(2, 60);
+  const { events } = simulateRun(2, 60);
   const whole = historyOf(events);
   const from = whole.moment(Math.floor(events.length / 2));
   const { timeline } = new History({ from });
@@ -74,7 +74,7 @@ test("its timeline begins with what each node was", () => {
 
 test("a fork that is told the same events shows the same run", () => {
   for (const seed of seeds) {
-    const { events } = runOf(seed, 50);
+    const { events } = simulateRun(seed, 50);
     const cut = new RandomGenerator(seed).below(events.length + 1);
     const whole = new History();
     for (const at of events) {
@@ -98,7 +98,7 @@ test("a fork that is told the same events shows the same run", () => {
 });
 
 test("what happens in a fork is nothing to the run that it came from", () => {
-  const { events } = runOf(9, 50);
+  const { events } = simulateRun(9, 50);
   const run = historyOf(events.slice(0, 1500));
   const before = structuredClone(told(run, 0));
   const fork = run.fork(1200);
@@ -113,7 +113,7 @@ test("what happens in a fork is nothing to the run that it came from", () => {
 });
 
 test("a run that has forgotten its beginning can be forked all the same", () => {
-  const { events } = runOf(4, 150);
+  const { events } = simulateRun(4, 150);
   const run = historyOf(events, 512);
   assert(run.start.seq > 0);
   for (const seq of [0, run.start.seq, run.start.seq + 700, run.count]) {

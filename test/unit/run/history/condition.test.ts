@@ -1,26 +1,26 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  Awaited,
+  ConditionMatcher,
   holdsAlready,
-  type WaitCondition,
   type History,
+  type WaitCondition,
 } from "../../../../src/run/history/index.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // Conditions that a user can wait for in a run. The views before and after an event show whether a
 // condition became true.
 
-const histories = [1, 2, 3, 4, 5].map((seed) => historyOf(runOf(seed).events));
+const histories = [1, 2, 3, 4, 5].map((seed) => historyOf(simulateRun(seed).events));
 
 /** All moments at which the condition is reported, if the search goes on from there each time. */
 function moments(condition: WaitCondition, history: History): readonly number[] {
   const found: number[] = [];
-  let awaited = new Awaited(condition, history.moment(0));
+  let awaited = new ConditionMatcher(condition, history.moment(0));
   for (const event of history.events(0, history.count)) {
     if (!awaited.take(event, false)) continue;
     found.push(event.seq + 1);
-    awaited = new Awaited(condition, history.moment(event.seq + 1));
+    awaited = new ConditionMatcher(condition, history.moment(event.seq + 1));
   }
   return found;
 }
@@ -80,7 +80,7 @@ test("one entry may be waited for, and a finding", () => {
   assert(seen(history, first - 1).commit < 5);
   const [event] = history.events(0, 1);
   assert(event);
-  const awaited = new Awaited({ kind: "finding" }, history.moment(0));
+  const awaited = new ConditionMatcher({ kind: "finding" }, history.moment(0));
   assert.deepEqual([awaited.take(event, false), awaited.take(event, true)], [false, true]);
 });
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  entriesThatCount,
+  authoritativeEntryLookup,
   type EntryStatus,
   type Moment,
 } from "../../../../src/run/history/index.ts";
@@ -18,7 +18,7 @@ import {
 } from "../../../../src/raft/index.ts";
 import { beginning, emptyView, linkName, type NodeView } from "../../../../src/trace/index.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // Tests why an entry is committed or not. A log is written as the terms of its entries.
 
@@ -71,13 +71,13 @@ test("a majority alone does not commit an entry of an earlier term (Figure 8)", 
 
 test("a leader counts for nothing once a log holds entries of a newer term", () => {
   const deposed = momentOf({ log: "1 2 2", leads: 2 }, { log: "1 3" }, { log: "1 3" });
-  const entryOf = entriesThatCount(deposed);
+  const entryOf = authoritativeEntryLookup(deposed);
   assert.deepEqual(
     [1, 2, 3].map((index) => entryOf(index)?.term),
     [1, 3, 2],
   );
   const leading = momentOf({ log: "1 3 3", leads: 3 }, { log: "1 2" }, { log: "1 3" });
-  assert.equal(entriesThatCount(leading)(2)?.term, 3);
+  assert.equal(authoritativeEntryLookup(leading)(2)?.term, 3);
 });
 
 test("a leader without an entry of its own term has none that commits the earlier ones", () => {
@@ -145,7 +145,7 @@ test("without a leader nobody commits, and the most up-to-date log counts (§5.4
   assert.deepEqual(status.verdict, { kind: "noLeader" });
   assert.equal(status.entry?.term, 2);
   assert.deepEqual(kindsOf(status), ["conflicts", "saved", "conflicts"]);
-  assert.equal(entriesThatCount(moment)(3)?.term, 1);
+  assert.equal(authoritativeEntryLookup(moment)(3)?.term, 1);
 });
 
 test("where no log reaches nothing stands", () => {
@@ -159,7 +159,7 @@ test("what is committed counts, whatever a leader holds that should not be one",
     { log: "1 2", commit: 2 },
     { log: "1 2", commit: 1 },
   );
-  assert.equal(entriesThatCount(moment)(2)?.term, 2);
+  assert.equal(authoritativeEntryLookup(moment)(2)?.term, 2);
   assert.deepEqual(kindsOf(computeEntryStatus(2, moment, undefined)), [
     "conflicts",
     "saved",
@@ -171,7 +171,7 @@ longTest("in a run, every commit was its leader's doing, by an entry of its own 
   let counted = 0;
   let takenAlong = 0;
   for (let seed = 1; seed <= 10; seed++) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     const end = history.moment(events.length);
     const last = Math.max(...[...end.view.nodes.values()].map((node) => node.commitIndex));

@@ -4,13 +4,13 @@ import type { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { explainStep } from "../../../../src/views/wording/narrator/long/explain-step.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // Tests the explanations of events, each asked of the run to which the event belongs.
 
 const runs = Array.from({ length: caseCount(16) }, (_, at) => {
-  const { events } = runOf(at + 1, 60, at % 2 === 1);
-  return { events, history: historyOf(events), where: `runOf(${at + 1})` };
+  const { events } = simulateRun(at + 1, 60, at % 2 === 1);
+  return { events, history: historyOf(events), where: `simulateRun(${at + 1})` };
 });
 
 function textsOf(history: History, { seq }: TraceEvent): readonly string[] {
@@ -73,7 +73,7 @@ test("births, deaths, writes to the disk and what users do have no rule behind t
 });
 
 test("what is asked of the past leaves every moment as it was", () => {
-  const { events } = runOf(3);
+  const { events } = simulateRun(3);
   const [asked, other] = [historyOf(events), historyOf(events)];
   for (let seq = events.length; seq > 0; seq -= 37) {
     const step = asked.stepBehind(seq);
@@ -83,7 +83,7 @@ test("what is asked of the past leaves every moment as it was", () => {
 });
 
 test("what is forgotten, or has not happened, is not explained", () => {
-  const { events } = runOf(3, 400);
+  const { events } = simulateRun(3, 400);
   const history = historyOf(events, 600);
   assert(history.start.seq > 0);
   assert.equal(history.stepBehind(history.start.seq), undefined);

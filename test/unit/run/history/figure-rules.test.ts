@@ -6,12 +6,12 @@ import { figureRules, type FigureRule, type TraceEvent } from "../../../../src/t
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { explainStep } from "../../../../src/views/wording/narrator/long/explain-step.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // Tests which rules of Figure 2 were followed at a moment, and when a rule is followed next.
 
 const histories = Array.from({ length: caseCount(20) }, (_, at) => {
-  return historyOf(runOf(at + 1).events);
+  return historyOf(simulateRun(at + 1).events);
 });
 
 /** Each event of all runs, with its run and the moment after it. */
@@ -106,10 +106,10 @@ test("from the end one comes to the newest time a rule was followed, then to the
     const rule = "win-by-majority";
     const events = history.events(0, history.count);
     const wins = events.filter((event) => event.kind === "roleChanged" && event.role === "leader");
-    const newest = history.nextFollowing(rule, history.count) ?? assert.fail();
+    const newest = history.nextFiringOf(rule, history.count) ?? assert.fail();
     const found = [newest];
     for (let at = 0; at < wins.length; at++) {
-      const next = history.nextFollowing(rule, found.at(-1) ?? 0) ?? assert.fail();
+      const next = history.nextFiringOf(rule, found.at(-1) ?? 0) ?? assert.fail();
       assert(history.rulesAt(next).includes(rule));
       found.push(next);
     }
@@ -121,15 +121,15 @@ test("from the end one comes to the newest time a rule was followed, then to the
 test("heartbeats to all others are one occasion", () => {
   const [history] = histories;
   assert(history);
-  const first = history.nextFollowing("send-heartbeats", 0) ?? assert.fail();
-  const next = history.nextFollowing("send-heartbeats", first) ?? assert.fail();
+  const first = history.nextFiringOf("send-heartbeats", 0) ?? assert.fail();
+  const next = history.nextFiringOf("send-heartbeats", first) ?? assert.fail();
   assert(history.timeAt(next) > history.timeAt(first));
 });
 
 test("a rule that was never followed leads nowhere", () => {
-  const { events } = runOf(1);
+  const { events } = simulateRun(1);
   const history = historyOf(events.slice(0, 3));
-  assert.equal(history.nextFollowing("win-by-majority", 2), undefined);
+  assert.equal(history.nextFiringOf("win-by-majority", 2), undefined);
   assert.deepEqual(history.rulesAt(0), []);
 });
 
@@ -140,8 +140,8 @@ test("a branch knows the rules of its past, and a long run forgets them with its
     const alone = historyOf(history.events(0, seq));
     assert.deepEqual(branch.ruleCounts, alone.ruleCounts);
   }
-  const { events } = runOf(5);
+  const { events } = simulateRun(5);
   const short = historyOf(events, 600);
-  const first = short.nextFollowing("send-heartbeats", 0) ?? assert.fail();
+  const first = short.nextFiringOf("send-heartbeats", 0) ?? assert.fail();
   assert(first > short.start.seq);
 });

@@ -5,7 +5,7 @@ import {
   forecastEntry,
   forecastNode,
   History,
-  type Coming,
+  type Prediction,
 } from "../../../../src/run/history/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
 import { paperTiming, type Extensions, type NodeId } from "../../../../src/raft/index.ts";
@@ -13,7 +13,7 @@ import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // A moment tells what must happen next before something changes. The rest of the run shows whether
 // that was true.
@@ -62,16 +62,16 @@ class Trial {
     return this.until(() => leaderIn(this.moment.view) !== undefined).run(400);
   }
 
-  cluster(): readonly Coming[] {
+  cluster(): readonly Prediction[] {
     return forecastCluster(this.moment);
   }
 
-  entry(index: number): readonly Coming[] {
+  entry(index: number): readonly Prediction[] {
     return forecastEntry(this.history.entryStatus(index, this.moment), this.moment);
   }
 }
 
-const kinds = (coming: readonly Coming[]) => coming.map(({ kind }) => kind);
+const kinds = (coming: readonly Prediction[]) => coming.map(({ kind }) => kind);
 
 test("at rest nothing changes until somebody asks for something", () => {
   const trial = new Trial(3).elect();
@@ -201,7 +201,7 @@ longTest(
   () => {
     let [seen, roles] = [0, 0];
     for (let seed = 1; seed <= caseCount(20); seed++) {
-      const { events } = runOf(seed);
+      const { events } = simulateRun(seed);
       const history = historyOf(events);
       for (let seq = 10; seq < history.count; seq += 7) {
         const moment = history.moment(seq);

@@ -1,22 +1,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterCommit, History, type Moment } from "../../../../src/run/history/index.ts";
+import { History, maxCommitIndex, type Moment } from "../../../../src/run/history/index.ts";
 import { MomentBuilder } from "../../../../src/run/history/moment-builder.ts";
 import { InvariantViolation } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { historyOf, pick, runOf } from "./runs.ts";
+import { historyOf, pick, simulateRun } from "./runs.ts";
 
 // Travelling in time: any moment shows the cluster as it was then, whichever way leads there.
 
 const seeds = Array.from({ length: caseCount(25) }, (_, i) => i + 1);
-const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
+const repeat = (seed: number) => `seed ${seed}: repeat with simulateRun(${seed})`;
 
 longTest("any moment is what the simulator was then, in whichever order one looks", () => {
   for (const seed of seeds) {
-    const { events, stops } = runOf(seed);
+    const { events, stops } = simulateRun(seed);
     const history = historyOf(events);
     const random = new RandomGenerator(seed);
     for (let look = 0; look < 60; look++) {
@@ -27,7 +27,7 @@ longTest("any moment is what the simulator was then, in whichever order one look
 });
 
 test("a moment that is looked at while time goes on is the same as later", () => {
-  const { events } = runOf(3, 300);
+  const { events } = simulateRun(3, 300);
   const history = historyOf([]);
   const seen = new Map<number, Moment>();
   for (const [at, event] of events.entries()) {
@@ -41,7 +41,7 @@ test("a moment that is looked at while time goes on is the same as later", () =>
 
 test("a moment tells the view, and the messages in flight with when they were sent", () => {
   for (const seed of seeds) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     const random = new RandomGenerator(seed);
     for (let look = 0; look < 10; look++) {
@@ -58,7 +58,7 @@ test("a moment tells the view, and the messages in flight with when they were se
 test("lost messages are told for 700 ms, with when and why", () => {
   let told = 0;
   for (const seed of seeds) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     for (let seq = 0; seq <= events.length; seq += 101) {
       const { time, lost } = history.moment(seq);
@@ -79,7 +79,7 @@ test("lost messages are told for 700 ms, with when and why", () => {
 longTest("old events are let go of in whole chunks, and the rest stays true", () => {
   let travelled = 0;
   for (const seed of seeds) {
-    const { events, stops } = runOf(seed, 120);
+    const { events, stops } = simulateRun(seed, 120);
     const keep = 1500;
     const history = historyOf([]);
     const bounded = historyOf([], keep);
@@ -108,19 +108,19 @@ longTest("old events are let go of in whole chunks, and the rest stays true", ()
 });
 
 test("of a run that commits many entries, fewer events are kept", () => {
-  const { events } = runOf(7, 400);
+  const { events } = simulateRun(7, 400);
   const all = historyOf(events);
-  const committed = clusterCommit(all.moment(all.count));
+  const committed = maxCommitIndex(all.moment(all.count));
   const bounded = new History({ keepEntries: committed >> 1 });
   for (const event of events) bounded.take(event);
-  const kept = committed - clusterCommit(bounded.moment(bounded.start.seq));
+  const kept = committed - maxCommitIndex(bounded.moment(bounded.start.seq));
   assert(bounded.start.seq > 0);
   assert(kept <= committed >> 1, `${kept} of ${committed} entries`);
   assert.deepEqual(bounded.moment(bounded.count), all.moment(all.count));
 });
 
 test("a history that forgets keeps no message longer than it is needed", () => {
-  const { events } = runOf(7, 400);
+  const { events } = simulateRun(7, 400);
   const bounded = historyOf(events, 512);
   const flying = bounded.moment(bounded.start.seq).inFlight;
   const known = new Set<number>();
@@ -141,7 +141,7 @@ test("a history that forgets keeps no message longer than it is needed", () => {
 
 test("a time leads to the moment after all that happened until then", () => {
   for (const seed of seeds.slice(0, 5)) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     const random = new RandomGenerator(seed);
     const last = events.at(-1)?.time ?? 0;
@@ -158,7 +158,7 @@ test("a time leads to the moment after all that happened until then", () => {
 });
 
 test("the events between two moments are those, whatever chunk they are in", () => {
-  const { events } = runOf(5, 300);
+  const { events } = simulateRun(5, 300);
   assert(events.length > 1500);
   const history = historyOf(events);
   for (const [from, to] of [
@@ -177,7 +177,7 @@ test("the events between two moments are those, whatever chunk they are in", () 
 });
 
 test("what is interesting comes in order, forth and back", () => {
-  const { events } = runOf(11);
+  const { events } = simulateRun(11);
   const history = historyOf(events);
   const forth: number[] = [];
   for (let seq = interesting(history, 0, 1); seq !== undefined;) {
@@ -195,7 +195,7 @@ test("what is interesting comes in order, forth and back", () => {
 });
 
 test("messages are the messages nearest to a time, and not more than asked for", () => {
-  const { events } = runOf(13);
+  const { events } = simulateRun(13);
   const history = historyOf(events);
   const time = events[events.length >> 1]?.time ?? 0;
   const all = history.messages({ from: 0, time, to: Infinity, limit: Infinity });
@@ -217,7 +217,7 @@ test("messages are the messages nearest to a time, and not more than asked for",
 
 longTest("what follows from any moment on is the same as from the beginning", () => {
   for (const seed of seeds.slice(0, 10)) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     const messageOf = (id: number) => history.journey(id)?.message;
     for (let from = 10; from + 80 < events.length; from += 80) {
@@ -233,7 +233,7 @@ longTest("what follows from any moment on is the same as from the beginning", ()
 });
 
 test("how an entry was committed is known for the part of the trace that is kept", () => {
-  const { events } = runOf(5, 300);
+  const { events } = simulateRun(5, 300);
   const [whole, bounded] = [historyOf(events), historyOf(events, 512)];
   const last = events.findLast((event) => event.kind === "committed");
   assert(last?.kind === "committed");
@@ -252,14 +252,14 @@ test("how an entry was committed is known for the part of the trace that is kept
 });
 
 test("a trace with a gap is not taken", () => {
-  const [first, , third] = runOf(1, 2).events;
+  const [first, , third] = simulateRun(1, 2).events;
   assert(first && third);
   const history = historyOf([first]);
   assert.throws(() => history.take(third), InvariantViolation);
 });
 
 function interesting(history: History, seq: number, direction: 1 | -1) {
-  return history.nextInteresting(seq, direction);
+  return history.nextMarkSeq(seq, direction);
 }
 
 /** The messages in flight, found in the simplest way. */

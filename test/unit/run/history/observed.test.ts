@@ -109,7 +109,7 @@ test("each test is a chapter with its own members, and ends with its verdict", (
   assert.deepEqual(names(second.seq), []);
   assert.deepEqual(names(history.count), ["node 0", "node 1", "node 2", "node 3", "node 4"]);
   // The start and the end of a chapter are both interesting events.
-  assert.equal(history.nextInteresting(first.end.seq, 1), second.seq);
+  assert.equal(history.nextMarkSeq(first.end.seq, 1), second.seq);
 });
 
 test("a recording that begins in the middle of a test has its members from the start", () => {

@@ -15,11 +15,11 @@ export interface Run {
   readonly simulator: Simulator;
   readonly events: readonly TraceEvent[];
   /** The states of the cluster between its events, in order. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly Checkpoint[];
 }
 
 /** A cluster whose members have changed. */
-export interface Grown {
+export interface MembershipRun {
   readonly simulator: Simulator;
   /** The members before the first event. */
   readonly first: Simulator["members"];
@@ -28,7 +28,7 @@ export interface Grown {
   readonly removed: string;
 }
 
-export interface Stop {
+export interface Checkpoint {
   readonly seq: number;
   readonly time: Millis;
   readonly states: ReadonlyMap<string, RaftState>;
@@ -38,13 +38,13 @@ export interface Stop {
  * Runs a cluster in the weather of a seed, with crashes, cut links and commands, for `turns` of 40
  * ms each. With `meddling`, users also do everything else that they can.
  */
-export function runOf(seed: number, turns = 60, meddling = false): Run {
+export function simulateRun(seed: number, turns = 60, meddling = false): Run {
   const random = new RandomGenerator(seed ^ 0xe49);
   const { options } = randomFuzzConfig(seed, "mixed");
   const size = 3 + 2 * (seed % 2);
   const simulator = new Simulator({ ...options, size, extensions: paperOnly });
   const events: TraceEvent[] = [];
-  const stops: Stop[] = [];
+  const stops: Checkpoint[] = [];
   simulator.subscribe((event) => events.push(event));
   const look = () => {
     stops.push({ seq: simulator.eventCount, time: simulator.now, states: statesOf(simulator) });
@@ -97,7 +97,7 @@ function faultOf(turn: number, node: string, other: string, message: number): Ac
  * A cluster that begins with three nodes. Then n4 joins as a voter and n5 as a learner, and the
  * first leader is removed.
  */
-export function grown(): Grown {
+export function runWithMembershipChanges(): MembershipRun {
   const simulator = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: fairWeather });
   const first = simulator.members;
   const events: TraceEvent[] = [];

@@ -7,16 +7,16 @@ import { Recorder, type NodeHappening } from "../../../../src/trace/index.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
-import { historyOf, runOf } from "./runs.ts";
+import { historyOf, simulateRun } from "./runs.ts";
 
 // The timeline, which shows a run at a glance, says the same as the moments to which it leads.
 
 const seeds = Array.from({ length: 15 }, (_, i) => i + 1);
-const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
+const repeat = (seed: number) => `seed ${seed}: repeat with simulateRun(${seed})`;
 
 longTest("a lane tells at any time what its node was, and in which term", () => {
   for (const seed of seeds) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     const random = new RandomGenerator(seed);
     for (let look = 0; look < 40; look++) {
@@ -36,7 +36,7 @@ longTest(
   "each leadership begins with its win, and no two times without a leader are neighbours",
   () => {
     for (const seed of seeds) {
-      const history = historyOf(runOf(seed).events);
+      const history = historyOf(simulateRun(seed).events);
       const { leaders, marks } = history.timeline;
       const wins = marks.items
         .filter(({ kind }) => kind === "leader")
@@ -75,7 +75,7 @@ test("from a leader's crash on there is one gap, whatever fails in it, and thoug
 longTest("a mark leads to the moment at which what it says has just happened", () => {
   const kinds = new Set<string>();
   for (const seed of seeds) {
-    const { events } = runOf(seed);
+    const { events } = simulateRun(seed);
     const history = historyOf(events);
     for (const { kind, seq, time, event } of history.timeline.marks.items) {
       kinds.add(kind);
@@ -125,14 +125,14 @@ test("a finding is marked where it was shown, and found from both sides", () => 
   assert(at);
   history.addFinding(findingOf("election-safety", "two leaders", at));
   assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart", "finding"]);
-  assert.equal(history.nextInteresting(0, 1), 1);
-  assert.equal(history.nextInteresting(1, 1), 2);
-  assert.equal(history.nextInteresting(2, -1), 1);
+  assert.equal(history.nextMarkSeq(0, 1), 1);
+  assert.equal(history.nextMarkSeq(1, 1), 2);
+  assert.equal(history.nextMarkSeq(2, -1), 1);
   assert.equal(history.findings.length, 1);
 });
 
 test("what is new on the timeline since the last time, put together, is the timeline", () => {
-  const { events } = runOf(9);
+  const { events } = simulateRun(9);
   const history = new History();
   const marks: Mark[] = [];
   let end = 0;
@@ -148,7 +148,7 @@ test("what is new on the timeline since the last time, put together, is the time
 });
 
 test("a timeline that has forgotten still covers all from its start", () => {
-  const { events } = runOf(2, 400);
+  const { events } = simulateRun(2, 400);
   const history = historyOf(events, 512);
   const { start } = history;
   assert(start.seq > 0);

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assignedBy, excerptOf, History, printedBy } from "../../../../src/run/history/index.ts";
+import {
+  countAssignmentsUpTo,
+  countPrintsUpTo,
+  excerptOf,
+  History,
+} from "../../../../src/run/history/index.ts";
 import { VirtualObserver } from "../../../support/virtual-run.ts";
 import { historyOf } from "./runs.ts";
 
@@ -33,7 +38,7 @@ test("each moment has the variables and the prints of that moment, in whatever o
     assert.deepEqual(variablesAt(history, seq), { me: "0", count: `${count}` });
     assert.deepEqual(variablesAt(history, seq - 1), { me: "0", count: `${count - 1}` });
     const assignments = history.assignments.of("n0", "count");
-    const last = assignments[assignedBy(assignments, seq) - 1];
+    const last = assignments[countAssignmentsUpTo(assignments, seq) - 1];
     assert.deepEqual(last, {
       seq,
       time: count,
@@ -41,8 +46,8 @@ test("each moment has the variables and the prints of that moment, in whatever o
       before: `${count - 1}`,
       writes: [],
     });
-    assert.equal(printedBy(history.prints.all, seq - 1), count);
-    assert.equal(printedBy(history.prints.all, seq - 2), count - 1);
+    assert.equal(countPrintsUpTo(history.prints.all, seq - 1), count);
+    assert.equal(countPrintsUpTo(history.prints.all, seq - 2), count - 1);
   }
 });
 

@@ -32,7 +32,7 @@ import {
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { observedRun, Observer } from "../../../support/observed-run.ts";
-import { historyOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, simulateRun } from "../../run/history/runs.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // Tests that a run can be saved to a file and opened again, even if the end of the file is missing.
@@ -74,7 +74,7 @@ function assertSame(one: History, other: History): void {
 
 test("a run that was saved is opened as it was", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const run = historyOf(runOf(3, 60).events);
+  const run = historyOf(simulateRun(3, 60).events);
   const shares: number[] = [];
   await saveRun(run, path, about, { progress: (share) => shares.push(share) });
   const found = await opened(path);
@@ -106,7 +106,7 @@ longTest(
 
 longTest("what a check finds in a run it finds again when the run is opened", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const { events } = runOf(3, 60);
+  const { events } = simulateRun(3, 60);
   const last = events.at(-1);
   const leader = events.find((event) => event.kind === "roleChanged" && event.role === "leader");
   assert(last !== undefined && leader?.kind === "roleChanged");
@@ -120,7 +120,7 @@ longTest("what a check finds in a run it finds again when the run is opened", as
 test("whoever stops saving or opening a run leaves no trace of it", async (context) => {
   const folder = await folderOf(context);
   const path = join(folder, "run.rafttrace");
-  const run = historyOf(runOf(3, 60).events);
+  const run = historyOf(simulateRun(3, 60).events);
   const [saving, opening] = [new AbortController(), new AbortController()];
   const isAborted = { name: "AbortError" };
   const stopped = saveRun(run, path, about, {
@@ -154,7 +154,7 @@ test("a file that holds no run is refused with a sentence", async (context) => {
 
 test("what a scenario found fault with is saved, as bookmarks are, and what a check found is found again", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const run = historyOf(runOf(3, 60).events);
+  const run = historyOf(simulateRun(3, 60).events);
   const at = run.eventBefore(400) ?? assert.fail();
   const failure = {
     ...citeRule("scenario", "scenario"),
@@ -174,7 +174,7 @@ test("what a scenario found fault with is saved, as bookmarks are, and what a ch
 
 test("a damaged run is shown up to the damage, and a torn one up to its last whole line", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const run = historyOf(runOf(3, 60).events);
+  const run = historyOf(simulateRun(3, 60).events);
   await saveRun(run, path, about);
   const lines = (await readFile(path, "utf8")).split("\n");
   const damaged = lines.with(502, (lines[502] ?? "").replace(":", ""));
@@ -202,7 +202,7 @@ test("a damaged run is shown up to the damage, and a torn one up to its last who
 
 test("a byte order mark, Windows' ends of lines and version 1 do no harm", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const { events } = runOf(3, 20);
+  const { events } = simulateRun(3, 20);
   const lines = ['\ufeff{"rafttrace":1}', ...events.map(encodeEvent), ""];
   await writeFile(path, lines.join("\r\n"));
   const found = await opened(path);
@@ -222,7 +222,7 @@ const withLinks = { skip: process.platform === "win32" && "links need rights" };
 test("a link leads to the run that it names", withLinks, async (context) => {
   const folder = await folderOf(context);
   const [path, link] = [join(folder, "run.rafttrace"), join(folder, "link.rafttrace")];
-  const run = historyOf(runOf(3, 20).events);
+  const run = historyOf(simulateRun(3, 20).events);
   await saveRun(run, path, about);
   await symlink(path, link);
   assertSame((await opened(link)).history, run);
@@ -277,7 +277,7 @@ longTest(
   async (context) => {
     const folder = await folderOf(context);
     const path = join(folder, "run.rafttrace");
-    const { events } = runOf(3, 60);
+    const { events } = simulateRun(3, 60);
     const run = new History();
     const storage = storageOf(run, folder);
     for (const event of events) {
@@ -289,7 +289,7 @@ longTest(
     await storage.close();
     assertSame((await opened(path)).history, run);
 
-    const next = historyOf(runOf(4, 20).events);
+    const next = historyOf(simulateRun(4, 20).events);
     await storageOf(next, folder).close();
     assertSame((await opened(path)).history, next);
     assertSame((await opened(join(folder, "run before.rafttrace"))).history, run);
@@ -301,7 +301,7 @@ longTest(
   async (context) => {
     const folder = await folderOf(context);
     const path = join(folder, "run.rafttrace");
-    const { events } = runOf(3, 200);
+    const { events } = simulateRun(3, 200);
     const [run, limit] = [new History(), 200_000];
     const storage = storageOf(run, folder, { limit });
     let begins = 0;
@@ -325,7 +325,7 @@ longTest(
 test("what a killed process left behind is removed when the next run is kept", async (context) => {
   const folder = await folderOf(context);
   await writeFile(join(folder, ".run.rafttrace.0123456789abcdef.raft-lab"), "half of a run");
-  const storage = storageOf(historyOf(runOf(4, 20).events), folder);
+  const storage = storageOf(historyOf(simulateRun(4, 20).events), folder);
   await storage.close();
   assert.deepEqual(await readdir(folder), ["run.rafttrace"]);
 });
@@ -383,7 +383,7 @@ longTest(
     context.mock.timers.enable({ apis: ["setTimeout"] });
     const folder = await folderOf(context);
     const path = join(folder, "run.rafttrace");
-    const run = historyOf(runOf(3, 20).events);
+    const run = historyOf(simulateRun(3, 20).events);
     const listeners = new Set<Listener>();
     const storage = storageOf(run, folder, { listeners });
     const isWhole = async () => (await opened(path)).history.count === run.count;
@@ -418,7 +418,7 @@ longTest(
 /** Keeps a run, lets it rest until the history has forgotten all work, and closes it after `last`. */
 async function savedOverLongRest(context: TestContext, last: NodeHappening) {
   const folder = await folderOf(context);
-  const run = historyOf(runOf(3, 20).events, 4096);
+  const run = historyOf(simulateRun(3, 20).events, 4096);
   const listeners = new Set<Listener>();
   const storage = storageOf(run, folder, { listeners });
   await storage.save();
@@ -443,7 +443,7 @@ longTest(
   "whichever number of a saved run is changed, the file is opened or refused",
   async (context) => {
     const path = join(await folderOf(context), "run.rafttrace");
-    await saveRun(historyOf(runOf(3, 60).events, 512), path, about);
+    await saveRun(historyOf(simulateRun(3, 60).events, 512), path, about);
     const text = await readFile(path, "utf8");
     const numbers = [...text.matchAll(/(?<=[:[,])\d+/g)];
     const random = new RandomGenerator(7);

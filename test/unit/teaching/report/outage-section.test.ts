@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { History, outageIn } from "../../../../src/run/history/index.ts";
+import { findFirstOutage, History } from "../../../../src/run/history/index.ts";
 import { MilestoneFinder } from "../../../../src/sources/saved/cluster-history/milestone-finder.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
 import { defaultLab, ReportedRun } from "./reported-run.ts";
@@ -58,7 +58,7 @@ for (const [what, isOutage, settings, steps] of [
 ] as const) {
   test(`${what}: ${isOutage ? "an outage, which the saved runs never drop" : "no outage"}`, () => {
     const history = historyOf(settings, steps);
-    assert.equal(outageIn([history]) !== undefined, isOutage);
+    assert.equal(findFirstOutage([history]) !== undefined, isOutage);
     const finder = new MilestoneFinder(history);
     for (const event of history.events(0, history.count)) finder.take(event);
     assert.equal(finder.found.has("outage"), isOutage);
@@ -67,6 +67,6 @@ for (const [what, isOutage, settings, steps] of [
 
 test("a leader in a later run ends the outage", () => {
   const runs = [historyOf(["nodes 3"], ["crash n1 n2", "run 2 s"]), historyOf(["nodes 3"], [])];
-  assert.equal(outageIn(runs)?.recovery?.history, runs[1]);
-  assert.equal(outageIn(runs.toReversed())?.recovery, null);
+  assert.equal(findFirstOutage(runs)?.recovery?.history, runs[1]);
+  assert.equal(findFirstOutage(runs.toReversed())?.recovery, null);
 });

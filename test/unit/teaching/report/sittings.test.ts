@@ -21,7 +21,7 @@ import {
 } from "../../../../src/platform/node/index.ts";
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { citeRule } from "../../../../src/rules/index.ts";
-import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
+import { maxCommitIndex, type History } from "../../../../src/run/history/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { listClusterHistoryFiles } from "../../../../src/sources/saved/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
@@ -342,7 +342,7 @@ function truthOf(runs: readonly History[]) {
       if (event.kind !== kind) return [];
       const moment = history.moment(event.seq + 1);
       const own = moment.view.nodes.get(event.node) ?? assert.fail();
-      const commit = Math.max(clusterCommit(moment), commitOf(runs.slice(0, run - 1)));
+      const commit = Math.max(maxCommitIndex(moment), commitOf(runs.slice(0, run - 1)));
       return [{ node: named(event.node), time: event.time, run, order, own, commit }];
     });
   const falls = nodeEvents("crashed");

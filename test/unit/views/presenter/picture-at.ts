@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import type { Selection } from "../../../../src/views/panel/index.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel/panel-session.ts";
 import { liveSource } from "../../../support/sources.ts";
-import { historyOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, simulateRun } from "../../run/history/runs.ts";
 
-export const { events, simulator } = runOf(6, 100);
+export const { events, simulator } = simulateRun(6, 100);
 export const history = historyOf(events);
 
 /** What a new panel shows of this run after `seq` events. */

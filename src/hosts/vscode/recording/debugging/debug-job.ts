@@ -1,5 +1,5 @@
 import type { Job } from "../../../../platform/node/index.ts";
-import { stopped } from "../../../../run/index.ts";
+import { untilAborted } from "../../../../run/index.ts";
 import {
   startDebugAdapter,
   type DapMessage,
@@ -13,6 +13,6 @@ export const debugJob: Job<DebugLaunch, DebugJobMessage, void> = async (launch, 
   const adapter = startDebugAdapter(launch, (message) => link.send(message));
   link.onRequest((message: unknown) => adapter.take(message));
   link.send("listening");
-  await stopped(link.signal);
+  await untilAborted(link.signal);
   await adapter.close();
 };

@@ -1,4 +1,4 @@
-import type { Chapter } from "../../../../run/history/index.ts";
+import type { TestSpan } from "../../../../run/history/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { TimelineOverviewContext } from "./context.ts";
@@ -34,7 +34,7 @@ class ChapterMark {
   readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
 
   draw(
-    { name, from, end }: Chapter,
+    { name, from, end }: TestSpan,
     to: number,
     { picture, scale, shape, t }: TimelineOverviewContext,
   ): void {

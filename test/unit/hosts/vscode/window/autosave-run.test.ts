@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { History } from "../../../../../src/run/history/index.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
 import { modeOf, setUmask, withModes } from "../../../../support/file-modes.ts";
-import { runOf } from "../../../run/history/runs.ts";
+import { simulateRun } from "../../../run/history/runs.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -42,7 +42,7 @@ test("the run of a cluster is kept in the storage of the extension, with the one
   for (const seed of [3, 4]) {
     const run = new History();
     const saved = keep(run);
-    for (const event of runOf(seed, 20).events) run.take(event);
+    for (const event of simulateRun(seed, 20).events) run.take(event);
     await saved.close();
     lengths.unshift(run.count);
   }
@@ -60,7 +60,7 @@ test("the saved run is private, whatever the umask allows", withModes, async (co
   const { folder, keep } = await storage(context);
   const run = new History();
   const saved = keep(run);
-  for (const event of runOf(3, 20).events) run.take(event);
+  for (const event of simulateRun(3, 20).events) run.take(event);
   await saved.close();
   assert.equal(await modeOf(join(folder, "runs", "last.rafttrace")), "600");
 });
@@ -70,7 +70,7 @@ test("where nothing can be written that is told once, and the run goes on", asyn
   await writeFile(join(folder, "runs"), "a file has the name of the folder");
   const run = new History();
   const saved = keep(run);
-  for (const event of runOf(3, 20).events) run.take(event);
+  for (const event of simulateRun(3, 20).events) run.take(event);
   await saved.close();
   await saved.close();
   assert.equal(told.length, 1);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { ClientSessions } from "../../../../../src/cluster/index.ts";
-import { stopped, submit } from "../../../../../src/run/index.ts";
+import { submit, untilAborted } from "../../../../../src/run/index.ts";
 import type { ClientOperation, ClientOutcome } from "../../../../../src/sources/own-nodes/index.ts";
 import { elect, memoryNodes, type MemoryNodes, type MemoryOptions } from "./memory-nodes.ts";
 
@@ -20,7 +20,7 @@ async function answering(
       asked.push([node, operation]);
       return (
         respond(node, operation) ??
-        (await stopped(signal).then(() => ({ kind: "unknown" }) as const))
+        (await untilAborted(signal).then(() => ({ kind: "unknown" }) as const))
       );
     },
   });

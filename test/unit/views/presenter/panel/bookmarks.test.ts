@@ -4,7 +4,7 @@ import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.
 import { Bookmarks } from "../../../../../src/views/presenter/panel/bookmarks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { pausedSource } from "../../../../support/sources.ts";
-import { historyOf, runOf } from "../../../run/history/runs.ts";
+import { historyOf, simulateRun } from "../../../run/history/runs.ts";
 
 // Tests bookmarks: the moments of a run that its user has marked.
 
@@ -48,7 +48,7 @@ test("what is removed is answered, and only what was there", () => {
 });
 
 test("the panel is told of the bookmarks, and of each change", () => {
-  const { events, simulator } = runOf(3);
+  const { events, simulator } = simulateRun(3);
   const history = historyOf(events);
   const session = new PanelSession({
     history,
@@ -82,7 +82,7 @@ test("the panel is told of the bookmarks, and of each change", () => {
 });
 
 test("a bookmark stays when the run forgets its moment, but the timeline shows it no longer", () => {
-  const { events, simulator } = runOf(5);
+  const { events, simulator } = simulateRun(5);
   const history = historyOf(events, 600);
   assert(history.start.seq > 3);
   const session = new PanelSession({

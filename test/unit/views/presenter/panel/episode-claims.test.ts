@@ -7,7 +7,7 @@ import type { EpisodeRow, Picture } from "../../../../../src/views/panel/index.t
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { runsFewerCases } from "../../../../support/case-count.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
-import { historyOf, runOf, type Run, type Stop } from "../../../run/history/runs.ts";
+import { historyOf, simulateRun, type Checkpoint, type Run } from "../../../run/history/runs.ts";
 
 // Holds what the rows and the headline say against the states of the simulator's own nodes.
 
@@ -62,7 +62,12 @@ function reachesMajority(
   );
 }
 
-function checkRow(row: EpisodeRow, picture: Picture, { seq, states }: Stop, truth: Truth): void {
+function checkRow(
+  row: EpisodeRow,
+  picture: Picture,
+  { seq, states }: Checkpoint,
+  truth: Truth,
+): void {
   const { commits, wins, votes, events, stops, ids, majority } = truth;
   const { text, entry } = row;
   const event = events[row.seq - 1] ?? assert.fail();
@@ -115,7 +120,7 @@ function checkRow(row: EpisodeRow, picture: Picture, { seq, states }: Stop, trut
   check(text, /is stuck/, () => !holders.some(canCommit));
 }
 
-function checkHeadline(picture: Picture, { seq, states }: Stop, truth: Truth): void {
+function checkHeadline(picture: Picture, { seq, states }: Checkpoint, truth: Truth): void {
   const text = sentenceText(sentenceOf(picture, inEnglish), inEnglish);
   const survives = (crashes: number, up = [...states.keys()]): boolean =>
     up.some((id) => reachesMajority(id, up, picture, truth)) &&
@@ -152,7 +157,7 @@ function checkHeadline(picture: Picture, { seq, states }: Stop, truth: Truth): v
 test("under random faults, the rows and the headline are true at past moments", () => {
   // With seed 37, a term is won after its vote had looked split.
   for (const seed of runsFewerCases ? [1, 2, 3, 4, 5, 6, 7, 37] : Array(100).keys()) {
-    const run = runOf(seed, 100, seed % 4 > 1);
+    const run = simulateRun(seed, 100, seed % 4 > 1);
     const [truth, sample] = [truthOf(run), new SampleRun(run.simulator.members)];
     for (const event of run.events) sample.history.take(event);
     for (const stop of run.stops.filter((_, at) => at % 40 === 39)) {
@@ -171,7 +176,7 @@ test("under random faults, the rows and the headline are true at past moments", 
 });
 
 test("a past moment, a branch and a history that forgets all have the episodes that were shown live", () => {
-  const { events } = runOf(3, 100, true);
+  const { events } = simulateRun(3, 100, true);
   const seq = events.length - 100;
   const [live, whole] = [historyOf(events.slice(0, seq)), historyOf(events)];
   for (const history of [whole, whole.fork(seq), historyOf(events, 600)]) {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Action } from "../../../../../src/cluster/index.ts";
-import { History, runningRetention } from "../../../../../src/run/history/index.ts";
+import { History, liveRetention } from "../../../../../src/run/history/index.ts";
 import { charactersOf, paperTiming, slice } from "../../../../../src/raft/index.ts";
 import { RunWatcher } from "../../../../../src/run/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
@@ -12,7 +12,7 @@ import { longTest } from "../../../../support/long-test.ts";
 // The watchers of a running cluster forget its past, and must still find a new fault.
 
 /** Three watched nodes with a planted bug: they vote for a candidate whose log is too short. */
-function watched(snapshotEntries: number, history = new History(runningRetention)) {
+function watched(snapshotEntries: number, history = new History(liveRetention)) {
   const simulator = new Simulator({
     seed: 1,
     size: 3,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, importedFinding } from "../../../../../src/rules/index.ts";
-import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
+import { firstMomentToShow } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
@@ -114,20 +114,20 @@ test("a finished recording is played from its beginning, slowly enough to see it
 
 test("a recording opens at its first certain finding, else before the tester shuts down the cluster", () => {
   const { history } = sessionOf("failed");
-  const rest = momentWorthSeeing(history);
+  const rest = firstMomentToShow(history);
   assert.equal(history.eventBefore(rest)?.kind, "sent");
   for (const node of ["n0", "n1"]) {
     const crashed = { kind: "crashed", unsaved: 0, action: null } as const;
     history.take({ seq: history.count, time: history.end, node, ...crashed });
   }
-  assert.equal(momentWorthSeeing(history), rest);
+  assert.equal(firstMomentToShow(history), rest);
   const [at, later] = [history.eventBefore(70), history.eventBefore(90)];
   assert(at !== undefined && later !== undefined);
   const finding = { ...citeRule("observed", "log-matching"), text: "n1 differs", because: [] };
   history.addFinding({ ...finding, at, certainty: "likely" });
-  assert.equal(momentWorthSeeing(history), rest, "a hint may be wrong");
+  assert.equal(firstMomentToShow(history), rest, "a hint may be wrong");
   history.addFinding({ ...finding, at: later, certainty: "proved" });
-  assert.equal(momentWorthSeeing(history), 90);
+  assert.equal(firstMomentToShow(history), 90);
 });
 
 test("a node is marked from the moment at which it surely hangs until it crashes", () => {

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { History, Journey } from "../../../../../src/run/history/index.ts";
+import type { History, MessageJourney } from "../../../../../src/run/history/index.ts";
 import type { MomentPicture, PanelUpdate, Picture } from "../../../../../src/views/panel/index.ts";
 import type { Simulator } from "../../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { historyOf, runOf } from "../../../run/history/runs.ts";
+import { historyOf, simulateRun } from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { stoppedSource } from "../../../../support/sources.ts";
@@ -38,14 +38,14 @@ interface Refusal {
   readonly simulator: Simulator;
   /** The line that tells the refusal. */
   readonly line: number;
-  readonly request: Journey;
+  readonly request: MessageJourney;
   /** The beginning of the reason for the refusal. */
   readonly start: string;
 }
 
 function refusal(): Refusal {
   for (let seed = 1; seed <= 100; seed++) {
-    const { events, simulator } = runOf(seed);
+    const { events, simulator } = simulateRun(seed);
     const history = historyOf(events);
     for (const event of events) {
       if (event.kind !== "sent" || event.message.kind !== "RequestVoteReply") continue;

@@ -20,7 +20,12 @@ import {
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { inEnglish, entryText } from "../../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
-import { grown, historyOf, runOf, type Run } from "../../../run/history/runs.ts";
+import {
+  historyOf,
+  runWithMembershipChanges,
+  simulateRun,
+  type Run,
+} from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { findingOf } from "../../../../support/findings.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -94,7 +99,7 @@ function assertSame(found: Picture, expected: Picture, where: string): void {
 
 longTest("changes put into the picture before give the picture after, live", () => {
   for (let seed = 1; seed <= caseCount(20); seed++) {
-    const { events, simulator } = runOf(seed);
+    const { events, simulator } = simulateRun(seed);
     const random = new RandomGenerator(seed);
     const history = new History();
     const checker = new Checker(checks, (finding) => history.addFinding(finding));
@@ -115,7 +120,7 @@ longTest(
   "changes put into the picture before give the picture after, in a past that is played",
   () => {
     for (let seed = 1; seed <= caseCount(20); seed++) {
-      const run = runOf(seed);
+      const run = simulateRun(seed);
       const session = sessionAfter(run);
       session.seek(40);
       let picture = opened(session.nextUpdate());
@@ -140,7 +145,7 @@ longTest(
 longTest("where logs conflict, each node's row has the command of its own entry", () => {
   let conflicts = 0;
   for (let seed = 1; seed <= caseCount(30); seed++) {
-    const { events, simulator } = runOf(seed);
+    const { events, simulator } = simulateRun(seed);
     const history = historyOf(events);
     const session = sessionOf(history, simulator.members);
     for (let seq = 50; seq < history.count; seq += 97) {
@@ -185,7 +190,7 @@ test("what is copied of a node that is down does not tell what was in its memory
 });
 
 longTest("§6: members that come and go are told as they do, live", () => {
-  const { events, first, removed } = grown();
+  const { events, first, removed } = runWithMembershipChanges();
   const history = new History();
   const session = sessionOf(history, first);
   let picture = opened(session.nextUpdate());
@@ -217,7 +222,7 @@ longTest("§6: members that come and go are told as they do, live", () => {
 });
 
 test("§6: who travels to before a node was added does not see it, nor one after it has left", () => {
-  const { events, first, removed } = grown();
+  const { events, first, removed } = runWithMembershipChanges();
   const session = sessionOf(historyOf(events), first);
   const end = opened(session.nextUpdate()).members;
   session.seek(10);
@@ -234,7 +239,7 @@ test("§6: who travels to before a node was added does not see it, nor one after
 });
 
 test("every update is one that the panel can read", () => {
-  const { events, simulator } = runOf(3, 100);
+  const { events, simulator } = simulateRun(3, 100);
   const history = new History();
   const session = sessionOf(history, simulator.members);
   session.request({ kind: "select", selection: { kind: "node", node: "n1" } });
@@ -253,7 +258,7 @@ test("every update is one that the panel can read", () => {
 });
 
 test("a node that the page tells of unasked is not selected, so no key means it", () => {
-  const { events, simulator } = runOf(3, 100);
+  const { events, simulator } = simulateRun(3, 100);
   const history = new History();
   const session = sessionOf(history, simulator.members);
   for (const event of events) history.take(event);
@@ -265,7 +270,7 @@ test("a node that the page tells of unasked is not selected, so no key means it"
 });
 
 test("when nothing happens there is nothing to tell", () => {
-  const session = sessionAfter(runOf(1));
+  const session = sessionAfter(simulateRun(1));
   opened(session.nextUpdate());
   assert.equal(session.nextUpdate(), undefined);
   session.request({ kind: "look", first: 1, columns: 10 });
@@ -274,7 +279,7 @@ test("when nothing happens there is nothing to tell", () => {
 });
 
 test("a picture shows the moment that is shown, or another, and the panel stays where it is", () => {
-  const session = sessionAfter(runOf(1));
+  const session = sessionAfter(simulateRun(1));
   session.seek(60);
   session.nextUpdate();
   assert.equal(session.opened().picture.clock.seq, 60);
@@ -286,7 +291,7 @@ test("a picture shows the moment that is shown, or another, and the panel stays 
 });
 
 test("a panel that was hidden, or has loaded anew, is sent everything", () => {
-  const session = sessionAfter(runOf(1));
+  const session = sessionAfter(simulateRun(1));
   opened(session.nextUpdate());
   session.reset();
   opened(session.nextUpdate());
@@ -295,7 +300,7 @@ test("a panel that was hidden, or has loaded anew, is sent everything", () => {
 });
 
 test("a message that came and went between two updates is sent, with its end", () => {
-  const { events, simulator } = runOf(3, 300);
+  const { events, simulator } = simulateRun(3, 300);
   const history = new History();
   const session = sessionOf(history, simulator.members);
   const told = new Map<number, number | null>();
@@ -323,7 +328,7 @@ test("a message that came and went between two updates is sent, with its end", (
 });
 
 test("while one stands in the past the clock stands, and what is new makes the timeline longer", () => {
-  const { events, simulator } = runOf(4);
+  const { events, simulator } = simulateRun(4);
   const half = events.length >> 1;
   const history = historyOf(events.slice(0, half));
   const session = sessionOf(history, simulator.members);
@@ -349,7 +354,7 @@ test("while one stands in the past the clock stands, and what is new makes the t
 });
 
 test("a live clock runs unless the cluster is paused; one that has stopped does not", () => {
-  const run = runOf(1);
+  const run = simulateRun(1);
   const runs = (source: Source) => opened(sessionAfter(run, source).nextUpdate()).clock.runs;
   assert.equal(runs(live), true);
   assert.equal(runs(pausedSource), false);
@@ -358,7 +363,7 @@ test("a live clock runs unless the cluster is paused; one that has stopped does 
 });
 
 test("a past that has been played to its end is live, or stands there if nothing can follow", () => {
-  const run = runOf(1);
+  const run = simulateRun(1);
   for (const source of [live, stoppedSource] as const) {
     const session = sessionAfter(run, source);
     assert.equal(session.playOrPause(), false);
@@ -373,7 +378,7 @@ test("a past that has been played to its end is live, or stands there if nothing
 });
 
 test("a past is played up to a moment and stands still there", () => {
-  const session = sessionAfter(runOf(1), guidedSource(1));
+  const session = sessionAfter(simulateRun(1), guidedSource(1));
   session.seek(50);
   session.playTo(120, 2);
   session.tick(1);
@@ -383,7 +388,7 @@ test("a past is played up to a moment and stands still there", () => {
 });
 
 test("what is stood on may be forgotten; then the panel stands at the first moment there is", () => {
-  const { events, simulator } = runOf(5, 300);
+  const { events, simulator } = simulateRun(5, 300);
   const history = historyOf(events.slice(0, 600), 512);
   const session = sessionOf(history, simulator.members);
   session.seek(10);
@@ -395,7 +400,7 @@ test("what is stood on may be forgotten; then the panel stands at the first mome
 });
 
 test("a run that forgets its beginning says how much, and its timeline begins where it is known", () => {
-  const { events, simulator } = runOf(5, 300);
+  const { events, simulator } = simulateRun(5, 300);
   const history = historyOf(events.slice(0, 600), 512);
   const session = sessionOf(history, simulator.members);
   const before = opened(session.nextUpdate());
@@ -413,7 +418,7 @@ test("a run that forgets its beginning says how much, and its timeline begins wh
 });
 
 longTest("a step goes over one event, whatever it is, and says which", () => {
-  const { events, simulator } = runOf(6);
+  const { events, simulator } = simulateRun(6);
   const session = sessionOf(historyOf(events), simulator.members);
   let picture = opened(session.nextUpdate());
   assert.equal(picture.event, null, "live there are lines enough");
@@ -472,7 +477,7 @@ test("the timing is sent once it is known", () => {
 });
 
 test("what a check finds is sent when it is found", () => {
-  const run = runOf(2);
+  const run = simulateRun(2);
   const history = historyOf(run.events);
   const session = sessionOf(history, run.simulator.members);
   opened(session.nextUpdate());
@@ -493,7 +498,7 @@ test("what a check finds is sent when it is found", () => {
 });
 
 test("in the past the lanes show messages that are yet to come, too", () => {
-  const run = runOf(4);
+  const run = simulateRun(4);
   const session = sessionAfter(run);
   session.seek(run.events.length >> 1);
   const { messages, clock } = opened(session.nextUpdate());
@@ -502,7 +507,7 @@ test("in the past the lanes show messages that are yet to come, too", () => {
 });
 
 test("a jump goes from mark to mark, and past the last mark to what is live", () => {
-  const session = sessionAfter(runOf(6));
+  const session = sessionAfter(simulateRun(6));
   const marks = new Set(opened(session.nextUpdate()).timeline.marks.map(({ seq }) => seq));
   session.seek(0);
   for (let jump = 0; jump < 5; jump++) {
@@ -519,7 +524,7 @@ test("a jump goes from mark to mark, and past the last mark to what is live", ()
 });
 
 test("the log table follows the end of the longest log, or stands where it was asked to", () => {
-  const session = sessionAfter(runOf(8, 150));
+  const session = sessionAfter(simulateRun(8, 150));
   const { logTable, nodes } = opened(session.nextUpdate());
   const longest = Math.max(...nodes.map(({ lastLogIndex }) => lastLogIndex));
   assert(longest > 50);
@@ -533,7 +538,7 @@ test("the log table follows the end of the longest log, or stands where it was a
 });
 
 test("a request that is not known is refused, and nothing comes of it", () => {
-  const session = sessionAfter(runOf(1));
+  const session = sessionAfter(simulateRun(1));
   opened(session.nextUpdate());
   for (const hostile of hostileRequests()) {
     const answer = session.request(hostile);
@@ -543,7 +548,7 @@ test("a request that is not known is refused, and nothing comes of it", () => {
 });
 
 test("what is asked for within bounds is done, however strange, and throws nothing", () => {
-  const session = sessionAfter(runOf(1));
+  const session = sessionAfter(simulateRun(1));
   const selections = [
     { kind: "node", node: "nobody" },
     { kind: "node", node: "__proto__" },
@@ -568,7 +573,7 @@ test("what is asked for within bounds is done, however strange, and throws nothi
 });
 
 test("a command is handed back to whoever may run it", () => {
-  const session = sessionAfter(runOf(1));
+  const session = sessionAfter(simulateRun(1));
   const answer = session.request({ kind: "run", command: "crashNode", node: "n2", also: 1 });
   assert.deepEqual(answer, { kind: "run", command: "crashNode", target: { node: "n2" } });
   const other = session.request({ kind: "run", command: "startCluster" });
@@ -592,7 +597,7 @@ test("the command of an entry is there to be copied, whole and as it stood at th
 });
 
 test("the stop of a tour is sent when it changes", () => {
-  const { events, simulator } = runOf(1);
+  const { events, simulator } = simulateRun(1);
   let stop: BeatPicture | null = null;
   const source: Source = guidedSource(1);
   const session = sessionOf(

@@ -4,7 +4,7 @@ import type { ClockPicture, PanelUpdate, Source } from "../../../../../src/views
 import { DisplayClock } from "../../../../../src/views/panel/clock.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
-import { runOf } from "../../../run/history/runs.ts";
+import { simulateRun } from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { guidedSource, liveSource, pausedSource } from "../../../../support/sources.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -79,7 +79,7 @@ longTest(
   "a past that is played is never drawn beyond what the nodes are known to have done, and never goes back",
   () => {
     for (let seed = 1; seed <= caseCount(12); seed++) {
-      const { events, simulator } = runOf(seed, 100);
+      const { events, simulator } = simulateRun(seed, 100);
       const history = new History();
       for (const event of events) history.take(event);
       const source: Source = guidedSource(seed);
@@ -105,7 +105,7 @@ longTest(
   "live, no time is drawn up to which the host does not know what happened, and none again",
   () => {
     for (let seed = 1; seed <= caseCount(12); seed++) {
-      const { events, simulator } = runOf(seed, 100);
+      const { events, simulator } = simulateRun(seed, 100);
       const history = new History();
       const random = new RandomGenerator(seed);
       const cluster = { time: 0, paused: false };

@@ -10,7 +10,7 @@ import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
 import { inEnglish, replacementText } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
-import { historyOf, runOf } from "../../../run/history/runs.ts";
+import { historyOf, simulateRun } from "../../../run/history/runs.ts";
 
 /** The leader is cut off and gets these commands. The others elect a new leader. */
 function cutOff(commands: readonly string[], session?: ClientSession) {
@@ -278,7 +278,7 @@ test("in runs with many faults, no node ever commits what was said to be never c
   for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
     const history = new History();
     const committed = new Set<string>();
-    for (const event of runOf(seed, 100).events) {
+    for (const event of simulateRun(seed, 100).events) {
       history.take(event);
       const log = history.view.nodes.get(event.node ?? "")?.log;
       if (event.kind !== "committed" || log === undefined) continue;

@@ -1,18 +1,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommitVerdict, Copy, EntryStatus } from "../../../../../src/run/history/index.ts";
+import type {
+  CommitVerdict,
+  EntryStatus,
+  ReplicaStatus,
+} from "../../../../../src/run/history/index.ts";
 import { explainCommitStatus } from "../../../../../src/views/wording/sentences/explain-commit-status.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
 const format = { t: inEnglish, nameOf: (id: string) => id };
-const holding: Copy = { node: "n1", isUp: true, what: { kind: "saved" } };
+const holding: ReplicaStatus = { node: "n1", isUp: true, what: { kind: "saved" } };
 
-function status(verdict: CommitVerdict, copies: readonly Copy[] = [holding]): EntryStatus {
+function status(verdict: CommitVerdict, copies: readonly ReplicaStatus[] = [holding]): EntryStatus {
   const entry = { kind: "noOp", term: 2 } as const;
   return { index: 4, entry, copies, needed: 2, joint: null, verdict, isObserved: false };
 }
 
-function why(verdict: CommitVerdict, copies?: readonly Copy[]): string {
+function why(verdict: CommitVerdict, copies?: readonly ReplicaStatus[]): string {
   return explainCommitStatus(status(verdict, copies), format)
     .map(({ text, section }) => `${text} ${section}`)
     .join("\n");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Coming } from "../../../../../src/run/history/index.ts";
+import type { Prediction } from "../../../../../src/run/history/index.ts";
 import { forecastTexts } from "../../../../../src/views/wording/sentences/forecast-texts.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
@@ -11,9 +11,9 @@ const was = { term: 4, role: "follower", commitIndex: 6 } as const;
 const hears = { from: "n1", message: "AppendEntries", at: 340, ...was } as const;
 
 function arrives(
-  arrival: Partial<Extract<Coming, { kind: "arrives" }>["arrival"]>,
-  before: Partial<Extract<Coming, { kind: "arrives" }>["was"]> = {},
-): Coming {
+  arrival: Partial<Extract<Prediction, { kind: "arrives" }>["arrival"]>,
+  before: Partial<Extract<Prediction, { kind: "arrives" }>["was"]> = {},
+): Prediction {
   return {
     kind: "arrives",
     node: "n2",
@@ -26,7 +26,7 @@ const copies = { kind: "needsCopies", leader: "n1", first: 7, index: 7 } as cons
 const votes = { kind: "needsVotes", node: "n2", term: 5 } as const;
 const three = ["n3", "n4", "n5"];
 
-const cases: readonly (readonly [Coming, ...string[]])[] = [
+const cases: readonly (readonly [Prediction, ...string[]])[] = [
   [{ kind: "down", node: "n2" }, "n2 stays down until it is restarted."],
   [
     { kind: "stands", node: "n2", term: 5, at: 340, asks: false },

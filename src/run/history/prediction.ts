@@ -1,23 +1,23 @@
 import type { LogIndex, Millis, NodeId, Term } from "../../raft/index.ts";
-import type { Arrival } from "./predict-arrivals.ts";
-import type { Missing } from "./missing.ts";
+import type { PredictedArrival } from "./predict-arrivals.ts";
+import type { QuorumShortfall } from "./quorum-shortfall.ts";
 
 /**
  * What must happen next before something changes. It follows from the moment alone: from the messages
  * on their way, from the ends of the timeouts, and from the nodes that a majority still needs.
  */
-export type Coming =
+export type Prediction =
   /** The node does nothing until somebody restarts it. */
   | { readonly kind: "down"; readonly node: NodeId }
   /** A message arrives and changes the node's term, role or commitIndex. `was` has the old values. */
   | {
       readonly kind: "arrives";
       readonly node: NodeId;
-      readonly was: Pick<Arrival, "term" | "role" | "commitIndex">;
-      readonly arrival: Arrival;
+      readonly was: Pick<PredictedArrival, "term" | "role" | "commitIndex">;
+      readonly arrival: PredictedArrival;
     }
   /** A message arrives, and the election timeout begins anew. */
-  | { readonly kind: "renewed"; readonly node: NodeId; readonly arrival: Arrival }
+  | { readonly kind: "renewed"; readonly node: NodeId; readonly arrival: PredictedArrival }
   /**
    * The election timeout ends, unless the node hears from another node before. With `asks`, the node
    * first asks whether it could win (dissertation §9.6).
@@ -36,7 +36,7 @@ export type Coming =
       readonly kind: "needsVotes";
       readonly node: NodeId;
       readonly term: Term;
-      readonly missing: Missing;
+      readonly missing: QuorumShortfall;
     }
   /** The candidate can no longer win in its term. */
   | { readonly kind: "cannotWin"; readonly node: NodeId; readonly term: Term }
@@ -47,7 +47,7 @@ export type Coming =
       /** `first` is the first entry that is not committed. It is committed together with `index`. */
       readonly first: LogIndex;
       readonly index: LogIndex;
-      readonly missing: Missing;
+      readonly missing: QuorumShortfall;
     }
   /**
    * All entries beyond the leader's commitIndex are from earlier terms. They are committed only

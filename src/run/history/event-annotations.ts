@@ -2,18 +2,18 @@ import { entryAt, isQuorum, type LogIndex, type NodeId } from "../../raft/index.
 import type { ClusterView, NodeView, TraceEvent } from "../../trace/index.ts";
 
 /** A fact about an event that only the state before the event shows. */
-export type Circumstance =
+export type EventAnnotation =
   /** A node commits nothing but empty entries. */
   | "onlyEmptyEntries"
   /** A node becomes a candidate while so many voters are down that the others are no majority. */
   | "noMajorityUp";
 
 /**
- * Notes the circumstances of events as they come, because it is slow to rebuild the moment of each. A note goes
+ * Notes the annotations of events as they come, because it is slow to rebuild the moment of each. A note goes
  * with its event, so a history and its forks can share the notes.
  */
-export class EventCircumstances {
-  readonly #notes = new WeakMap<TraceEvent, Circumstance>();
+export class EventAnnotations {
+  readonly #notes = new WeakMap<TraceEvent, EventAnnotation>();
 
   take(event: TraceEvent, before: ClusterView): void {
     if (event.kind !== "committed" && event.kind !== "roleChanged") return;
@@ -26,7 +26,7 @@ export class EventCircumstances {
     }
   }
 
-  of(event: TraceEvent): Circumstance | undefined {
+  of(event: TraceEvent): EventAnnotation | undefined {
     return this.#notes.get(event);
   }
 }

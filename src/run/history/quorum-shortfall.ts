@@ -10,7 +10,7 @@ import {
  * How many more nodes are needed, and which nodes they can be. `count` is null while two configurations
  * need a majority each (§6).
  */
-export interface Missing {
+export interface QuorumShortfall {
   readonly count: number | null;
   readonly of: readonly NodeId[];
 }
@@ -19,11 +19,11 @@ export interface Missing {
  * What is missing for a quorum. `counts` are the nodes that count already, and `isOpen` those that still can.
  * Null if even both together are no quorum.
  */
-export function missingOf(
+export function quorumShortfall(
   configuration: Configuration,
   counts: (node: NodeId) => boolean,
   isOpen: (node: NodeId) => boolean,
-): Missing | null {
+): QuorumShortfall | null {
   if (!isQuorum(configuration, (node) => counts(node) || isOpen(node))) return null;
   const { voters, outgoing } = configuration;
   const of = [...new Set([...voters, ...outgoing])].filter((node) => !counts(node) && isOpen(node));

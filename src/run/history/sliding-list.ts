@@ -2,7 +2,7 @@
  * A list that grows at its end and forgets its oldest items. Every item keeps its number, even when older
  * items are forgotten.
  */
-export class Growing<Item> {
+export class SlidingList<Item> {
   readonly #items: Item[];
   #forgotten: number;
 
@@ -36,8 +36,11 @@ export class Growing<Item> {
   }
 
   /** A copy of the list as it was when its `end` had this value. */
-  upTo(end: number): Growing<Item> {
-    return new Growing(this.#items.slice(0, Math.max(end - this.#forgotten, 0)), this.#forgotten);
+  upTo(end: number): SlidingList<Item> {
+    return new SlidingList(
+      this.#items.slice(0, Math.max(end - this.#forgotten, 0)),
+      this.#forgotten,
+    );
   }
 
   forgetFirst(count: number): void {

@@ -1,10 +1,10 @@
 import { addToGroup, getOrInsert, groupBy } from "../../platform/index.ts";
 import type { Millis, NodeId } from "../../raft/index.ts";
 import type { ClusterView, TraceEvent, VariableWrite } from "../../trace/index.ts";
-import { firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter } from "./sliding-list.ts";
 
 /** A variable of a recorded node gets another value. Null stands for no value. */
-export interface Assignment {
+export interface VariableAssignment {
   /** The first moment with the new value. */
   readonly seq: number;
   readonly time: Millis;
@@ -15,8 +15,8 @@ export interface Assignment {
 }
 
 /** When each variable of each recorded node changed. The values of one moment are in that moment's view. */
-export class Assignments {
-  readonly #byNode = new Map<NodeId, Map<string, Assignment[]>>();
+export class AssignmentHistory {
+  readonly #byNode = new Map<NodeId, Map<string, VariableAssignment[]>>();
 
   /** `view` is the cluster before the event. */
   take(event: TraceEvent, view: ClusterView): void {
@@ -33,16 +33,16 @@ export class Assignments {
   }
 
   /** The assignments to one variable, oldest first. The list changes with the run. */
-  of(node: NodeId, name: string): readonly Assignment[] {
+  of(node: NodeId, name: string): readonly VariableAssignment[] {
     return this.#byNode.get(node)?.get(name) ?? [];
   }
 
   /** A copy with the assignments up to the moment `seq`. */
-  upTo(seq: number): Assignments {
-    const copy = new Assignments();
+  upTo(seq: number): AssignmentHistory {
+    const copy = new AssignmentHistory();
     for (const [node, byName] of this.#byNode) {
       const lists = [...byName].map(
-        ([name, list]) => [name, list.slice(0, assignedBy(list, seq))] as const,
+        ([name, list]) => [name, list.slice(0, countAssignmentsUpTo(list, seq))] as const,
       );
       copy.#byNode.set(node, new Map(lists));
     }
@@ -52,7 +52,7 @@ export class Assignments {
   forgetBefore(seq: number): void {
     for (const byName of this.#byNode.values()) {
       for (const [name, list] of byName) {
-        list.splice(0, assignedBy(list, seq));
+        list.splice(0, countAssignmentsUpTo(list, seq));
         if (list.length === 0) byName.delete(name);
       }
     }
@@ -60,6 +60,9 @@ export class Assignments {
 }
 
 /** How many of these assignments had happened at the moment `seq`. */
-export function assignedBy(assignments: readonly Assignment[], seq: number): number {
+export function countAssignmentsUpTo(
+  assignments: readonly VariableAssignment[],
+  seq: number,
+): number {
   return firstIndexAfter(assignments, (assignment) => assignment.seq > seq);
 }

@@ -9,24 +9,24 @@ import { unreachable } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import {
-  Packer,
-  Unpacker,
-  type Beginning,
-  type Description,
-  type Pack,
-  type RunInput,
+  EventPacker,
+  EventUnpacker,
+  type EventBatch,
+  type RunDescription,
+  type RunSink,
   type RunSource,
+  type RunStart,
 } from "../index.ts";
 
-/** A call of `RunInput` on its way out of the thread, or a message that the source has for its caller. */
+/** A call of `RunSink` on its way out of the thread, or a message that the source has for its caller. */
 type SourceMessage<Message> =
-  | { readonly kind: "begin"; readonly beginning: Beginning }
-  | { readonly kind: "events"; readonly pack: Pack }
+  | { readonly kind: "begin"; readonly beginning: RunStart }
+  | { readonly kind: "events"; readonly pack: EventBatch }
   | { readonly kind: "note"; readonly finding: Finding<TraceEvent | number> }
-  | { readonly kind: "describe"; readonly change: Partial<Description> }
+  | { readonly kind: "describe"; readonly change: Partial<RunDescription> }
   | { readonly kind: "message"; readonly message: Message };
 
-export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "connect"> {
+export interface ThreadedSourceOptions<Message> extends Pick<ThreadOptions<Message>, "connect"> {
   /** Gets what the source tells its caller, such as the output of a test. */
   readonly onMessage?: (message: Message) => void;
   /** How long the source may take to clean up when it is stopped. */
@@ -38,27 +38,27 @@ export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "
  * The job must come from `createSourceJob`. Such a source checks its events itself. It has no control, but its
  * caller can send requests to the job.
  */
-export function inThread<Message, Result>(
+export function createThreadedSource<Message, Result>(
   thread: ThreadSpec,
   task: unknown,
-  { onMessage: onSourceMessage, ...options }: InThreadOptions<Message> = {},
+  { onMessage: onSourceMessage, ...options }: ThreadedSourceOptions<Message> = {},
 ): RunSource<Result> {
   return {
     description: { about: null, recorded: "everything" },
     bringsFindings: true,
-    feed(into, signal) {
-      const unpacker = new Unpacker();
+    feed(sink, signal) {
+      const unpacker = new EventUnpacker();
       const onMessage = (received: SourceMessage<Message>): void => {
         switch (received.kind) {
           case "begin":
-            return into.begin(received.beginning);
+            return sink.begin(received.beginning);
           case "events":
-            for (const event of unpacker.unpack(received.pack)) into.take(event);
+            for (const event of unpacker.unpack(received.pack)) sink.take(event);
             return undefined;
           case "note":
-            return into.note(received.finding);
+            return sink.note(received.finding);
           case "describe":
-            return into.describe(received.change);
+            return sink.describe(received.change);
           case "message":
             return onSourceMessage?.(received.message);
           default:
@@ -70,56 +70,56 @@ export function inThread<Message, Result>(
   };
 }
 
-/** The other end of `inThread`: a job that makes the source from the task, and sends what it feeds. */
-export function sourceJob<Task, Message, Result>(
-  make: (
+/** The other end of `createThreadedSource`: a job that makes the source from the task, and sends what it feeds. */
+export function createSourceJob<Task, Message, Result>(
+  createSource: (
     task: Task,
     send: (message: Message) => void,
-    link: Pick<ThreadChannel<never>, "onRequest" | "signal">,
+    channel: Pick<ThreadChannel<never>, "onRequest" | "signal">,
   ) => RunSource<Result> | Promise<RunSource<Result>>,
 ): Job<Task, SourceMessage<Message>, Result> {
-  return async (task, link) => {
-    const input = new SendingInput(link);
-    const source = await make(task, (message) => input.send(message), link);
-    input.describe(source.description);
-    if (source.members !== undefined) input.begin({ members: source.members });
+  return async (task, channel) => {
+    const channelSink = new ChannelSink(channel);
+    const source = await createSource(task, (message) => channelSink.send(message), channel);
+    channelSink.describe(source.description);
+    if (source.members !== undefined) channelSink.begin({ members: source.members });
     try {
-      return await source.feed(input, link.signal);
+      return await source.feed(channelSink, channel.signal);
     } finally {
-      input.sendEvents();
+      channelSink.flush();
     }
   };
 }
 
 /** Events are sent when they have this weight together, or after this time. */
-const packWeight = 64;
-const packMillis = 50;
+const maxBatchWeight = 64;
+const flushDelayMillis = 50;
 
 /** Sends events in packs. Everything else is sent after the events that came before it. */
-class SendingInput<Message> implements RunInput {
-  readonly #link: ThreadChannel<SourceMessage<Message>>;
-  readonly #packer = new Packer();
+class ChannelSink<Message> implements RunSink {
+  readonly #channel: ThreadChannel<SourceMessage<Message>>;
+  readonly #packer = new EventPacker();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(link: ThreadChannel<SourceMessage<Message>>) {
-    this.#link = link;
+  constructor(channel: ThreadChannel<SourceMessage<Message>>) {
+    this.#channel = channel;
   }
 
-  begin(beginning: Beginning): void {
+  begin(beginning: RunStart): void {
     this.#post({ kind: "begin", beginning });
   }
 
   take(event: TraceEvent): void {
     this.#packer.add(event);
-    if (this.#packer.weight >= packWeight) this.sendEvents();
-    else this.#timer ??= setTimeout(() => this.sendEvents(), packMillis);
+    if (this.#packer.weight >= maxBatchWeight) this.flush();
+    else this.#timer ??= setTimeout(() => this.flush(), flushDelayMillis);
   }
 
   note(finding: Finding<TraceEvent | number>): void {
     this.#post({ kind: "note", finding });
   }
 
-  describe(change: Partial<Description>): void {
+  describe(change: Partial<RunDescription>): void {
     this.#post({ kind: "describe", change });
   }
 
@@ -128,17 +128,17 @@ class SendingInput<Message> implements RunInput {
   }
 
   rest(): Promise<void> | undefined {
-    return this.#link.drain();
+    return this.#channel.drain();
   }
 
-  sendEvents(): void {
+  flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    if (this.#packer.weight > 0) this.#link.send({ kind: "events", pack: this.#packer.take() });
+    if (this.#packer.weight > 0) this.#channel.send({ kind: "events", pack: this.#packer.take() });
   }
 
   #post(received: SourceMessage<Message>): void {
-    this.sendEvents();
-    this.#link.send(received);
+    this.flush();
+    this.#channel.send(received);
   }
 }

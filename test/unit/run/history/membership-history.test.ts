@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { grown, historyOf } from "./runs.ts";
+import { historyOf, runWithMembershipChanges } from "./runs.ts";
 
 // Tests which nodes belong to the cluster at each moment (§6).
 
 test("at each moment those belong to it who had come and not left", () => {
-  const { simulator, first, events, removed } = grown();
+  const { simulator, first, events, removed } = runWithMembershipChanges();
   const history = historyOf(events, 512);
   const idsAt = (seq: number) => history.membersAt(seq, first).map(({ id }) => id);
   const seqOf = (kind: TraceEvent["kind"], action: string) => {
@@ -32,7 +32,7 @@ test("at each moment those belong to it who had come and not left", () => {
 });
 
 test("between two changes it is the same list, so that nobody is told of it anew", () => {
-  const { first, events } = grown();
+  const { first, events } = runWithMembershipChanges();
   const history = historyOf(events);
   const end = history.count;
   assert.equal(history.membersAt(end, first), history.membersAt(end - 1, first));
@@ -40,7 +40,7 @@ test("between two changes it is the same list, so that nobody is told of it anew
 });
 
 test("the lane of a node that has left ends when it was stopped", () => {
-  const { events, removed } = grown();
+  const { events, removed } = runWithMembershipChanges();
   const history = historyOf(events);
   const gone = events.find((event) => event.kind === "nodeRemoved");
   const last = history.timeline.lanes.get(removed)?.items.at(-1);

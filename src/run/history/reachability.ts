@@ -10,7 +10,7 @@ import {
 // Which nodes can reach each other at a moment. Users can cut a link or make it lose all messages.
 
 /** Whether messages from one node can arrive at another. */
-export function arrivesAt(view: ClusterView, from: NodeId, to: NodeId): boolean {
+export function canDeliver(view: ClusterView, from: NodeId, to: NodeId): boolean {
   if (view.cutLinks.size === 0 && view.disturbances.length === 0) return true;
   return !view.cutLinks.has(linkName(from, to)) && (findLinkFault(view, from, to)?.loss ?? 0) < 1;
 }
@@ -22,7 +22,7 @@ export function isUp({ view }: Pick<Moment, "view">, node: NodeId): boolean {
 /** True if `other` is up and can answer a request of `node`. */
 export function canRoundTrip({ view }: Pick<Moment, "view">, node: NodeId, other: NodeId): boolean {
   if (!isUp({ view }, other)) return false;
-  return node === other || (arrivesAt(view, node, other) && arrivesAt(view, other, node));
+  return node === other || (canDeliver(view, node, other) && canDeliver(view, other, node));
 }
 
 /** True if the node is up, and a quorum of this configuration can answer it. */

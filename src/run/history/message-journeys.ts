@@ -9,10 +9,10 @@ import {
   type OriginalMessage,
   type TraceEvent,
 } from "../../trace/index.ts";
-import { Growing, firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter, SlidingList } from "./sliding-list.ts";
 
 /** The way of one message from its sender to its end. A copy that the network makes has its own journey. */
-export interface Journey {
+export interface MessageJourney {
   readonly id: MessageId;
   readonly message: Message;
   readonly sent: Millis;
@@ -34,25 +34,25 @@ export interface JourneyEnd {
 }
 
 /** Asks for at most `limit` messages from a period, those nearest to `time` first. */
-export interface Around {
+export interface NearbyMessagesQuery {
   readonly from: Millis;
   readonly time: Millis;
   readonly to: Millis;
   readonly limit: number;
 }
 
-type Travel = Omit<Journey, "arrival" | "end"> & Latest;
+type MutableJourney = Omit<MessageJourney, "arrival" | "end"> & MutableFields;
 
 /** The parts of a journey that can change after the message was sent. */
-interface Latest {
+interface MutableFields {
   arrival: Millis | null;
   end: JourneyEnd | null;
 }
 
 /** All messages in the part of the trace that is kept. */
-export class Journeys {
-  readonly #byId = new Map<MessageId, Travel>();
-  readonly #inOrder = new Growing<Travel>();
+export class MessageJourneys {
+  readonly #byId = new Map<MessageId, MutableJourney>();
+  readonly #inOrder = new SlidingList<MutableJourney>();
   /** Messages that were sent before the kept part of the trace, but were still under way when it began. */
   #older: readonly MessageId[] = [];
   /** The newest messages that ended before the kept part of the trace. The network can still copy them. */
@@ -71,23 +71,23 @@ export class Journeys {
   }
 
   /** A copy of all journeys as they were at the moment `seq`. */
-  upTo(seq: number): Journeys {
-    const journeys = new Journeys(beginning, this.#landed);
-    const remember = (travel: Travel): Travel => {
-      const isOver = travel.end !== null && travel.end.seq <= seq;
+  upTo(seq: number): MessageJourneys {
+    const journeys = new MessageJourneys(beginning, this.#landed);
+    const remember = (journey: MutableJourney): MutableJourney => {
+      const isOver = journey.end !== null && journey.end.seq <= seq;
       // A message that was still under way can end differently in each branch of the run.
-      const then = isOver ? travel : { ...travel, end: null };
+      const then = isOver ? journey : { ...journey, end: null };
       journeys.#byId.set(then.id, then);
       return then;
     };
     journeys.#older = this.#older;
     for (const id of this.#older) {
-      const travel = this.#byId.get(id);
-      if (travel !== undefined) remember(travel);
+      const journey = this.#byId.get(id);
+      if (journey !== undefined) remember(journey);
     }
-    for (const travel of this.#inOrder.items) {
-      if (travel.sentSeq > seq) break;
-      journeys.#inOrder.push(remember(travel));
+    for (const journey of this.#inOrder.items) {
+      if (journey.sentSeq > seq) break;
+      journeys.#inOrder.push(remember(journey));
     }
     return journeys;
   }
@@ -96,7 +96,7 @@ export class Journeys {
     return this.#byId.get(id)?.message ?? this.#landed.get(id);
   }
 
-  of(id: MessageId): Journey | undefined {
+  of(id: MessageId): MessageJourney | undefined {
     return this.#byId.get(id);
   }
 
@@ -112,8 +112,8 @@ export class Journeys {
         return;
       }
       case "delayed": {
-        const travel = this.#byId.get(event.id);
-        if (travel !== undefined) travel.arrival = event.arrival;
+        const journey = this.#byId.get(event.id);
+        if (journey !== undefined) journey.arrival = event.arrival;
         return;
       }
       case "received":
@@ -130,7 +130,7 @@ export class Journeys {
   }
 
   /** The newest `limit` messages that were sent between two moments, oldest first. */
-  sentBetween(seq: number, to: number, limit: number): readonly Journey[] {
+  sentBetween(seq: number, to: number, limit: number): readonly MessageJourney[] {
     const { items } = this.#inOrder;
     const first = firstIndexAfter(items, ({ sentSeq }) => sentSeq > seq);
     const last = firstIndexAfter(items, ({ sentSeq }) => sentSeq > to);
@@ -141,10 +141,10 @@ export class Journeys {
    * The messages that were under way between `from` and `to`, oldest first. If there are more than
    * `limit`, the ones that were sent nearest to `time`.
    */
-  around({ from, time, to, limit }: Around): readonly Journey[] {
+  around({ from, time, to, limit }: NearbyMessagesQuery): readonly MessageJourney[] {
     const { items } = this.#inOrder;
     const middle = firstIndexAfter(items, ({ sent }) => sent > time);
-    const found: Travel[] = [];
+    const found: MutableJourney[] = [];
     let [before, after] = [middle - 1, middle];
     while (found.length < limit) {
       const [earlier, later] = [items[before], items[after]];
@@ -173,10 +173,10 @@ export class Journeys {
     const older = [...this.#older, ...items.slice(0, count).map(({ id }) => id)];
     this.#older = older.filter((id) => isNeeded(id));
     for (const id of older) {
-      const travel = this.#byId.get(id);
-      if (travel === undefined || isNeeded(id)) continue;
+      const journey = this.#byId.get(id);
+      if (journey === undefined || isNeeded(id)) continue;
       this.#byId.delete(id);
-      this.#landed.set(id, travel.message);
+      this.#landed.set(id, journey.message);
     }
     for (const oldest of this.#landed.keys()) {
       if (this.#landed.size <= keepLanded) break;
@@ -187,17 +187,22 @@ export class Journeys {
 
   #start(
     { time: sent, seq }: TraceEvent,
-    { id, message, arrival, original }: Pick<Journey, "id" | "message" | "arrival" | "original">,
+    {
+      id,
+      message,
+      arrival,
+      original,
+    }: Pick<MessageJourney, "id" | "message" | "arrival" | "original">,
   ): void {
     const begun = { id, message, sent, sentSeq: seq + 1, arrival, end: null };
-    const travel = original === undefined ? begun : { ...begun, original };
-    this.#byId.set(id, travel);
-    this.#inOrder.push(travel);
+    const journey = original === undefined ? begun : { ...begun, original };
+    this.#byId.set(id, journey);
+    this.#inOrder.push(journey);
   }
 
   #end({ time, seq }: TraceEvent, id: MessageId, how: JourneyEnd["how"]): void {
-    const travel = this.#byId.get(id);
-    if (travel !== undefined) travel.end = { time, seq: seq + 1, how };
+    const journey = this.#byId.get(id);
+    if (journey !== undefined) journey.end = { time, seq: seq + 1, how };
   }
 }
 

@@ -15,7 +15,7 @@ interface NumberedStep extends NodeStep {
 }
 
 /** The step to which `event` belongs. It is the last of `events`, which begin at the moment `from`. */
-export function stepOfLast(
+export function stepOfLastEvent(
   event: NodeEvent,
   events: readonly TraceEvent[],
   from: Moment,

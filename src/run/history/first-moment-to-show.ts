@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { History } from "./history.ts";
 
 /** The events that happen when the tester shuts down its cluster. */
-const clearing: ReadonlySet<TraceEvent["kind"]> = new Set([
+const shutdownEventKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
   "crashed",
   "dropped",
   "linkCut",
@@ -17,14 +17,16 @@ const maxShutdownEvents = 1000;
  * The moment of a recording to show first: that of the first diagnosis, else the first certain finding, else
  * the last moment before the tester shut down the cluster.
  */
-export function momentWorthSeeing(history: History, diagnoses: readonly Diagnosis[] = []): number {
+export function firstMomentToShow(history: History, diagnoses: readonly Diagnosis[] = []): number {
   const { count, findings, start } = history;
   const [first] = diagnoses;
   if (first !== undefined && first.seq > start.seq) return Math.min(first.seq, count);
-  const wrong = findings.find(({ at, certainty }) => certainty === "proved" && at.seq >= start.seq);
-  if (wrong !== undefined) return wrong.at.seq + 1;
+  const provedFinding = findings.find(
+    ({ at, certainty }) => certainty === "proved" && at.seq >= start.seq,
+  );
+  if (provedFinding !== undefined) return provedFinding.at.seq + 1;
   const last = history
     .events(count - maxShutdownEvents, count)
-    .findLast(({ kind }) => !clearing.has(kind));
+    .findLast(({ kind }) => !shutdownEventKinds.has(kind));
   return last === undefined ? count : last.seq + 1;
 }

@@ -1,34 +1,34 @@
 import type { Member } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import { isObserved, type Moment, type TraceEvent } from "../../trace/index.ts";
-import { firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter } from "./sliding-list.ts";
 
-interface Arrival {
+interface MemberAdded {
   readonly kind: "added";
   /** The first moment at which the node is a member. */
   readonly seq: number;
   readonly member: Member;
 }
 
-interface Departure {
+interface MemberRemoved {
   readonly kind: "removed";
   readonly seq: number;
   readonly node: NodeId;
 }
 
 /** A test began with a new cluster. */
-interface Renewal {
+interface ClusterReset {
   readonly kind: "renewed";
   readonly seq: number;
 }
 
-type Change = Arrival | Departure | Renewal;
+type Change = MemberAdded | MemberRemoved | ClusterReset;
 
 /** Remembers which nodes joined the cluster and which left it. Such changes are few, so none is forgotten. */
-export class Members {
+export class MembershipHistory {
   readonly #changes: Change[] = [];
   /** The nodes that were added since the last test began. */
-  readonly #met = new Set<NodeId>();
+  readonly #addedIds = new Set<NodeId>();
   #cached: { readonly first: readonly Member[]; readonly count: number } | undefined;
   #members: readonly Member[] = [];
 
@@ -37,17 +37,17 @@ export class Members {
   }
 
   /** A recording may begin in the middle of a test. Then the members are the nodes of that moment. */
-  static of(moment: Moment): Members {
-    const members = new Members();
+  static of(moment: Moment): MembershipHistory {
+    const members = new MembershipHistory();
     if (isObserved(moment))
       for (const { id, logged } of moment.view.nodes.values())
-        members.#meet(id, moment.seq, logged !== undefined);
+        members.#addIfNew(id, moment.seq, logged !== undefined);
     return members;
   }
 
   /** A copy with only the changes until the moment `seq`. */
-  upTo(seq: number): Members {
-    return new Members(this.#changes.filter((change) => change.seq <= seq));
+  upTo(seq: number): MembershipHistory {
+    return new MembershipHistory(this.#changes.filter((change) => change.seq <= seq));
   }
 
   take(event: TraceEvent): void {
@@ -60,19 +60,19 @@ export class Members {
     } else if (event.kind === "testBegan") {
       this.#record({ kind: "renewed", seq });
     } else if (event.kind === "appeared") {
-      for (const id of event.members) this.#meet(id, seq, event.namedBy !== undefined);
+      for (const id of event.members) this.#addIfNew(id, seq, event.namedBy !== undefined);
     }
   }
 
   #record(change: Change): void {
     this.#changes.push(change);
-    if (change.kind === "added") this.#met.add(change.member.id);
-    else if (change.kind === "renewed") this.#met.clear();
+    if (change.kind === "added") this.#addedIds.add(change.member.id);
+    else if (change.kind === "renewed") this.#addedIds.clear();
   }
 
   /** A recorded node belongs to the cluster from the first event that names it. A node of a log keeps its name. */
-  #meet(id: NodeId, seq: number, isOfLog: boolean): void {
-    if (this.#met.has(id)) return;
+  #addIfNew(id: NodeId, seq: number, isOfLog: boolean): void {
+    if (this.#addedIds.has(id)) return;
     const member = { id, name: isOfLog ? id : id.replace(/^n(?=\d+$)/, "node "), address: "" };
     this.#record({ kind: "added", seq, member });
   }

@@ -1,6 +1,6 @@
 import type { Millis } from "../../raft/index.ts";
 import type { ClusterView, Replacement, Replacements, TraceEvent } from "../../trace/index.ts";
-import { Growing, firstIndexAfter } from "./growing.ts";
+import { firstIndexAfter, SlidingList } from "./sliding-list.ts";
 
 /** A replacement, and when its fate became certain. */
 export interface DatedReplacement extends Replacement {
@@ -10,27 +10,27 @@ export interface DatedReplacement extends Replacement {
 }
 
 /** Remembers which commands were replaced, for the part of the trace that is kept. */
-export class Replaced {
-  readonly #replacements: Replacements;
-  readonly #found: Growing<DatedReplacement>;
+export class ReplacementHistory {
+  readonly #tracker: Replacements;
+  readonly #found: SlidingList<DatedReplacement>;
 
   constructor(replacements: Replacements, found: readonly DatedReplacement[] = []) {
-    this.#replacements = replacements;
-    this.#found = new Growing(found);
+    this.#tracker = replacements;
+    this.#found = new SlidingList(found);
   }
 
   /** What `upTo` needs to continue from the present moment. */
   cut(): Replacements {
-    return this.#replacements.copy();
+    return this.#tracker.copy();
   }
 
   /** A copy as it was at the moment `seq`, at which `cut` was made. */
-  upTo(seq: number, cut: Replacements): Replaced {
-    return new Replaced(cut.copy(), this.between(0, seq));
+  upTo(seq: number, cut: Replacements): ReplacementHistory {
+    return new ReplacementHistory(cut.copy(), this.between(0, seq));
   }
 
   take(event: TraceEvent, before: ClusterView, after: ClusterView): void {
-    for (const replacement of this.#replacements.take(event, before, after)) {
+    for (const replacement of this.#tracker.take(event, before, after)) {
       this.#found.push({ ...replacement, seq: event.seq + 1, time: event.time });
     }
   }

@@ -17,7 +17,7 @@ import {
   IPCMessageWriter,
   type PublishDiagnosticsParams,
 } from "vscode-languageserver/node";
-import { firstLookAt, firstLookRequest } from "../src/sources/files/index.ts";
+import { extractFirstLookText, firstLookRequest } from "../src/sources/files/index.ts";
 import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
 
@@ -96,7 +96,11 @@ async function measured(): Promise<{ readonly first: Spent; readonly all: Spent 
     const cpu = Math.round(Math.max(editor - before[0], server - before[1]));
     return { wall: Math.round(performance.now() - start), cpu };
   };
-  const look = { uri, languageId, text: firstLookAt({ lineCount: starts.length, textOf }) };
+  const look = {
+    uri,
+    languageId,
+    text: extractFirstLookText({ lineCount: starts.length, textOf }),
+  };
   await connection.sendRequest(firstLookRequest, look);
   if (findings === 0) throw new Error("the first look shows nothing");
   const first = spent();

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { isSerious, undecided } from "../../src/sources/files/causes/cause.ts";
+import { isErrorOrWarning, unknownEditHint } from "../../src/sources/files/causes/cause.ts";
 import { condensedProblems, isMembersFile, LabFolder } from "../../src/sources/files/index.ts";
 import { kindOf, type Problem } from "../../src/sources/text/index.ts";
 import type { Change } from "./change-line.ts";
@@ -24,7 +24,7 @@ export function problemsOf(files: Files, ...changes: readonly Change[]) {
 function asListed(problems: ReadonlyMap<string, readonly Problem[]>): readonly Problem[] {
   return [...problems.values()]
     .flat()
-    .filter(isSerious)
+    .filter(isErrorOrWarning)
     .toSorted(
       (one, other) =>
         one.severity.localeCompare(other.severity) || one.at.file.localeCompare(other.at.file),
@@ -37,7 +37,7 @@ export function isAtChange({ at }: Problem, { file, from, to }: Change): boolean
 
 /** True for an error in an untouched file, unless it says that the files do not decide. */
 export function blamesOtherFile({ at, severity, text }: Problem, { file }: Change): boolean {
-  return severity === "error" && at.file !== file && !text.includes(undecided);
+  return severity === "error" && at.file !== file && !text.includes(unknownEditHint);
 }
 
 /** The folders with node files below these folders of the repository, if `raft-lab check` finds nothing in them. */

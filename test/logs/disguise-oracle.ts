@@ -28,7 +28,7 @@ export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
   for (const [file, lines] of logs.files) folder.set(file, textOfLines(lines), "labLog");
   const analyses = folder.leaderAnalyses();
   const histories = analyses.map(({ history }) => history);
-  const { runs } = folder.whatWasRead();
+  const { runs } = folder.readStatistics();
   const truth = new Truth(logs);
   const falsehoods = [
     ...(runs > 1 ? [`runs: ${runs} runs`] : []),

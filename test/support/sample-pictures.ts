@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { Checker, checks } from "../../src/rules/checks/index.ts";
 import type { Action, Member } from "../../src/cluster/index.ts";
 import { History } from "../../src/run/history/index.ts";
-import { LabFolder, runIn } from "../../src/sources/files/index.ts";
+import { buildLoggedRun, LabFolder } from "../../src/sources/files/index.ts";
 import { readLineForms } from "../../src/sources/files/node/lines-file.ts";
 import {
   isLive,
@@ -386,7 +386,7 @@ function played(): SampleRun {
   const win = { line: "has a majority for T{term}, becomes leader", says: "leads" };
   folder.forms = readLineForms(JSON.stringify({ lines: [win] })).forms;
   folder.set("output.log", lines.join("\n"), "labLog");
-  const steps = runIn(folder);
+  const steps = buildLoggedRun(folder);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   for (const event of step.value.events) run.history.take(event);

@@ -9,17 +9,17 @@ import {
   type LogSample,
 } from "../../sources/logs/index.ts";
 import {
-  addLines,
-  inSlices,
+  appendToLinesFile,
+  findProjectLinesFile,
   isWithin,
-  linesAt,
   linesFileName,
   logsToLearnFrom,
   newLinesFile,
-  sampledLogs,
-  taughtLines,
   oneLine,
-  type FoundLines,
+  readLinesFile,
+  runStepsWithPauses,
+  sampledLogs,
+  type FoundLinesFile,
 } from "../../sources/files/node/index.ts";
 import { errorExitCode, fail, formatReadError, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
@@ -64,7 +64,9 @@ async function teach(
   const found = await logsAt(paths);
   if (typeof found === "string") return fail(terminal, found);
   const { logs, folder } = found;
-  const existing = await (asked.out === undefined ? taughtLines(folder) : linesAt(asked.out));
+  const existing = await (asked.out === undefined
+    ? findProjectLinesFile(folder)
+    : readLinesFile(asked.out));
   const path =
     asked.out ?? (existing === null ? join(folder, linesFileName) : shown(existing.path));
   const [problem] = existing?.problems ?? [];
@@ -75,8 +77,8 @@ async function teach(
   const { sample, unread } = await sampledLogs(logs, { forms: existing?.forms ?? [], folder });
   for (const name of unread) fail(terminal, `${name} cannot be read to its end`);
   if (unread.length > 0 && sample.count === 0) return errorExitCode;
-  const offered = await inSlices(learnedLines(sample));
-  const before = await inSlices(resultWith(sample, []));
+  const offered = await runStepsWithPauses(learnedLines(sample));
+  const before = await runStepsWithPauses(resultWith(sample, []));
   terminal.out(`So far, Raft Lab finds ${before.text}.\n`);
   const ask = asked.yes ? undefined : terminal.ask;
   // The answers would be lost.
@@ -87,7 +89,7 @@ async function teach(
     return 0;
   }
   const forms = lines.filter(({ isSure }) => isSure).map(({ form }) => form);
-  const after = await inSlices(resultWith(sample, forms));
+  const after = await runStepsWithPauses(resultWith(sample, forms));
   // A second run must not add the same comments again.
   const added = lines.filter(
     ({ line, isSure }) => isSure || existing?.text.includes(JSON.stringify(line)) !== true,
@@ -153,7 +155,7 @@ async function confirmedAmong(
     const sure = lines.filter(({ isSure }) => isSure);
     if (sure.some(({ line }) => line === each.line)) continue;
     if (each.isSecondChoice && sure.some(({ says }) => says === "leads")) continue;
-    const result = await inSlices(
+    const result = await runStepsWithPauses(
       resultWith(
         sample,
         [...sure, each].map(({ form }) => form),
@@ -191,7 +193,7 @@ async function answerTo(
  */
 async function write(
   path: string,
-  was: FoundLines | null,
+  was: FoundLinesFile | null,
   lines: readonly LearnedLine[],
 ): Promise<string | null> {
   if (was === null) {
@@ -202,7 +204,7 @@ async function write(
   const old = textOfUserFile(bytes);
   // Only a Unicode encoding has all characters of the new lines. Any other is a guess, and may be wrong.
   if (!savedAs(bytes, old).equals(bytes)) return "must be saved as UTF-8 first";
-  const text = addLines(old, lines);
+  const text = appendToLinesFile(old, lines);
   if (text === null) return "has no list of lines any more";
   // If the disk is full, the old file stays whole.
   await writeAtomically(path, savedAs(bytes, text));

@@ -13,7 +13,7 @@ import {
   withFile,
   withInputDoubts,
   type FileNotice,
-  type ReadSoFar,
+  type PartialReadResult,
 } from "../../sources/files/node/index.ts";
 
 /** A log of another program that is not open in the editor, or another file with such a name. */
@@ -75,7 +75,7 @@ export async function readClosedLog(
     }
     const soFar: { bytes: number; end: "notOfRaft" | "tooLong" | null } = { bytes: 0, end: null };
     const byteLimit = Math.min(maxLabFileBytes, room.bytes);
-    const goesOn = async ({ statements, unread }: ReadSoFar): Promise<boolean> => {
+    const shouldContinue = async ({ statements, unread }: PartialReadResult): Promise<boolean> => {
       await rest();
       const isOfRaft = statements.length >= minStatementsPerLog || unread !== null;
       const isTooLong =
@@ -88,7 +88,7 @@ export async function readClosedLog(
       readFileChunks(file, smallChunkBytes, size),
       (length) => (soFar.bytes += length),
     );
-    const log = await readLogFromChunks(pieces, basename(path), forms, { goesOn });
+    const log = await readLogFromChunks(pieces, basename(path), forms, { shouldContinue });
     const { bytes, end } = soFar;
     if (end !== null || log === null) return { kind: end ?? "notOfRaft", bytes };
     if (!isLogOfRaft(log.document)) {

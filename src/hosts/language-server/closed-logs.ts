@@ -7,10 +7,10 @@ import type { LabFolder } from "../../sources/files/index.ts";
 import { readClosedLog, type LogReadBudget } from "./closed-log.ts";
 import {
   FileVersions,
-  isOtherLog,
+  listOtherProgramLogs,
   logsOfNodeFolders,
   maxLabFiles,
-  otherLogsIn,
+  mayBeOtherProgramLog,
   type FileNotice,
 } from "../../sources/files/node/index.ts";
 
@@ -99,7 +99,7 @@ export class ClosedLogTracker {
 
   /** True if this file is read here when it is not open. */
   follows(file: string): boolean {
-    return this.#compared !== null && isOtherLog(basename(file));
+    return this.#compared !== null && mayBeOtherProgramLog(basename(file));
   }
 
   changedOnDisk(file: string): void {
@@ -239,9 +239,11 @@ export class ClosedLogTracker {
   async #scan(): Promise<readonly string[]> {
     const isFollowed = (file: string) => !this.#unseen.has(file) && !this.#host.isOpen(file);
     const changed = await this.#versions.scan((names) =>
-      [...this.#scannedFiles.keys(), ...this.#changed, ...names.filter(isOtherLog)].filter(
-        isFollowed,
-      ),
+      [
+        ...this.#scannedFiles.keys(),
+        ...this.#changed,
+        ...names.filter(mayBeOtherProgramLog),
+      ].filter(isFollowed),
     );
     return changed.filter(isFollowed);
   }
@@ -250,7 +252,7 @@ export class ClosedLogTracker {
     this.#isListed = true;
     this.#unseen.clear();
     // If the folder cannot be read, that was already reported when the files of nodes were listed.
-    const names = await otherLogsIn(this.#path).catch(() => []);
+    const names = await listOtherProgramLogs(this.#path).catch(() => []);
     const like = shapeOf(this.#compared ?? "");
     // If not all can be read, the logs with similar names matter most, and then the newest parts of logs.
     const rank = (name: string) => {

@@ -2,7 +2,7 @@ import { watch, type FSWatcher } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { isAbsolute } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { isOfLab } from "../../sources/files/node/index.ts";
+import { isLabFileName } from "../../sources/files/node/index.ts";
 
 /** The nodes write their files at almost the same time. One reading should see them all. */
 const gatherMillis = 10;
@@ -39,7 +39,7 @@ export class FolderWatcher {
     this.#watcher = watch(folder, { persistent: false }, (_event, file) => {
       // Windows reports a deleted folder by its whole path, again and again.
       if (file !== null && isAbsolute(file)) this.close();
-      else if (file === null || isOfLab(file)) void this.#readChanges();
+      else if (file === null || isLabFileName(file)) void this.#readChanges();
     });
     this.#watcher.on("error", () => this.close());
   }

@@ -1,13 +1,13 @@
 import type { Diagnostic } from "vscode-languageserver";
 import type { FileKind } from "../../sources/text/index.ts";
-import type { FolderChecked } from "../../sources/files/index.ts";
+import type { CheckFolderResponse } from "../../sources/files/index.ts";
 import { fileUriInFolder, folderPathOnDisk, folderUri, splitDocumentUri } from "./document-path.ts";
 import { WatchedLab, type LabTiming } from "./watched-lab.ts";
 import {
-  findLines,
+  findLinesFile,
   isWithin,
   linesFileName,
-  type LinesProblem,
+  type LinesFileProblem,
 } from "../../sources/files/node/index.ts";
 import { noticeToDiagnostic, toDiagnostic } from "./to-lsp.ts";
 
@@ -25,7 +25,7 @@ export interface EditorConnection {
   /** The folders that are open in the editor. */
   readonly roots: readonly string[];
   /** A `raft-lines.json` was read. `problems` are the mistakes in it. */
-  learned(uri: string, problems: readonly LinesProblem[]): void;
+  learned(uri: string, problems: readonly LinesFileProblem[]): void;
 }
 
 /** An open document, with the lab of its folder. */
@@ -109,7 +109,7 @@ export class LabRegistry {
   }
 
   /** Checks a folder now, and follows it from now on. */
-  async check(uri: string): Promise<FolderChecked> {
+  async check(uri: string): Promise<CheckFolderResponse> {
     const folder = folderUri(uri);
     const others = this.#checked.filter((each) => each !== folder);
     this.#checked = [...others, folder].slice(-maxCheckedFolders);
@@ -117,7 +117,7 @@ export class LabRegistry {
     for (const other of others) this.#releaseIfUnused(other);
     await lab.check();
     const problems = [...(await lab.problems()).values()].flat();
-    const read = lab.folder.whatWasRead();
+    const read = lab.folder.readStatistics();
     const { skipped } = lab;
     return {
       ...(read.logs + read.ofTester > 0 && { read }),
@@ -140,7 +140,7 @@ export class LabRegistry {
     const uris = new Map<string, string>();
     const uriOf = (file: string): string => uris.get(file) ?? fileUriInFolder(folder, file);
     const path = folderPathOnDisk(folder);
-    const lab = new WatchedLab(path, this.#timing, (at) => findLines(at, this.#topOf(at)), {
+    const lab = new WatchedLab(path, this.#timing, (at) => findLinesFile(at, this.#topOf(at)), {
       learned: ({ up, problems }) => {
         const above = folder.split("/").slice(0, folder.split("/").length - up);
         this.#editor.learned(fileUriInFolder(above.join("/"), linesFileName), problems);

@@ -2,9 +2,9 @@ import { DiagnosticSeverity, type Diagnostic } from "vscode-languageserver";
 import {
   linesFileName,
   linesProblemCode,
-  readLineForms,
-  type LinesProblem,
   oneLine,
+  readLineForms,
+  type LinesFileProblem,
 } from "../../sources/files/node/index.ts";
 
 /** Reports mistakes in `raft-lines.json` files. Open files are checked while the user types. */
@@ -28,11 +28,11 @@ export class LinesFileDiagnostics {
   }
 
   /** Takes the mistakes of a file on disk. They are ignored while the file is open in the editor. */
-  learned(uri: string, problems: readonly LinesProblem[]): void {
+  learned(uri: string, problems: readonly LinesFileProblem[]): void {
     if (!this.#open.has(uri)) this.#report(uri, problems);
   }
 
-  #report(uri: string, problems: readonly LinesProblem[]): void {
+  #report(uri: string, problems: readonly LinesFileProblem[]): void {
     const diagnostics = problems.map(({ range, message }) => ({
       range,
       severity: DiagnosticSeverity.Error,

@@ -7,7 +7,7 @@ import {
   type ScenarioProblem,
 } from "../../sources/scenario/index.ts";
 import { problemLimit } from "../../sources/text/index.ts";
-import { Slices, oneLine } from "../../sources/files/node/index.ts";
+import { EventLoopYielder, oneLine } from "../../sources/files/node/index.ts";
 
 /**
  * Reports the mistakes in scenarios while the user types. A long text is read in slices. If it changes
@@ -27,7 +27,7 @@ export class ScenarioDiagnostics {
     const now = { text: document.getText() };
     this.#newest.set(uri, now);
     const steps = parseInSteps(now.text);
-    const slices = new Slices();
+    const slices = new EventLoopYielder();
     let step = steps.next();
     while (step.done !== true) {
       await slices.rest();

@@ -26,14 +26,18 @@ import {
   logCaptionsOf,
   staleDocumentNotification,
   type DirtyState,
-  type FirstLook,
+  type FirstLookParameters,
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
 import { decodeHighlightsParameters, documentHighlights } from "./document-highlights.ts";
 import { defaultLabTiming, type LabTiming } from "./watched-lab.ts";
 import { LabRegistry, type DocumentInLab, type EditorConnection } from "./lab-registry.ts";
 import { isLinesFile, LinesFileDiagnostics } from "./lines-file-diagnostics.ts";
-import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
+import {
+  EventLoopYielder,
+  findPrintCallOfLine,
+  linesFileName,
+} from "../../sources/files/node/index.ts";
 import { DiagnosticsPublisher } from "./diagnostics-publisher.ts";
 import { restoreFromWalActions } from "./restore-action.ts";
 import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
@@ -196,7 +200,7 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
     const document = documents.get(uri);
     if (document === undefined || fileKindByLanguage[document.languageId] !== "labLog") return null;
     const text = document.getText(wholeLine(line)).trimEnd();
-    const print = await printOfLine(text, labs.sourcesOf(uri));
+    const print = await findPrintCallOfLine(text, labs.sourcesOf(uri));
     return print && { uri: pathToFileURL(print.path).href, range: wholeLine(print.line) };
   };
   connection.onDefinition(({ textDocument: { uri }, position }, token) =>
@@ -258,7 +262,7 @@ async function tokensIn(
   const { lab, file, uri } = found;
   const document = documents.get(uri);
   const numbers = new SemanticTokenEncoder();
-  const slices = new Slices();
+  const slices = new EventLoopYielder();
   const end = Math.min(to, knownLines(found, documents));
   for (let line = from; line < end; line += linesAtATime) {
     numbers.add(lab.folder.tokens(file, line, Math.min(line + linesAtATime, end)));
@@ -375,7 +379,7 @@ function decodeDirtyState(raw: unknown): DirtyState | undefined {
   return typeof uri === "string" && typeof isDirty === "boolean" ? { uri, isDirty } : undefined;
 }
 
-function decodeFirstLook(raw: unknown): FirstLook | undefined {
+function decodeFirstLook(raw: unknown): FirstLookParameters | undefined {
   if (typeof raw !== "object" || raw === null) return undefined;
   if (!("uri" in raw && "languageId" in raw && "text" in raw)) return undefined;
   const { uri, languageId, text } = raw;

@@ -24,11 +24,11 @@ import type {
 import type { LogCaption } from "../../sources/files/index.ts";
 import { renderHoverMarkdown, renderHoverPlainText } from "./markdown.ts";
 import {
-  noticeCodes,
   fileNoticeText,
-  type FileNotice,
-  messageOf,
+  formatProblemMessage,
+  noticeCodes,
   oneLine,
+  type FileNotice,
 } from "../../sources/files/node/index.ts";
 
 // This file converts our results to the types of the Language Server Protocol.
@@ -45,7 +45,7 @@ export function toDiagnostic(problem: Problem, uriOf: FileUriResolver): Diagnost
     code,
     source: problemSource,
     severity: severities[severity],
-    message: messageOf(problem),
+    message: formatProblemMessage(problem),
     ...(because.length === 0
       ? {}
       : {

@@ -15,17 +15,17 @@ import {
 } from "../../sources/files/index.ts";
 import { ClosedLogTracker } from "./closed-logs.ts";
 import {
+  EventLoopYielder,
   FileVersions,
-  inSlices,
-  isOfLab,
+  isLabFileName,
   labFilesIn,
   maxLabFiles,
   readLabFile,
-  Slices,
+  runStepsWithPauses,
   updateWalEnds,
   type FileNotice,
-  type FoundLines,
-  type LabFile,
+  type FoundLinesFile,
+  type LabFileReadResult,
 } from "../../sources/files/node/index.ts";
 import { DebouncedWork } from "./debounced-work.ts";
 import { FolderWatcher } from "./folder-watcher.ts";
@@ -62,11 +62,11 @@ export const defaultLabTiming: LabTiming = {
 const timeResolutionMillis = 2_000;
 
 /** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
-export type LinesFileFinder = (path: string) => Promise<FoundLines | null>;
+export type LinesFileFinder = (path: string) => Promise<FoundLinesFile | null>;
 
 export interface LabListener {
   /** The folder's `raft-lines.json` was read. */
-  learned(lines: FoundLines): void;
+  learned(lines: FoundLinesFile): void;
   /** Reports the problems of one file, and the notice about it. A deleted file has neither. */
   checked(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
   /** All files were checked. A change in one file can also change the highlighting in the others. */
@@ -232,7 +232,7 @@ export class WatchedLab {
     do {
       revision = this.#revision;
       await Promise.all(this.#applying.values());
-      this.#checking ??= inSlices(this.folder.checkInSteps()).finally(() => {
+      this.#checking ??= runStepsWithPauses(this.folder.checkInSteps()).finally(() => {
         this.#checking = undefined;
       });
       await this.#checking;
@@ -241,7 +241,7 @@ export class WatchedLab {
 
   /** The problems of all files, one for each mistake. */
   problems(): Promise<ProblemsByFile> {
-    return inSlices(condenseInSteps(this.folder));
+    return runStepsWithPauses(condenseInSteps(this.folder));
   }
 
   /** Ends all reports to the listener. Returns the reported files, so that their problems can be cleared. */
@@ -275,7 +275,7 @@ export class WatchedLab {
 
   #readAgain(file: string): void {
     if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
-    if (!isOfLab(file) && !this.folder.files.includes(file)) return;
+    if (!isLabFileName(file) && !this.folder.files.includes(file)) return;
     this.#changed.add(file);
     this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
@@ -305,11 +305,11 @@ export class WatchedLab {
   /** Notes the files of nodes that have changed on disk since the last scan. */
   async #scan(): Promise<void> {
     const changed = await this.#versions?.scan((names) => [
-      ...names.filter(isOfLab).toSorted().slice(0, maxLabFiles),
+      ...names.filter(isLabFileName).toSorted().slice(0, maxLabFiles),
       ...this.#onDisk.keys(),
       ...this.#documents.keys(),
     ]);
-    for (const file of changed ?? []) if (isOfLab(file)) this.#changed.add(file);
+    for (const file of changed ?? []) if (isLabFileName(file)) this.#changed.add(file);
   }
 
   #requestReloads(): void {
@@ -325,7 +325,7 @@ export class WatchedLab {
     const reading = this.#reading.then(async () => {
       await this.#scan();
       if (!this.#isListed) await this.#list();
-      const slices = new Slices();
+      const slices = new EventLoopYielder();
       const changed = new Set([...this.#changed, ...this.#unfinished]);
       this.#changed = new Set();
       for (const file of changed) {
@@ -416,7 +416,7 @@ export class WatchedLab {
   }
 
   async #read(file: string): Promise<void> {
-    if (this.#path === null || !isOfLab(file)) {
+    if (this.#path === null || !isLabFileName(file)) {
       const isFollowed = this.#documents.has(file) || this.#closedLogs?.follows(file) === true;
       if (!isFollowed) this.#untrackFile(file);
       return;
@@ -432,7 +432,7 @@ export class WatchedLab {
     else this.#applyOpenFileRead(file, document, found);
   }
 
-  #applyClosedFileRead(file: string, found: LabFile): void {
+  #applyClosedFileRead(file: string, found: LabFileReadResult): void {
     const text = found.kind === "text" ? found.text : null;
     const mayBeHeld = isUnreadable(found) && this.#onDisk.has(file);
     if (found.kind !== "notice" || mayBeHeld) {
@@ -445,14 +445,14 @@ export class WatchedLab {
   }
 
   /** If the file cannot be read, the document keeps the text that it has. */
-  #applyOpenFileRead(file: string, document: OpenDocument, found: LabFile): void {
+  #applyOpenFileRead(file: string, document: OpenDocument, found: LabFileReadResult): void {
     if (found.kind === "notice" && !isUnreadable(found)) return void this.#unfinished.delete(file);
     if (!this.#isSettled(file, document.onDisk, found) || found.kind === "notice") return;
     this.#update(file, document, () => document.readFromDisk(document.onDisk.settledText));
   }
 
   /** Whether this reading of a file counts. If not, the file is read again later. */
-  #isSettled(file: string, settling: TextDebouncer, found: LabFile): boolean {
+  #isSettled(file: string, settling: TextDebouncer, found: LabFileReadResult): boolean {
     const now = Date.now();
     const { text, modified } = found.kind === "text" ? found : { text: null, modified: now };
     if (text !== settling.settledText && now - modified < this.#timing.settleMillis) {
@@ -512,7 +512,7 @@ export class WatchedLab {
 
   #apply(file: string, text: string, kind: FileKind | undefined): void {
     this.#revision++;
-    const applied = inSlices(this.folder.setInSteps(file, text, kind))
+    const applied = runStepsWithPauses(this.folder.setInSteps(file, text, kind))
       .catch((error: unknown) => this.#listener.failed(error))
       .finally(() => {
         if (this.#applying.get(file) === applied) this.#applying.delete(file);
@@ -568,6 +568,6 @@ export class WatchedLab {
   }
 }
 
-function isUnreadable(found: LabFile): boolean {
+function isUnreadable(found: LabFileReadResult): boolean {
   return found.kind === "notice" && found.notice.kind === "unreadable";
 }

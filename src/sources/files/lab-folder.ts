@@ -1,6 +1,6 @@
 import { resultOf } from "../../cluster/index.ts";
 import { unreachable, type Log, type LogIndex } from "../../raft/index.ts";
-import { isUnknown } from "./rules/node-output-rule.ts";
+import { isUnrecognisedOutput } from "./rules/node-output-rule.ts";
 import {
   copiesAmong,
   kindOf,
@@ -16,7 +16,7 @@ import {
   type TextLocation,
   type Token,
 } from "../text/index.ts";
-import { beginsIn, logMovedAfter } from "./documents/log-begins.ts";
+import { findLogStartIndexes, withLogStartAfter } from "./documents/log-start-indexes.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
 import { readDocument, type Document, type WalEnd } from "./documents/documents.ts";
 import {
@@ -34,11 +34,11 @@ import { foldsOf } from "./editor/folds.ts";
 import { hoverAt } from "./editor/hover.ts";
 import { analyseFolder, type FolderAnalysis } from "./rules/folder-analysis.ts";
 import { committedPrefixOf } from "./rules/entry-status.ts";
-import { logIn } from "./documents/log-in.ts";
+import { toRaftLog } from "./documents/to-raft-log.ts";
 import { isMembersFile } from "./documents/members-file.ts";
 import { outlineOf } from "./editor/outline.ts";
 import { findSameEntryLocations, nextSameEntryLocation } from "./editor/same-entry.ts";
-import { tokensIn } from "./editor/tokens.ts";
+import { computeSemanticTokens } from "./editor/tokens.ts";
 
 /** The log of one node, as its files show it. */
 export interface StoredLog {
@@ -168,7 +168,7 @@ export class LabFolder {
   }
 
   /** How much of the printed logs is understood. */
-  whatWasRead(): WhatWasRead {
+  readStatistics(): WhatWasRead {
     const { logs, clusters } = this.#currentAnalysis().labLogs;
     return whatWasRead(logs, clusters);
   }
@@ -216,7 +216,7 @@ export class LabFolder {
     return view.logs.map((document) => {
       const name = view.names.get(addressOfFile(document));
       const committed = committedPrefixOf(document, analysis);
-      return { node: name ?? addressOfFile(document), log: logIn(document), committed };
+      return { node: name ?? addressOfFile(document), log: toRaftLog(document), committed };
     });
   }
 
@@ -257,7 +257,9 @@ export class LabFolder {
   /** The tokens of the lines from `from` up to `to`, without line `to` itself. */
   tokens(file: string, from: number, to: number): readonly Token[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : tokensIn(document, from, to, this.analysisOf(file));
+    return document === undefined
+      ? []
+      : computeSemanticTokens(document, from, to, this.analysisOf(file));
   }
 
   #currentAnalysis(): FolderAnalysis {
@@ -268,10 +270,10 @@ export class LabFolder {
   }
 
   #change(): void {
-    const begins = beginsIn([...this.#documents.values()]);
+    const begins = findLogStartIndexes([...this.#documents.values()]);
     for (const document of this.#documents.values()) {
       if (document.kind !== "log") continue;
-      const placed = logMovedAfter(
+      const placed = withLogStartAfter(
         document,
         (begins.size === 0 ? 0 : begins.get(originalName(document.file))) ?? 0,
       );
@@ -324,7 +326,7 @@ function isCheckable(document: Document): boolean {
     case "stateMachine":
       return true;
     case "nodeOutput":
-      return !isUnknown(document);
+      return !isUnrecognisedOutput(document);
     case "labLog":
       return (
         document.unread === null && document.statements.some(({ statement }) => isOfNode(statement))

@@ -10,7 +10,7 @@ export interface LoggedRun extends LoggedTrace {
 }
 
 /** Makes a run from the logs of a folder. Each step takes a few milliseconds. */
-export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
+export function* buildLoggedRun(folder: LabFolder): Generator<void, LoggedRun> {
   yield* folder.checkInSteps();
   // A complaint of the tester is no line of a node, and the lines that belong to it prove nothing.
   const errors = [...folder.allProblems().values()]

@@ -1,7 +1,7 @@
 import { observedEventKinds } from "../../rules/checks/index.ts";
 import { feedEvents, runWithPauses, type RunSource } from "../../run/index.ts";
 import type { LabLog, LineForm } from "../logs/index.ts";
-import { runIn, type LoggedRun } from "./logged-run.ts";
+import { buildLoggedRun, type LoggedRun } from "./logged-run.ts";
 import { LabFolder } from "./lab-folder.ts";
 
 export interface LogsTask {
@@ -32,7 +32,7 @@ export function logsSource({ name, logs, forms, logFiles }: LogsTask): RunSource
         if ("statements" in log) folder.put(log);
         else await runWithPauses(folder.setInSteps(log.name, log.text, "labLog"), into, signal);
       }
-      const logged = await runWithPauses(runIn(folder), into, signal);
+      const logged = await runWithPauses(buildLoggedRun(folder), into, signal);
       into.describe({ logSummary: logged.logSummary });
       await feedEvents(logged.events, into, signal);
       for (const finding of logged.findings) into.note(finding);

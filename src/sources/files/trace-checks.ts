@@ -26,7 +26,7 @@ import type { ParsedOutputLine } from "./node-output/output-line.ts";
 import type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import type { LabFolder } from "./lab-folder.ts";
-import { logIn } from "./documents/log-in.ts";
+import { toRaftLog } from "./documents/to-raft-log.ts";
 import { endIndexOf } from "./documents/log-shape.ts";
 
 /** The files of a folder as events of a trace. */
@@ -63,7 +63,7 @@ function eventsFromFiles(view: FolderView, witnesses: readonly CommitEvidence[])
     const applied = appliedIn(log, witnesses);
     const known = nodeOutput === undefined ? 0 : committedIn(log, nodeOutput);
     const term = view.storageOf.get(log.node)?.storage?.term;
-    return { node, log: logIn(log), applied, committed: Math.max(known, applied), term };
+    return { node, log: toRaftLog(log), applied, committed: Math.max(known, applied), term };
   });
   const starts = disks.flatMap(({ node, log, committed, term }) => {
     return parsed(node, startOf(log, committed, term ?? lastTerm(log)));
@@ -111,7 +111,7 @@ export interface TraceCheckResult extends Pick<BookRule, "claim" | "section"> {
  * What each check of a trace says about the files. Most checks need more events than files contain, and their
  * verdicts say so.
  */
-export function checksOn(lab: LabFolder): readonly TraceCheckResult[] {
+export function runTraceChecksOnFiles(lab: LabFolder): readonly TraceCheckResult[] {
   const { events, recorded, ended } = eventsFromFiles(lab.view(), lab.witnesses());
   const runChecks = (some: readonly Check[], kinds: ReadonlySet<EventKind>) => {
     const checker = new Checker(some, undefined, kinds);

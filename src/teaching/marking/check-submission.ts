@@ -1,4 +1,4 @@
-import { causesIn, type LabFolder } from "../../sources/files/index.ts";
+import { findRootCauses, type LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
@@ -116,7 +116,7 @@ function checkRequirementsInFiles(
   const rank = ({ at }: Problem) => (edited.includes(at.file) ? 0 : 1);
   const problems = {
     findings: [...lab.allProblems().values()].flat(),
-    causes: causesIn(lab).toSorted((a, b) => rank(a) - rank(b)),
+    causes: findRootCauses(lab).toSorted((a, b) => rank(a) - rank(b)),
   };
   return {
     found: {

@@ -1,8 +1,13 @@
 import type { Member } from "../../cluster/index.ts";
 import { maxCommitIndex } from "../../run/history/index.ts";
-import { causesIn, isSerious, type FolderView, type LabFolder } from "../../sources/files/index.ts";
+import {
+  findRootCauses,
+  isErrorOrWarning,
+  type FolderView,
+  type LabFolder,
+} from "../../sources/files/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
-import { messageOf } from "../../sources/files/node/index.ts";
+import { formatProblemMessage } from "../../sources/files/node/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
@@ -133,17 +138,17 @@ export function hasContradictions(lab: LabFolder): boolean {
 }
 
 function isContradiction(problem: Problem): boolean {
-  return isSerious(problem) && problem.rule !== "blank-last-line";
+  return isErrorOrWarning(problem) && problem.rule !== "blank-last-line";
 }
 
 function problemsBlocks(lab: LabFolder, t: FormatContext["t"]): readonly Block[] {
-  const all = causesIn(lab).filter(isContradiction);
+  const all = findRootCauses(lab).filter(isContradiction);
   if (all.length === 0)
     return [paragraph(t("Raft Lab found no contradictions between the files."))];
   const rows = all.slice(0, maxProblems).map((problem) => {
     const { file, range } = problem.at;
     const severity = problem.severity === "error" ? t("error") : t("warning");
-    return [severity, `${file}:${range.start.line + 1}`, messageOf(problem)];
+    return [severity, `${file}:${range.start.line + 1}`, formatProblemMessage(problem)];
   });
   const columns = [
     { title: t("Kind") },

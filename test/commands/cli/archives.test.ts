@@ -3,7 +3,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { archiveLogs } from "../../../src/sources/files/node/archive-logs.ts";
+import { readArchiveLogs } from "../../../src/sources/files/node/archive-logs.ts";
 import { longTest } from "../../support/long-test.ts";
 import { tarOf, type Tarred } from "../../support/tar-of.ts";
 import { commandOn, folderWith, vaultLogOf } from "../../support/vault-logs.ts";
@@ -236,11 +236,16 @@ test("an archive with too many bytes is refused before its logs are read", async
   for (const [name, pack] of Object.entries(packers)) {
     const folder = await folderWith(t, { [name]: pack(large) });
     let bytesRead = 0;
-    const goesOn = async (_found: unknown, bytes: number) => {
+    const shouldContinue = async (_found: unknown, bytes: number) => {
       bytesRead += bytes;
       return true;
     };
-    const { notices } = await archiveLogs(join(folder, name), [], { goesOn }, 1_000_000);
+    const { notices } = await readArchiveLogs(
+      join(folder, name),
+      [],
+      { shouldContinue },
+      1_000_000,
+    );
     assert.deepEqual(notices, [{ name: "", notice: { kind: "archive", why: "large" } }]);
     assert.ok(bytesRead < 100_000, `${name}: ${bytesRead}`);
   }
@@ -255,7 +260,7 @@ test("a file that is no log does not count towards the limit", async (t) => {
   const others = ["raft.db", "core"].map((name) => ({ name, content: Buffer.alloc(200_000) }));
   for (const [name, pack] of Object.entries(packers)) {
     const folder = await folderWith(t, { [name]: pack([...others, ...logs]) });
-    const found = await archiveLogs(join(folder, name), [], {}, 100_000);
+    const found = await readArchiveLogs(join(folder, name), [], {}, 100_000);
     assert.deepEqual([...found.logs.keys()], ["n1.log", "n2.log", "n3.log"]);
   }
 });
@@ -273,7 +278,7 @@ longTest("an archive with too many files is refused", async (t) => {
 test("a compressed file that grows past the limit is refused, with the logs before it", async (t) => {
   const bomb = { name: "n4.log.1.gz", content: gzipSync(Buffer.alloc(2_000_000, "0000\n")) };
   const { folder } = await commandOn(t, { "b.zip": zipOf([...logs, bomb]) }, "leaders", "b.zip");
-  const within = (bytes: number) => archiveLogs(join(folder, "b.zip"), [], undefined, bytes);
+  const within = (bytes: number) => readArchiveLogs(join(folder, "b.zip"), [], undefined, bytes);
   assert.deepEqual((await within(3_000_000)).notices, []);
   assert.deepEqual(await within(1_000_000), {
     logs: new Map(),

@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { listFoldersRecursively } from "../../../src/hosts/cli/folders.ts";
 import { leadersSubcommand } from "../../../src/hosts/cli/leaders/leaders.ts";
-import { findInFolders, findNamed } from "../../../src/sources/files/node/index.ts";
+import { findInFolders, readNamedFiles } from "../../../src/sources/files/node/index.ts";
 import {
   analyseLeaders,
   clustersIn,
@@ -35,7 +35,7 @@ export async function runLeadersCommand(path: string): Promise<LeadersOutput> {
 
 async function logsAt(path: string): Promise<readonly (readonly LabLog[])[]> {
   const options = { onlyLogs: true };
-  if (!statSync(path).isDirectory()) return [(await findNamed([path], options)).logs];
+  if (!statSync(path).isDirectory()) return [(await readNamedFiles([path], options)).logs];
   const { folders } = await listFoldersRecursively(path, 100);
   const failed = (below: string, error: string) => {
     throw new Error(`${below} in ${path}: ${error}`);

@@ -1,23 +1,23 @@
 import { join, posix } from "node:path";
 import {
-  causesIn,
-  checksOn,
-  isSerious,
+  findRootCauses,
+  isErrorOrWarning,
+  runTraceChecksOnFiles,
   type LabFolder,
   type TraceCheckResult,
 } from "../../../sources/files/index.ts";
 import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
 import type { Problem, Severity } from "../../../sources/text/index.ts";
 import {
+  fileNoticeText,
   findInFolder,
+  formatProblemMessage,
   linesFileName,
   linesProblemCode,
-  messageOf,
   noticeCodes,
-  fileNoticeText,
   oneLine,
-  type FoundFiles,
   type FileNotice,
+  type FoundFiles,
 } from "../../../sources/files/node/index.ts";
 import type { LogReadSummary } from "./read-summary.ts";
 
@@ -68,7 +68,7 @@ export function checkFoundFiles(
   const named = (file: string) => found.paths.get(file) ?? file;
   const printed = (problem: Problem) => withPaths(fromProblem(problem), named);
   const findings = lab.files.flatMap((file) => lab.problems(file).map(printed));
-  const read = lab.whatWasRead();
+  const read = lab.readStatistics();
   return {
     files: lab.checked.length - read.dropped,
     findings: [...readErrorFindings(found, linesFolder), ...findings].toSorted(inOrder),
@@ -83,10 +83,10 @@ export function checkFoundFiles(
 function causesToPrint(lab: LabFolder): readonly Problem[] {
   const printedLogs = new Set(lab.view().labLogs.map(({ file }) => file));
   const isOfNodeFile = ({ at }: Problem) => !printedLogs.has(at.file);
-  const causes = causesIn(lab).filter(isOfNodeFile);
+  const causes = findRootCauses(lab).filter(isOfNodeFile);
   const findings = lab.files.toSorted().flatMap((file) => lab.problems(file));
   const addsNothing =
-    locationsOf(causes) === locationsOf(findings.filter(isSerious).filter(isOfNodeFile));
+    locationsOf(causes) === locationsOf(findings.filter(isErrorOrWarning).filter(isOfNodeFile));
   return addsNothing ? [] : causes;
 }
 
@@ -101,7 +101,7 @@ function locationsOf(problems: readonly Problem[]): string {
  * @throws the system's error if the folder cannot be read
  */
 export async function runTraceChecksOnFolder(folder: string): Promise<readonly TraceCheckResult[]> {
-  return checksOn((await findInFolder(folder)).toLab());
+  return runTraceChecksOnFiles((await findInFolder(folder)).toLab());
 }
 
 /** The files that were skipped or only partly read, and the mistakes in `raft-lines.json`. */
@@ -143,7 +143,7 @@ function fromProblem(problem: Problem): PrintedFinding {
     character: isAboutAll ? null : range.start.character + 1,
     code,
     severity,
-    message: messageOf(problem),
+    message: formatProblemMessage(problem),
     related: because.map((each) => ({
       file: each.file,
       line: each.range.start.line + 1,

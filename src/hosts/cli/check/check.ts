@@ -4,11 +4,11 @@ import { errorName } from "../../../cluster/index.ts";
 import {
   findInFolder,
   findInFolders,
-  findNamed,
   folderWithFiles,
   isLimitExceededNotice,
   LineBudget,
   oneLine,
+  readNamedFiles,
   standardInput,
 } from "../../../sources/files/node/index.ts";
 import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
@@ -152,7 +152,7 @@ async function checkNamed(
   }
   if (failures.length > 0) return fail(terminal, ...failures);
   const budget = new LineBudget();
-  const named = await findNamed(paths, { budget });
+  const named = await readNamedFiles(paths, { budget });
   const found = checkFoundFiles(named, dirname(paths[0] ?? "."));
   const checked = { ...found, analyses: form === "json" ? [] : found.analysesIn("") };
   print(checked, "", form, terminal);

@@ -14,12 +14,12 @@ import {
 import {
   findInArchives,
   findInFolders,
-  findNamed,
   inputDoubtsIn,
   isHarmlessNotice,
   isLimitExceededNotice,
   LineBudget,
   oneLine,
+  readNamedFiles,
   standardInput,
   withInputDoubts,
   type FileNotice,
@@ -177,7 +177,7 @@ async function gather(path: string, gathered: SearchState): Promise<readonly Lab
   const { options } = gathered;
   if (path === standardInput || !(await stat(path)).isDirectory()) {
     if (!isArchive(path)) {
-      const found = await findNamed([path], options);
+      const found = await readNamedFiles([path], options);
       gathered.unread.push(...inputDoubtsIn(found));
       return taken(found, "", dirname(path), gathered);
     }

@@ -1,7 +1,7 @@
 import { l10n, workspace } from "vscode";
 import type { Disposable, ExtensionContext, LogOutputChannel, TextDocument } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import type { FolderChecked } from "../../../sources/files/index.ts";
+import type { CheckFolderResponse } from "../../../sources/files/index.ts";
 import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
 import { notify, showOutputButton } from "../ui/notifications.ts";
@@ -58,7 +58,7 @@ export class LanguageClient implements Disposable {
   }
 
   /** Checks the files of this folder and shows what is found. */
-  async checkFolder(uri: string): Promise<FolderChecked> {
+  async checkFolder(uri: string): Promise<CheckFolderResponse> {
     const server = await this.#start();
     return server.checkFolder(uri);
   }

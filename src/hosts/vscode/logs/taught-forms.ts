@@ -1,6 +1,6 @@
 import { l10n, Uri, workspace } from "vscode";
 import { looksLikeRaftLog, unreadIn, type LineForm } from "../../../sources/logs/index.ts";
-import { findLines, type FoundLines } from "../../../sources/files/node/index.ts";
+import { findLinesFile, type FoundLinesFile } from "../../../sources/files/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
 /**
@@ -22,10 +22,10 @@ export async function loadLineForms(uri: Uri): Promise<readonly LineForm[]> {
  * Finds the file with the forms that apply to a log or a folder. It looks in the log's folder first, then
  * in the folders above, within the workspace.
  */
-export async function findLinesFileForUri(uri: Uri): Promise<FoundLines | null> {
+export async function findLinesFileForUri(uri: Uri): Promise<FoundLinesFile | null> {
   if (uri.scheme !== "file") return null;
   const top = workspace.getWorkspaceFolder(uri)?.uri ?? Uri.joinPath(uri, "..");
-  return findLines(uri.fsPath, top.fsPath);
+  return findLinesFile(uri.fsPath, top.fsPath);
 }
 
 /**

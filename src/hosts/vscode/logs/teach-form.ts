@@ -7,16 +7,16 @@ import {
 } from "../../../sources/logs/index.ts";
 import { mayBeLog } from "../../../sources/text/index.ts";
 import {
-  addLines,
-  inSlices,
+  appendToLinesFile,
+  findGoPrintsInFolder,
   linesFileName,
   logsToLearnFrom,
   newLinesFile,
-  printsBelow,
+  runStepsWithPauses,
   sampledLogs,
-  suggestLines,
-  type FoundLines,
-  type SuggestedLine,
+  suggestLineForms,
+  type FoundLinesFile,
+  type SuggestedLineForm,
 } from "../../../sources/files/node/index.ts";
 import type { FormTaught } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
@@ -79,12 +79,12 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
 }
 
 /** Whether the editor cannot decode some characters of the file. They would be lost when it is saved. */
-async function hasEncodingMismatch({ path, text }: FoundLines): Promise<boolean> {
+async function hasEncodingMismatch({ path, text }: FoundLinesFile): Promise<boolean> {
   const document = await workspace.openTextDocument(Uri.file(path));
   return document.getText().includes("\ufffd") && !text.includes("\ufffd");
 }
 
-function showResult(suggested: readonly SuggestedLine[], result: string | null): void {
+function showResult(suggested: readonly SuggestedLineForm[], result: string | null): void {
   if (suggested.length === 0) {
     if (result === null)
       notify(
@@ -111,7 +111,7 @@ interface LearnOptions {
   readonly report: (message: string) => void;
 }
 
-interface Suggestions<Line = SuggestedLine> {
+interface Suggestions<Line = SuggestedLineForm> {
   readonly lines: readonly Line[];
   /** What the logs show with these lines; null if they show no leader. */
   readonly result: string | null;
@@ -128,8 +128,8 @@ async function suggestionsFor(at: Uri, folder: Uri, search: LearnOptions): Promi
   if (learned?.result == null)
     learned = await learnFromLogs(await logsToLearnFrom(near.fsPath), near, search);
   const sure = learned.lines.filter(({ isSure }) => isSure).map(({ form }) => form);
-  const prints = await printsBelow(folder.fsPath, search.signal);
-  const ofSource = suggestLines(prints, [...search.forms, ...sure]);
+  const prints = await findGoPrintsInFolder(folder.fsPath, search.signal);
+  const ofSource = suggestLineForms(prints, [...search.forms, ...sure]);
   const ofLogs = learned.lines.filter(({ line }) => ofSource.every((each) => each.line !== line));
   return { lines: [...ofLogs, ...ofSource], result: learned.result };
 }
@@ -145,9 +145,9 @@ async function learnFromLogs(
     signal,
     progress: report,
   });
-  const all = await inSlices(learnedLines(sample));
+  const all = await runStepsWithPauses(learnedLines(sample));
   const sure = all.filter(({ isSure }) => isSure);
-  const { leaderships, text } = await inSlices(
+  const { leaderships, text } = await runStepsWithPauses(
     resultWith(
       sample,
       sure.map(({ form }) => form),
@@ -172,7 +172,7 @@ function defaultLocation(): Uri | undefined {
 /** Opens a new file with these lines. If an earlier call has opened it, the user's edits in it are kept. */
 async function openNew(
   file: Uri,
-  suggested: readonly SuggestedLine[],
+  suggested: readonly SuggestedLineForm[],
   shouldSave: boolean,
 ): Promise<void> {
   const text = newLinesFile(suggested);
@@ -188,7 +188,7 @@ async function openNew(
 
 async function appendSuggestions(
   file: Uri,
-  suggested: readonly SuggestedLine[],
+  suggested: readonly SuggestedLineForm[],
   shouldSave: boolean,
 ): Promise<void> {
   const document = await workspace.openTextDocument(file);
@@ -197,7 +197,7 @@ async function appendSuggestions(
   const added = suggested.filter(
     ({ line }) => !document.isDirty || !old.includes(JSON.stringify(line)),
   );
-  const text = added.length === 0 ? null : addLines(old, added);
+  const text = added.length === 0 ? null : appendToLinesFile(old, added);
   await showWithText(file, text);
   if (shouldSave) await document.save();
 }

@@ -20,7 +20,7 @@ interface FittingCorrection extends Correction {
 }
 
 /** A position at which one log differs from the others in a way that Raft never produces. */
-export interface Deviation extends LineOfLog, FittingCorrection {
+export interface LogDeviation extends LineOfLog, FittingCorrection {
   /** The same position in the logs that agree with each other. */
   readonly others: readonly [LineOfLog, ...LineOfLog[]];
 }
@@ -40,8 +40,8 @@ type Group = [Cursor, ...Cursor[]];
 export function* alignLogs(
   logs: readonly LogDocument[],
   doubtful: ReadonlySet<string>,
-): Generator<void, readonly Deviation[]> {
-  const deviations: Deviation[] = [];
+): Generator<void, readonly LogDeviation[]> {
+  const deviations: LogDeviation[] = [];
   const walks = [logs.map((log): Cursor => ({ log, line: 1 - log.shape.firstIndex }))];
   for (let walk = walks.pop(); walk !== undefined; walk = walks.pop()) {
     const groups = yield* nextDifference(walk);
@@ -64,7 +64,7 @@ export function* alignLogs(
 
 /** Bounds the work. Later differences are reported as forks. */
 const maxDeviations = 50;
-const visitsInStep = 50_000;
+const visitsPerStep = 50_000;
 
 /** Moves the cursors to the next difference, and groups them by entry, the largest group first. Empty at the end. */
 function* nextDifference(walk: readonly Cursor[]): Generator<void, readonly Group[]> {
@@ -74,7 +74,7 @@ function* nextDifference(walk: readonly Cursor[]): Generator<void, readonly Grou
     const step = groups.length === 1 ? 1 : gapToNextLog(walk);
     if (step === Infinity) break;
     for (const cursor of walk) cursor.line += step;
-    if (visits > visitsInStep) {
+    if (visits > visitsPerStep) {
       visits = 0;
       yield;
     }
@@ -101,7 +101,7 @@ function groupsOf(walk: readonly Cursor[]): readonly Group[] {
 function deviationAmong(
   groups: readonly Group[],
   doubtful: ReadonlySet<string>,
-): Deviation | undefined {
+): LogDeviation | undefined {
   const isDoubtful = (group: Group) => group.every(({ log }) => doubtful.has(log.file));
   for (const alone of groups.filter(({ length }) => length === 1)) {
     for (const group of groups) {
@@ -136,7 +136,7 @@ function bestCorrection(alone: LineOfLog, group: Group): FittingCorrection | und
   let bestFit = 0;
   for (const correction of corrections) {
     for (const other of group) {
-      const fit = fitOf(correction, alone, other);
+      const fit = scoreCorrection(correction, alone, other);
       if (fit <= bestFit) continue;
       best = { ...correction, model: copyOf(other) };
       bestFit = fit;
@@ -146,15 +146,20 @@ function bestCorrection(alone: LineOfLog, group: Group): FittingCorrection | und
   return best?.kind === "changed" ? { ...best, own: 1, theirs: 1 } : best;
 }
 
-const linesAhead = 100;
+const lookaheadLines = 100;
 
 /** How well the logs agree after the correction. It is 0 if a correct Raft could have left this difference. */
-function fitOf({ kind, own, theirs }: Correction, one: LineOfLog, other: LineOfLog): number {
+function scoreCorrection(
+  { kind, own, theirs }: Correction,
+  one: LineOfLog,
+  other: LineOfLog,
+): number {
   const agree = (ours: number, others: number) =>
     isSameStoredEntry(entryAfter(one, ours), entryAfter(other, others));
   if (kind === "swapped" && !(agree(0, 1) && agree(1, 0))) return 0;
   let matchLength = 0;
-  while (matchLength < linesAhead && agree(own + matchLength, theirs + matchLength)) matchLength++;
+  while (matchLength < lookaheadLines && agree(own + matchLength, theirs + matchLength))
+    matchLength++;
   const next = [entryAfter(one, own + matchLength), entryAfter(other, theirs + matchLength)];
   const ended = next.filter((entry) => entry === undefined).length;
 
@@ -164,8 +169,8 @@ function fitOf({ kind, own, theirs }: Correction, one: LineOfLog, other: LineOfL
   const isSameTerm = entryAfter(one, 0)?.term === entryAfter(other, 0)?.term;
   if (!meetAgain && !(isLastLine && isSameTerm)) return 0;
   return ended > 0
-    ? linesAhead + ended
-    : Math.min(linesAhead, matchLength + (kind === "swapped" ? 2 : 0));
+    ? lookaheadLines + ended
+    : Math.min(lookaheadLines, matchLength + (kind === "swapped" ? 2 : 0));
 }
 
 export function entryAfter({ log, line }: LineOfLog, lines: number): StoredEntryLine | undefined {

@@ -1,13 +1,13 @@
 import type { Problem, RelatedLocation, TextLocation } from "../../text/index.ts";
-import { ownerOf, type FolderView } from "../documents/folder-view.ts";
+import { nodeNameOfFile, type FolderView } from "../documents/folder-view.ts";
 
 /** An edit and a faulty node can leave the same files, so no sentence states either as a fact. */
-export const changedOrBroken =
+export const editedOrFaultyHint =
   "Was this file changed? If not, a node broke a rule of Raft, or the files are from different runs.";
 
-export const undecided = "If a line was changed, the files do not show which one.";
+export const unknownEditHint = "If a line was changed, the files do not show which one.";
 
-export function isSerious({ severity }: Problem): boolean {
+export function isErrorOrWarning({ severity }: Problem): boolean {
   return severity === "error" || severity === "warning";
 }
 
@@ -33,8 +33,12 @@ export function problemKey({ rule, at }: Problem): string {
 }
 
 /** Begins a text with the name of the node, as `Findings` does in files that are named after an address. */
-export function withOwner(text: string, file: { readonly node: string }, view: FolderView): string {
-  const owner = ownerOf(view, file);
+export function withNodeNamePrefix(
+  text: string,
+  file: { readonly node: string },
+  view: FolderView,
+): string {
+  const owner = nodeNameOfFile(view, file);
   return owner === undefined ? text : `${owner}: ${text}`;
 }
 

@@ -2,9 +2,9 @@ import { resultOf } from "../../../cluster/index.ts";
 import { byStart, type Problem } from "../../text/index.ts";
 import type { LabFolder } from "../lab-folder.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
-import { problemsOfBoth } from "../rules/two-runs.ts";
-import { isError, isSerious } from "./cause.ts";
-import { withForks } from "./forks.ts";
+import { mergeProblemsOfTwoRuns } from "../rules/two-runs.ts";
+import { isError, isErrorOrWarning } from "./cause.ts";
+import { condenseForkProblems } from "./forks.ts";
 import { blameOutlierLogLines } from "./outlier-log-lines.ts";
 import { blameOutlierOutputLines } from "./outlier-output-lines.ts";
 import { blameOutlierStates } from "./outlier-states.ts";
@@ -16,11 +16,11 @@ export type ProblemsByFile = ReadonlyMap<string, readonly Problem[]>;
  * The errors and warnings that the editor shows, in its order: errors first, then by file and line. `check`, the
  * report and the marks name these first, so that they all point at the same line.
  */
-export function causesIn(folder: LabFolder): readonly Problem[] {
+export function findRootCauses(folder: LabFolder): readonly Problem[] {
   const byFile = condensedProblems(folder);
   const all = [...byFile.keys()].toSorted().flatMap((file) => byFile.get(file) ?? []);
   return all
-    .filter(isSerious)
+    .filter(isErrorOrWarning)
     .toSorted((one, other) => Number(isError(other)) - Number(isError(one)));
 }
 
@@ -37,17 +37,21 @@ export function* condenseInSteps(folder: LabFolder): Generator<void, ProblemsByF
   const analysis = folder.analysis();
   if (analysis.twoRuns === undefined) return yield* condenseRun(analysis);
   const { main, other, note } = analysis.twoRuns;
-  return problemsOfBoth({ main: yield* condenseRun(main), other: yield* condenseRun(other), note });
+  return mergeProblemsOfTwoRuns({
+    main: yield* condenseRun(main),
+    other: yield* condenseRun(other),
+    note,
+  });
 }
 
 function* condenseRun(analysis: FolderAnalysis): Generator<void, ProblemsByFile> {
   const printed = new Set(analysis.view.labLogs.map(({ file }) => file));
   const files = [...analysis.problems.keys()].filter((file) => !printed.has(file));
   const found = files.flatMap((file) => analysis.problems.get(file) ?? []);
-  if (!found.some(isSerious)) return analysis.problems;
+  if (!found.some(isErrorOrWarning)) return analysis.problems;
 
   const condensed = yield* blameOutlierLogLines(found, analysis, function* (left, view) {
-    const ofLogs = blameOutlierStates(yield* withForks(left, view), view);
+    const ofLogs = blameOutlierStates(yield* condenseForkProblems(left, view), view);
     return blameOutlierVotes(yield* blameOutlierOutputLines(ofLogs, view), view);
   });
   const inOrder = condensed.toSorted((one, other) => byStart(one.at.range, other.at.range));

@@ -6,7 +6,7 @@ import {
   type TextRange,
 } from "../../text/index.ts";
 import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
-import { commandRange, termRange, wholeLine } from "../rules/log-lines-rule.ts";
+import { commandRange, termRange, wholeLineRange } from "../rules/log-lines-rule.ts";
 import { entryAfter, type LineOfLog } from "./align-logs.ts";
 
 /** A sentence about a part of a line. */
@@ -16,7 +16,7 @@ export interface RangeDescription {
 }
 
 /** Says how an entry differs from the one that some other logs share. */
-export function entryDifference(
+export function describeEntryDifference(
   own: LineOfLog,
   others: readonly [LineOfLog, ...LineOfLog[]],
   view: FolderView,
@@ -34,7 +34,7 @@ export function entryDifference(
   }
   const isOnlyTerm = ours !== undefined && ours.hash === theirs?.hash;
   return {
-    range: isOnlyTerm ? termRange(log, line, ours) : wholeLine(log, line),
+    range: isOnlyTerm ? termRange(log, line, ours) : wholeLineRange(log, line),
     fact: `${entry} has term ${ours?.term} here, but term ${theirs?.term} on ${nodes}.`,
   };
 }
@@ -47,10 +47,10 @@ export function formatEntryHolders(lines: readonly LineOfLog[], view: FolderView
   return listed(lines.map(({ log }) => formatNodeOfFile(view, log)).toSorted());
 }
 
-export function relatedEntry(location: LineOfLog, view: FolderView): RelatedLocation {
+export function relatedEntryLocation(location: LineOfLog, view: FolderView): RelatedLocation {
   const { log, line } = location;
   const message = `Entry ${indexOfLine(location)} on ${formatNodeOfFile(view, log)}.`;
-  return { file: log.file, range: wholeLine(log, line), message };
+  return { file: log.file, range: wholeLineRange(log, line), message };
 }
 
 function commandAt(location: LineOfLog): string {

@@ -5,15 +5,15 @@ import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { entryAfter, type LineOfLog } from "./align-logs.ts";
 import {
-  changedOrBroken,
+  editedOrFaultyHint,
   isError,
   problemLocations,
   startLineOf,
-  undecided,
+  unknownEditHint,
   withConsequences,
-  withOwner,
+  withNodeNamePrefix,
 } from "./cause.ts";
-import { entryDifference, relatedEntry } from "./entry-difference.ts";
+import { describeEntryDifference, relatedEntryLocation } from "./entry-difference.ts";
 
 /** The logs that hold the same entry at a fork. */
 type Side = [LineOfLog, ...LineOfLog[]];
@@ -22,14 +22,14 @@ type Side = [LineOfLog, ...LineOfLog[]];
  * A fork is an index at which logs begin to differ. The rules report each entry after it, in each log. This leaves
  * one problem in each log outside the largest side. If no side is the largest, all sides get one.
  */
-export function* withForks(
+export function* condenseForkProblems(
   problems: readonly Problem[],
   view: FolderView,
 ): Generator<void, readonly Problem[]> {
   const forks = new Map<number, Problem[]>();
   const rest = new Set<Problem>();
   for (const problem of problems) {
-    const index = forkOf(problem, view);
+    const index = forkIndexOf(problem, view);
     if (index === undefined) rest.add(problem);
     else if (forks.has(index)) forks.get(index)?.push(problem);
     else forks.set(index, [problem]);
@@ -50,7 +50,7 @@ export function* withForks(
 }
 
 /** The index from which the two logs of a problem differ; undefined if the problem does not compare two logs. */
-function forkOf(problem: Problem, { logs }: FolderView): number | undefined {
+function forkIndexOf(problem: Problem, { logs }: FolderView): number | undefined {
   const logAt = ({ file }: TextLocation) => logs.find((log) => log.file === file);
   const own = logAt(problem.at);
   const location = problem.because.find(({ file }) => file !== problem.at.file);
@@ -114,18 +114,20 @@ function problemsAt(
       // Correct logs differ for a while, too. The warning says what will become of the entry.
       if (error === undefined) return problems.find(({ at }) => isAt(at, own)) ?? [];
       const others = side === largest ? second : largest;
-      const { range, fact } = entryDifference(own, others, view);
+      const { range, fact } = describeEntryDifference(own, others, view);
       const isOneValue =
         !differAt(own.log.shape.firstIndex + own.line + 1, own.log, others[0].log) &&
         hasSameCommand(own, others[0]);
       // A faulty Raft can overwrite an entry on most nodes, so the smaller side need not be the wrong one.
       const isDecided = !isTie && side.length === 1 && isOneValue;
-      const meaning = isDecided ? changedOrBroken : `${brokenRuleText(error)} ${undecided}`;
+      const meaning = isDecided
+        ? editedOrFaultyHint
+        : `${brokenRuleText(error)} ${unknownEditHint}`;
       const cause = {
         ...error,
-        ...explainedFact(withOwner(fact, own.log, view), meaning),
+        ...explainedFact(withNodeNamePrefix(fact, own.log, view), meaning),
         at: { file: own.log.file, range },
-        because: others.map((other) => relatedEntry(other, view)),
+        because: others.map((other) => relatedEntryLocation(other, view)),
       };
       return withConsequences(cause, errors);
     }),

@@ -4,25 +4,25 @@ import { citeRule } from "../../../rules/index.ts";
 import { explainedFact, type Problem, type TextLocation } from "../../text/index.ts";
 import { readDocument, type Document, type LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
-import { logMovedAfter } from "../documents/log-begins.ts";
+import { withLogStartAfter } from "../documents/log-start-indexes.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { analyseFolder, type FolderAnalysis } from "../rules/folder-analysis.ts";
-import { wholeLine } from "../rules/log-lines-rule.ts";
-import { alignLogs, entryAfter, type Deviation } from "./align-logs.ts";
+import { wholeLineRange } from "../rules/log-lines-rule.ts";
+import { alignLogs, entryAfter, type LogDeviation } from "./align-logs.ts";
 import {
-  changedOrBroken,
+  editedOrFaultyHint,
   isError,
   problemKey,
   problemLocations,
   startLineOf,
   withConsequences,
-  withOwner,
+  withNodeNamePrefix,
 } from "./cause.ts";
 import {
-  entryDifference,
+  describeEntryDifference,
   formatEntryHolders,
   indexOfLine,
-  relatedEntry,
+  relatedEntryLocation,
   type RangeDescription,
 } from "./entry-difference.ts";
 
@@ -41,7 +41,7 @@ export function* blameOutlierLogLines(
   condenseRest: Condense,
 ): Generator<void, readonly Problem[]> {
   const { view } = analysis;
-  const { deviations, corrected } = yield* correct(analysis, doubtfulIn(analysis));
+  const { deviations, corrected } = yield* applyCorrections(analysis, findDoubtfulLogs(analysis));
   if (deviations.length === 0) return yield* condenseRest(found, view);
 
   const left = [...corrected.problems.values()].flat().filter((each) => !isFormatProblem(each));
@@ -63,7 +63,7 @@ export function* blameOutlierLogLines(
 }
 
 interface Corrected {
-  readonly deviations: readonly Deviation[];
+  readonly deviations: readonly LogDeviation[];
   readonly corrected: FolderAnalysis;
 }
 
@@ -71,7 +71,7 @@ interface Corrected {
  * Against only one other log, a deviation counts if it is the log's only one, and if its correction ends the doubt.
  * Otherwise the doubt may come from a second mistake, and says nothing about this line.
  */
-function* correct(
+function* applyCorrections(
   analysis: FolderAnalysis,
   doubtful: ReadonlySet<string>,
 ): Generator<void, Corrected> {
@@ -81,24 +81,28 @@ function* correct(
     yield* correctedFiles(analysis.view, deviations),
     analysis,
   );
-  const stillDoubtful = doubtfulIn(corrected);
-  const isUnfounded = ({ log, others }: Deviation) => {
+  const stillDoubtful = findDoubtfulLogs(corrected);
+  const isUnfounded = ({ log, others }: LogDeviation) => {
     const hasSeveral = deviations.filter((each) => each.log === log).length > 1;
     return others.length === 1 && (hasSeveral || stillDoubtful.has(log.file));
   };
   return deviations.some(isUnfounded)
-    ? yield* correct(analysis, new Set())
+    ? yield* applyCorrections(analysis, new Set())
     : { deviations, corrected };
 }
 
-function doubtfulIn({ view, problems }: FolderAnalysis): ReadonlySet<string> {
+function findDoubtfulLogs({ view, problems }: FolderAnalysis): ReadonlySet<string> {
   const all = [...problems.values()].flat();
-  const logs = view.logs.filter((log) => all.some((each) => isWithinNode(each, log, view)));
+  const logs = view.logs.filter((log) => all.some((each) => isSelfContradiction(each, log, view)));
   return new Set(logs.map(({ file }) => file));
 }
 
 /** True if the problem shows that the log contradicts itself, or another file of its node. */
-function isWithinNode(problem: Problem, { file, node }: LogDocument, view: FolderView): boolean {
+function isSelfContradiction(
+  problem: Problem,
+  { file, node }: LogDocument,
+  view: FolderView,
+): boolean {
   const { rule, at } = problem;
   if (rule === "terms-in-order") return at.file === file;
   if (rule === "storage-behind-log") return at.file === view.storageOf.get(node)?.file;
@@ -124,7 +128,7 @@ const formatRules: readonly Problem["rule"][] = [
 
 function* correctedFiles(
   { logs, storages, states, nodeOutputs, members }: FolderView,
-  deviations: readonly Deviation[],
+  deviations: readonly LogDeviation[],
 ): Generator<void, readonly Document[]> {
   const documents: Document[] = [...storages, ...states, ...nodeOutputs];
   if (members !== undefined) documents.push(members);
@@ -134,12 +138,12 @@ function* correctedFiles(
       own.length === 0
         ? log
         : yield* readDocument({ ...log, text: correctedText(log, own) }, log, []);
-    if (read.kind === "log") documents.push(logMovedAfter(read, log.shape.firstIndex - 1));
+    if (read.kind === "log") documents.push(withLogStartAfter(read, log.shape.firstIndex - 1));
   }
   return documents;
 }
 
-function correctedText(log: LogDocument, deviations: readonly Deviation[]): string {
+function correctedText(log: LogDocument, deviations: readonly LogDeviation[]): string {
   let text = "";
   let done = 0;
   for (const { line, own, theirs, model } of deviations) {
@@ -157,7 +161,7 @@ function linesText({ text, lines }: LogDocument, from: number, to: number): stri
 /** Moves a location in a corrected log to its line in the real file. */
 function originalLocation<Location extends TextLocation>(
   location: Location,
-  deviations: readonly Deviation[],
+  deviations: readonly LogDeviation[],
 ): Location {
   let line = startLineOf(location);
   for (const each of deviations) {
@@ -172,11 +176,11 @@ function originalLocation<Location extends TextLocation>(
 /** A problem in a log belongs to the last deviation before it. */
 function followsFrom(
   problem: Problem,
-  { log, line }: Deviation,
-  all: readonly Deviation[],
+  { log, line }: LogDeviation,
+  all: readonly LogDeviation[],
   view: FolderView,
 ): boolean {
-  if (problem.rule === "state-not-from-log") return isWithinNode(problem, log, view);
+  if (problem.rule === "state-not-from-log") return isSelfContradiction(problem, log, view);
   const location = problemLocations(problem).find(({ file }) => file === log.file);
   if (location === undefined) return false;
   return (
@@ -184,27 +188,27 @@ function followsFrom(
   );
 }
 
-function problemOf(deviation: Deviation, view: FolderView): Problem {
+function problemOf(deviation: LogDeviation, view: FolderView): Problem {
   const { log, others } = deviation;
-  const { range, fact } = factOf(deviation, view);
+  const { range, fact } = describeDeviation(deviation, view);
   return {
     ...citeRule("files", "log-matching"),
     severity: "error",
     certainty: "proved",
-    ...explainedFact(withOwner(fact, log, view), changedOrBroken),
+    ...explainedFact(withNodeNamePrefix(fact, log, view), editedOrFaultyHint),
     at: { file: log.file, range },
-    because: others.map((other) => relatedEntry(other, view)),
+    because: others.map((other) => relatedEntryLocation(other, view)),
   };
 }
 
-function factOf(deviation: Deviation, view: FolderView): RangeDescription {
+function describeDeviation(deviation: LogDeviation, view: FolderView): RangeDescription {
   const { kind, log, line, own, theirs, others } = deviation;
-  const range = wholeLine(log, line);
+  const range = wholeLineRange(log, line);
   const nodes = formatEntryHolders(others, view);
   const index = indexOfLine(others[0]);
   switch (kind) {
     case "changed":
-      return entryDifference(deviation, others, view);
+      return describeEntryDifference(deviation, others, view);
     case "swapped":
       return { range, fact: `This line and the next one are in the opposite order on ${nodes}.` };
     case "missing": {

@@ -1,18 +1,18 @@
 import { explainedFact, Findings, type Problem, type TextLocation } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import { addressText, type FolderView } from "../documents/folder-view.ts";
-import { factsOf } from "../node-output/output-facts.ts";
+import { collectOutputFacts } from "../node-output/output-facts.ts";
 import { readOutputLine } from "../node-output/output-line.ts";
 import { checkCommittedEntries } from "../rules/committed-rule.ts";
 import { checkNodeOutput, outputLineRange } from "../rules/node-output-rule.ts";
 import {
-  changedOrBroken,
+  editedOrFaultyHint,
   isError,
   isSameLine,
   problemKey,
   problemLocations,
   startLineOf,
-  undecided,
+  unknownEditHint,
   withConsequences,
 } from "./cause.ts";
 
@@ -92,7 +92,7 @@ function errorsWithout({ output, line }: OutputLine, view: FolderView): Readonly
   // Without a start, the lines after it would continue the node's earlier life. So only its term is left out.
   const neutral =
     parsed?.said.kind === "started" ? { ...parsed, term: 0 } : readOutputLine("", 0, 0);
-  const facts = factsOf(lines.with(line, neutral).slice(0, isEnded ? undefined : -1));
+  const facts = collectOutputFacts(lines.with(line, neutral).slice(0, isEnded ? undefined : -1));
   const nodeOutputs = view.nodeOutputs.map((each) => (each === output ? { ...each, facts } : each));
   const found = new Findings();
   checkNodeOutput({ ...view, nodeOutputs }, found);
@@ -125,12 +125,12 @@ function outlierLineProblem(first: Problem, suspect: Suspect, view: FolderView):
   const { explained } = suspect;
   const main = explained.find(({ rule }) => rule === "terms-never-go-back") ?? first;
   const at = locationOf(suspect);
-  const texts = explainedFact(factOf(main, suspect, view), changedOrBroken);
+  const texts = explainedFact(describeOutlier(main, suspect, view), editedOrFaultyHint);
   const because = main.because.filter((location) => !isSameLine(location, at));
   return withConsequences({ ...main, at, ...texts, because }, explained);
 }
 
-function factOf(problem: Problem, { output, line }: OutputLine, view: FolderView): string {
+function describeOutlier(problem: Problem, { output, line }: OutputLine, view: FolderView): string {
   const { term, said } = output.lines.lines[line] ?? {};
   if (problem.rule === "terms-never-go-back") {
     return `Term ${term} does not fit the lines around this one: a node's term never decreases.`;
@@ -156,7 +156,7 @@ function contradictions(suspect: Suspect, rivals: readonly Suspect[]): readonly 
       .map(locationOf)
       .filter((location) => !problemLocations(first).some((named) => isSameLine(named, location)))
       .map(({ file, range }) => ({ file, range, message: "This line contradicts it." }));
-    const texts = explainedFact(first.fact, `Raft does not allow this. ${undecided}`);
+    const texts = explainedFact(first.fact, `Raft does not allow this. ${unknownEditHint}`);
     return withConsequences(
       { ...first, ...texts, because: [...first.because, ...unnamed] },
       inFile,

@@ -3,10 +3,16 @@ import { explainedFact, sanitizeForDisplay, type Problem } from "../../text/inde
 import type { LogDocument, StateDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
-import { rangeIn } from "../documents/object-file.ts";
-import { commonEnd } from "../rules/comparison.ts";
-import { wholeLine } from "../rules/log-lines-rule.ts";
-import { changedOrBroken, isError, undecided, withConsequences, withOwner } from "./cause.ts";
+import { rangeOfOffsets } from "../documents/json-object-file.ts";
+import { commonPrefixEnd } from "../rules/log-comparison.ts";
+import { wholeLineRange } from "../rules/log-lines-rule.ts";
+import {
+  editedOrFaultyHint,
+  isError,
+  unknownEditHint,
+  withConsequences,
+  withNodeNamePrefix,
+} from "./cause.ts";
 
 /** If a `.state_machine` or a `.storage` does not fit its node's log, asks the other logs which file stands alone. */
 export function blameOutlierStates(
@@ -20,18 +26,18 @@ export function blameOutlierStates(
     if (file === undefined || log === undefined) continue;
     condensed.delete(problem);
     const confirming = view.logs.filter(
-      (other) => other !== log && commonEnd(log, other) === endIndexOf(log.shape),
+      (other) => other !== log && commonPrefixEnd(log, other) === endIndexOf(log.shape),
     );
-    const meaning = confirming.length > 0 ? changedOrBroken : undecided;
+    const meaning = confirming.length > 0 ? editedOrFaultyHint : unknownEditHint;
     if (file.kind === "storage") {
       const fact = `The term is ${file.storage?.term} here, but this node's log already has an entry of term ${log.shape.lastTerm}.`;
-      condensed.add({ ...problem, ...explainedFact(withOwner(fact, log, view), meaning) });
+      condensed.add({ ...problem, ...explainedFact(withNodeNamePrefix(fact, log, view), meaning) });
     } else if (
       confirming.some((other) => problem.because.some((each) => each.file === other.file))
     ) {
       const torn = problems.find(({ rule, at }) => rule === "torn-line" && at.file === log.file);
       if (torn !== undefined) condensed.delete(torn);
-      condensed.add(withConsequences(torn ?? shortLog(problem, log, view), [problem]));
+      condensed.add(withConsequences(torn ?? truncatedLogProblem(problem, log, view), [problem]));
     } else condensed.add(outlierValueProblem(problem, { state: file, log, meaning }, view));
   }
   return [...condensed];
@@ -43,12 +49,12 @@ function isMismatch(problem: Problem): boolean {
 }
 
 /** The log is the beginning of a longer one, which does give the node's state. */
-function shortLog(problem: Problem, log: LogDocument, view: FolderView): Problem {
+function truncatedLogProblem(problem: Problem, log: LogDocument, view: FolderView): Problem {
   const { length } = log.shape.entries;
   const fact = `This log ends after ${counted(length, "entry", "entries")}, but the node's .state_machine has the result of a later entry.`;
   const explanation = "Either the log has lost its end, or that file was changed.";
-  const at = { file: log.file, range: wholeLine(log, Math.max(0, length - 1)) };
-  return { ...problem, at, ...explainedFact(withOwner(fact, log, view), explanation) };
+  const at = { file: log.file, range: wholeLineRange(log, Math.max(0, length - 1)) };
+  return { ...problem, at, ...explainedFact(withNodeNamePrefix(fact, log, view), explanation) };
 }
 
 interface Mismatch {
@@ -75,6 +81,6 @@ function outlierValueProblem(
   if (member === undefined || unwritten.size > 1) return problem;
   const { keyStart, valueEnd } = member;
   const fact = `No entry of this node's log writes ${sanitizeForDisplay(text.slice(keyStart, valueEnd))}.`;
-  const at = { file, range: rangeIn(text, keyStart, valueEnd) };
-  return { ...problem, at, ...explainedFact(withOwner(fact, log, view), meaning) };
+  const at = { file, range: rangeOfOffsets(text, keyStart, valueEnd) };
+  return { ...problem, at, ...explainedFact(withNodeNamePrefix(fact, log, view), meaning) };
 }

@@ -1,7 +1,7 @@
 import { explainedFact, type Problem } from "../../text/index.ts";
 import { addressOfFile, type FolderView } from "../documents/folder-view.ts";
-import { rangeIn } from "../documents/object-file.ts";
-import { changedOrBroken, startLineOf, undecided, withConsequences } from "./cause.ts";
+import { rangeOfOffsets } from "../documents/json-object-file.ts";
+import { editedOrFaultyHint, startLineOf, unknownEditHint, withConsequences } from "./cause.ts";
 
 /**
  * A `.storage` and the node's output may name different votes. The other nodes decide between them if only one of the
@@ -59,10 +59,10 @@ function outlierAddressProblem(
     return undefined;
   const cause = {
     ...problem,
-    at: { file: members.file, range: rangeIn(members.text, start, start + listed.length) },
+    at: { file: members.file, range: rangeOfOffsets(members.text, start, start + listed.length) },
     ...explainedFact(
       `The saved votes for this node have a different address: ${saved}.`,
-      changedOrBroken,
+      editedOrFaultyHint,
     ),
   };
   return withConsequences(cause, [problem]);
@@ -77,7 +77,7 @@ function outlierVoteProblem(
   const isDecided = ofSaved !== undefined && ofPrinted !== undefined && ofSaved !== ofPrinted;
   const texts = explainedFact(
     problem.fact,
-    isDecided ? changedOrBroken : `A node votes only once per term. ${undecided}`,
+    isDecided ? editedOrFaultyHint : `A node votes only once per term. ${unknownEditHint}`,
   );
   const [inOutput] = problem.because;
   if (!isDecided || ofPrinted || inOutput === undefined) return { ...problem, ...texts };

@@ -34,7 +34,7 @@ export function splitConcatenatedLog(log: LabLog): LabLog {
       },
       // The first lines of the next file may say nothing about Raft.
       holes: holes.filter(
-        (hole) => isOwn(hole) && (hole.line <= lastLine || hole.from >= lastTime),
+        (silence) => isOwn(silence) && (silence.line <= lastLine || silence.from >= lastTime),
       ),
     };
   });

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { factsOf, type OutputFacts } from "../node-output/output-facts.ts";
+import { collectOutputFacts, type OutputFacts } from "../node-output/output-facts.ts";
 import { readOutputLine, type ParsedOutputLine } from "../node-output/output-line.ts";
 import {
   statementsIn,
@@ -17,15 +17,15 @@ import {
   type FileKind,
   type Lines,
 } from "../../text/index.ts";
-import { shapeOf, type LogShape } from "./log-shape.ts";
+import { computeLogShape, type LogShape } from "./log-shape.ts";
 import { LogLineReader, type StoredLogLine } from "./log-line.ts";
 import { readMembers } from "./members-file.ts";
 import {
-  readObjectFile,
-  storageIn,
-  type ObjectFile,
+  parseJsonObjectFile,
+  parseStorageContent,
+  type JsonObjectFile,
   type StorageDocumentContent,
-} from "./object-file.ts";
+} from "./json-object-file.ts";
 import { splitConcatenatedLog } from "./concatenated-logs.ts";
 
 /** A file of a folder after it was read. A document never changes: an edit makes a new one. */
@@ -70,7 +70,7 @@ export interface StorageDocument {
   readonly file: string;
   readonly node: string;
   readonly text: string;
-  readonly object: ObjectFile;
+  readonly object: JsonObjectFile;
   /** Undefined if the file has no valid term, or an invalid vote. */
   readonly storage: StorageDocumentContent | undefined;
 }
@@ -80,7 +80,7 @@ export interface StateDocument {
   readonly file: string;
   readonly node: string;
   readonly text: string;
-  readonly object: ObjectFile;
+  readonly object: JsonObjectFile;
 }
 
 /** `cluster.json`, which tells the address of each node's name. */
@@ -90,7 +90,7 @@ export interface MembersDocument {
   readonly text: string;
   readonly addresses: ReadonlyMap<string, string>;
   /** Tells at which character the text stops being JSON, if it does. */
-  readonly object: ObjectFile;
+  readonly object: JsonObjectFile;
 }
 
 /** A file about which Raft Lab has nothing to say: a trace, or a file that does not belong to a lab. */
@@ -121,23 +121,23 @@ export function* readDocument(
       const earlier = before?.kind === "log" ? before.lines : noLines<StoredLogLine>();
       const reader = new LogLineReader();
       const lines = yield* readLines(earlier, text, (...location) => reader.read(...location));
-      return { kind, file, node, text, lines, shape: shapeOf(lines.lines) };
+      return { kind, file, node, text, lines, shape: computeLogShape(lines.lines) };
     }
     case "nodeOutput": {
       const earlier = before?.kind === "nodeOutput" ? before.lines : noLines<ParsedOutputLine>();
       const lines = yield* readLines(earlier, text, readOutputLine);
       // A last line without a newline may be incomplete, so it is not used yet.
       const completeLines = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
-      return { kind, file, node, text, lines, facts: factsOf(completeLines) };
+      return { kind, file, node, text, lines, facts: collectOutputFacts(completeLines) };
     }
     case "storage": {
-      const object = readObjectFile(text);
-      return { kind, file, node, text, object, storage: storageIn(text, object) };
+      const object = parseJsonObjectFile(text);
+      return { kind, file, node, text, object, storage: parseStorageContent(text, object) };
     }
     case "stateMachine":
-      return { kind, file, node, text, object: readObjectFile(text) };
+      return { kind, file, node, text, object: parseJsonObjectFile(text) };
     case "members":
-      return { kind, file, text, addresses: readMembers(text), object: readObjectFile(text) };
+      return { kind, file, text, addresses: readMembers(text), object: parseJsonObjectFile(text) };
     case "labLog": {
       const isReport = detectReportFormat(text) !== null;
       const isSame =

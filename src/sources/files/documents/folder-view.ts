@@ -35,7 +35,7 @@ export interface FolderView {
   readonly shownNames: ReadonlyMap<string, string>;
 }
 
-export function viewOf(documents: readonly Document[]): FolderView {
+export function createFolderView(documents: readonly Document[]): FolderView {
   const logs = documents.filter((each): each is LogDocument => each.kind === "log");
   const nodeOutputs = documents.filter(
     (each): each is NodeOutputDocument => each.kind === "nodeOutput",
@@ -71,13 +71,16 @@ export function addressOfFile({ node }: { readonly node: string }): string {
 }
 
 /** The name of the node that wrote the file; undefined if `cluster.json` does not give it. */
-export function ownerOf(view: FolderView, file: { readonly node: string }): string | undefined {
+export function nodeNameOfFile(
+  view: FolderView,
+  file: { readonly node: string },
+): string | undefined {
   return view.shownNames.get(addressOfFile(file));
 }
 
 /** What a sentence calls the node that wrote the file: `node2`, or else `127.0.0.1_8001`. */
 export function formatNodeOfFile(view: FolderView, file: { readonly node: string }): string {
-  return ownerOf(view, file) ?? file.node;
+  return nodeNameOfFile(view, file) ?? file.node;
 }
 
 /** What a sentence calls the node at an address that was read from a file. */
@@ -86,7 +89,7 @@ export function addressText(view: FolderView, address: string): string {
 }
 
 /** The log of a node, found by the name that node outputs use, for example `node1`. */
-export function logOfName(view: FolderView, name: string): LogDocument | undefined {
+export function findLogByNodeName(view: FolderView, name: string): LogDocument | undefined {
   const address = view.addresses.get(name);
   return view.logs.find((log) => addressOfFile(log) === address);
 }

@@ -11,7 +11,7 @@ export interface ScannedMember {
   readonly valueHash: Hash;
 }
 
-export type Scan =
+export type JsonScanResult =
   /**
    * `isStrict` is false if the value contains NaN or Infinity. Python writes them, but JSON does not have
    * them.
@@ -71,8 +71,8 @@ export class JsonScanner {
    */
   readonly #onMember: (depth: number, member: ScannedMember) => void;
   #text = "";
-  #at = 0;
-  #to = 0;
+  #position = 0;
+  #limit = 0;
   #isStrict = true;
   /** Where the last value that was read starts, and the two halves of its hash. */
   #start = 0;
@@ -94,21 +94,22 @@ export class JsonScanner {
   }
 
   /** Reads the value that starts at `from`, after white space. Does not look at the text after the value. */
-  scan(text: string, from: number, to: number): Scan {
+  scan(text: string, from: number, to: number): JsonScanResult {
     this.#text = text;
-    this.#at = from;
-    this.#to = to;
+    this.#position = from;
+    this.#limit = to;
     this.#isStrict = true;
     this.#depth = 0;
     this.#count = 0;
-    const isGood = this.#value();
-    this.#forget();
-    if (!isGood) return this.#at >= to ? { kind: "cut" } : { kind: "bad", at: this.#at };
+    const isGood = this.#scanValue();
+    this.#releaseMemory();
+    if (!isGood)
+      return this.#position >= to ? { kind: "cut" } : { kind: "bad", at: this.#position };
     const hash = wholeHash(this.#low, this.#high);
-    return { kind: "value", end: this.#at, hash, isStrict: this.#isStrict };
+    return { kind: "value", end: this.#position, hash, isStrict: this.#isStrict };
   }
 
-  #value(): boolean {
+  #scanValue(): boolean {
     for (;;) {
       const opened = this.#beginValue();
       if (opened === "bad") return false;
@@ -124,18 +125,18 @@ export class JsonScanner {
 
   /** At the start of a value: reads a string, number or word to its end, or enters an object or array. */
   #beginValue(): "bad" | "inside" | "whole" {
-    const unit = this.#skip();
-    this.#start = this.#at;
+    const unit = this.#skipWhitespace();
+    this.#start = this.#position;
     switch (unit) {
       case quote:
-        return this.#string() ? "whole" : "bad";
+        return this.#scanString() ? "whole" : "bad";
       case openBrace:
         this.#push(kindOfHash.object);
-        if (this.#skip() === closeBrace) return this.#closeObject();
-        return this.#key() ? "inside" : "bad";
+        if (this.#skipWhitespace() === closeBrace) return this.#closeObject();
+        return this.#scanKey() ? "inside" : "bad";
       case openBracket:
         this.#push(kindOfHash.array);
-        return this.#skip() === closeBracket ? this.#close() : "inside";
+        return this.#skipWhitespace() === closeBracket ? this.#close() : "inside";
       default:
         return this.#scanNumberOrLiteral(unit) ? "whole" : "bad";
     }
@@ -150,32 +151,32 @@ export class JsonScanner {
     if (frame === undefined) return "bad";
     if (frame.kind === kindOfHash.object) {
       this.#addMember(frame);
-      const unit = this.#skip();
+      const unit = this.#skipWhitespace();
       if (unit === closeBrace) return this.#closeObject();
       if (unit !== comma) return "bad";
-      this.#at++;
-      return this.#key() ? "inside" : "bad";
+      this.#position++;
+      return this.#scanKey() ? "inside" : "bad";
     }
     frame.low = mixLow(mixLow(frame.low, this.#low), this.#high);
     frame.high = mixHigh(mixHigh(frame.high, this.#high), this.#low);
-    const unit = this.#skip();
+    const unit = this.#skipWhitespace();
     if (unit === closeBracket) return this.#close();
     if (unit !== comma) return "bad";
-    this.#at++;
+    this.#position++;
     return "inside";
   }
 
-  #key(): boolean {
-    if (this.#skip() !== quote) return false;
+  #scanKey(): boolean {
+    if (this.#skipWhitespace() !== quote) return false;
     const frame = this.#frames[this.#depth - 1];
     if (frame === undefined) return false;
-    frame.keyStart = this.#at;
-    if (!this.#string()) return false;
-    frame.keyEnd = this.#at;
+    frame.keyStart = this.#position;
+    if (!this.#scanString()) return false;
+    frame.keyEnd = this.#position;
     frame.keyLow = this.#low;
     frame.keyHigh = this.#high;
-    if (this.#skip() !== colon) return false;
-    this.#at++;
+    if (this.#skipWhitespace() !== colon) return false;
+    this.#position++;
     return true;
   }
 
@@ -184,11 +185,11 @@ export class JsonScanner {
     frame.kind = kind;
     frame.low = lowOf(kind);
     frame.high = highOf(kind);
-    frame.start = this.#at;
+    frame.start = this.#position;
     frame.firstMember = this.#count;
     frame.slots = undefined;
     this.#depth++;
-    this.#at++;
+    this.#position++;
   }
 
   /** Objects are equal in any order of their members. So the hashes of the members are added up. */
@@ -216,7 +217,7 @@ export class JsonScanner {
       keyEnd: frame.keyEnd,
       keyHash,
       valueStart: this.#start,
-      valueEnd: this.#at,
+      valueEnd: this.#position,
       valueHash: wholeHash(this.#low, this.#high),
     });
   }
@@ -227,7 +228,7 @@ export class JsonScanner {
   }
 
   #close(): "whole" {
-    this.#at++;
+    this.#position++;
     this.#depth--;
     const frame = this.#frames[this.#depth];
     if (frame !== undefined) {
@@ -239,23 +240,23 @@ export class JsonScanner {
   }
 
   /** Frees the text and shortens long stacks. Otherwise one large value would hold its memory for ever. */
-  #forget(): void {
+  #releaseMemory(): void {
     this.#text = "";
     for (const stack of [this.#frames, this.#keys, this.#lows, this.#highs]) {
       if (stack.length > maxRetainedSlots) stack.length = maxRetainedSlots;
     }
   }
 
-  #string(): boolean {
+  #scanString(): boolean {
     const text = this.#text;
-    const to = this.#to;
+    const to = this.#limit;
     let low = lowOf(kindOfHash.string);
     let high = highOf(kindOfHash.string);
-    let at = this.#at + 1;
+    let at = this.#position + 1;
     for (; at < to; at++) {
       let unit = text.charCodeAt(at);
       if (unit === quote) {
-        this.#at = at + 1;
+        this.#position = at + 1;
         this.#low = low;
         this.#high = high;
         return true;
@@ -273,39 +274,39 @@ export class JsonScanner {
       low = mixLow(low, unit);
       high = mixHigh(high, unit);
     }
-    this.#at = at;
+    this.#position = at;
     return false;
   }
 
   #scanNumberOrLiteral(unit: number): boolean {
-    const start = this.#at;
+    const start = this.#position;
     const isMinus = unit === 0x2d;
     const first = isMinus ? this.#text.charCodeAt(start + 1) : unit;
-    if (isMinus && start + 1 >= this.#to) {
-      this.#at = this.#to;
+    if (isMinus && start + 1 >= this.#limit) {
+      this.#position = this.#limit;
       return false;
     }
     if (first < 0x30 || first > 0x39) return this.#scanLiteral(isMinus);
-    const { end, canonical } = readNumber(this.#text, start, this.#to);
-    this.#at = end;
+    const { end, canonical } = readNumber(this.#text, start, this.#limit);
+    this.#position = end;
     if (canonical === undefined) return false;
     this.#hashText(kindOfHash.number, canonical);
     return true;
   }
 
   #scanLiteral(isMinus: boolean): boolean {
-    const start = this.#at + (isMinus ? 1 : 0);
+    const start = this.#position + (isMinus ? 1 : 0);
     for (const [word, isStrict] of literals) {
       if (isMinus && word !== "Infinity") continue;
-      if (this.#text.startsWith(word, start) && start + word.length <= this.#to) {
+      if (this.#text.startsWith(word, start) && start + word.length <= this.#limit) {
         this.#isStrict &&= isStrict;
-        this.#at = start + word.length;
+        this.#position = start + word.length;
         this.#hashText(kindOfHash.word, isMinus ? `-${word}` : word);
         return true;
       }
-      const rest = this.#text.slice(start, Math.min(this.#to, start + word.length));
-      if (rest !== "" && start + rest.length === this.#to && word.startsWith(rest)) {
-        this.#at = this.#to;
+      const rest = this.#text.slice(start, Math.min(this.#limit, start + word.length));
+      if (rest !== "" && start + rest.length === this.#limit && word.startsWith(rest)) {
+        this.#position = this.#limit;
         return false;
       }
     }
@@ -324,9 +325,9 @@ export class JsonScanner {
   }
 
   /** Skips white space. Returns the next character code, or NaN at the end: NaN equals no code. */
-  #skip(): number {
-    for (; this.#at < this.#to; this.#at++) {
-      const unit = this.#text.charCodeAt(this.#at);
+  #skipWhitespace(): number {
+    for (; this.#position < this.#limit; this.#position++) {
+      const unit = this.#text.charCodeAt(this.#position);
       if (unit !== space && unit !== 0x09 && unit !== 0x0a && unit !== 0x0d) return unit;
     }
     return Number.NaN;

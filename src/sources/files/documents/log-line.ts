@@ -44,7 +44,7 @@ export interface BrokenLine {
 }
 
 /** Longer lines are not read. Raftos cannot send an entry of more than about 48,000 characters. */
-export const logLineLimit = 1024 * 1024;
+export const maxLogLineLength = 1024 * 1024;
 
 /** Reads lines of a `.log`. One reader reads all lines of a file, so that its memory is used again. */
 export class LogLineReader {
@@ -56,7 +56,7 @@ export class LogLineReader {
   /** Reads the line between two offsets of the text, without the newline. Never throws. */
   read(text: string, from: number, to: number): StoredLogLine {
     const length = to - from;
-    if (length > logLineLimit) return broken("long", "is too long to read", 0, length, length);
+    if (length > maxLogLineLength) return broken("long", "is too long to read", 0, length, length);
     this.#fields = noFields();
     if (this.#writes.length > 0) this.#writes = [];
     const scan = this.#scanner.scan(text, from, to);
@@ -70,28 +70,28 @@ export class LogLineReader {
       case "value": {
         const rest = text.slice(scan.end, to).search(notBlank);
         if (rest !== -1) return trailingTextError(text, from, to, scan.end + rest);
-        return this.#entry({ text, from, to, isStrict: scan.isStrict });
+        return this.#buildEntry({ text, from, to, isStrict: scan.isStrict });
       }
       default:
         return unreachable(scan);
     }
   }
 
-  #entry({ text, from, to, isStrict }: Line): StoredLogLine {
+  #buildEntry({ text, from, to, isStrict }: Line): StoredLogLine {
     const length = to - from;
     const { term, command, index, writes } = this.#fields;
     if (term === undefined || command === undefined) {
       const missing = term === undefined ? "term" : "command";
       return broken("malformed", `has no "${missing}"`, 0, length, length);
     }
-    const termNumber = countIn(text, term);
-    if (termNumber === undefined) return this.#wrong(text, from, to, term, "not a term");
-    const indexNumber = index === undefined ? null : countIn(text, index);
+    const termNumber = parsePositiveInteger(text, term);
+    if (termNumber === undefined) return this.#invalidField(text, from, to, term, "not a term");
+    const indexNumber = index === undefined ? null : parsePositiveInteger(text, index);
     if (index !== undefined && indexNumber === undefined) {
-      return this.#wrong(text, from, to, index, "not an index");
+      return this.#invalidField(text, from, to, index, "not an index");
     }
     if (text[command.valueStart] !== "{") {
-      return this.#wrong(text, from, to, command, "not a command, which must be an object");
+      return this.#invalidField(text, from, to, command, "not a command, which must be an object");
     }
     return {
       kind: "entry",
@@ -108,7 +108,7 @@ export class LogLineReader {
     };
   }
 
-  #wrong(
+  #invalidField(
     text: string,
     from: number,
     to: number,
@@ -154,10 +154,10 @@ interface Fields {
   writes: readonly Hash[];
 }
 
-const nothing: readonly Hash[] = [];
+const noWrites: readonly Hash[] = [];
 
 function noFields(): Fields {
-  return { term: undefined, command: undefined, index: undefined, writes: nothing };
+  return { term: undefined, command: undefined, index: undefined, writes: noWrites };
 }
 
 /** The hash of a string. A key in a file has the same hash. */
@@ -176,7 +176,10 @@ const keys = {
 /**
  * A whole number from 1 on, small enough to be exact. Undefined for anything else, also for `1.0` and `"1"`.
  */
-function countIn(text: string, { valueStart, valueEnd }: ScannedMember): number | undefined {
+function parsePositiveInteger(
+  text: string,
+  { valueStart, valueEnd }: ScannedMember,
+): number | undefined {
   let count = 0;
   for (let at = valueStart; at < valueEnd; at++) {
     const digit = text.charCodeAt(at) - 0x30;
@@ -187,11 +190,11 @@ function countIn(text: string, { valueStart, valueEnd }: ScannedMember): number 
 }
 
 /** The start of a MessagePack map with `term` as its first key, after it was read as UTF-8. */
-const packedStart = /^[\u0080-\u00ff\ufffd]{1,4}term/;
+const messagePackPrefix = /^[\u0080-\u00ff\ufffd]{1,4}term/;
 
 function syntaxError(text: string, from: number, to: number, at: number): BrokenLine {
   const length = to - from;
-  if (packedStart.test(text.slice(from, Math.min(to, from + 8)))) {
+  if (messagePackPrefix.test(text.slice(from, Math.min(to, from + 8)))) {
     return broken("messagePack", "is MessagePack, not JSON", 0, length, length);
   }
   const column = at - from;

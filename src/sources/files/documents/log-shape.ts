@@ -19,7 +19,7 @@ export interface LogShape {
   readonly lastTermLine: number;
 }
 
-export function shapeOf(lines: readonly StoredLogLine[]): LogShape {
+export function computeLogShape(lines: readonly StoredLogLine[]): LogShape {
   const entries: StoredEntryLine[] = [];
   let lastTerm = 0;
   let lastTermLine = 0;

@@ -6,7 +6,7 @@ import type { StoredEntryLine } from "./log-line.ts";
  * How many entries of a log, from the first on, give a certain state. If several numbers do, these are the
  * lowest and the highest.
  */
-export interface StateOrigin {
+export interface AppliedCountRange {
   readonly min: number;
   readonly max: number;
 }
@@ -15,16 +15,16 @@ export interface StateOrigin {
 export type StateValues = ReadonlyMap<Hash, ScannedMember>;
 
 /** Undefined if the state never appears while the entries are applied. */
-export function explain(
+export function findAppliedCountRange(
   state: StateValues,
   entries: readonly StoredEntryLine[],
-): StateOrigin | undefined {
-  const walk = new Walk(state);
-  let min: number | undefined = walk.isState ? 0 : undefined;
+): AppliedCountRange | undefined {
+  const replay = new LogReplay(state);
+  let min: number | undefined = replay.matchesState ? 0 : undefined;
   let max = 0;
   for (const [at, entry] of entries.entries()) {
-    walk.apply(entry);
-    if (!walk.isState) continue;
+    replay.apply(entry);
+    if (!replay.matchesState) continue;
     min ??= at + 1;
     max = at + 1;
   }
@@ -36,14 +36,17 @@ export function explain(
  * first entry on, but to the state that it had before. So some names already have early values, and the
  * others still have late ones.
  */
-export function isReplay(state: StateValues, entries: readonly StoredEntryLine[]): boolean {
+export function isStateDuringReplay(
+  state: StateValues,
+  entries: readonly StoredEntryLine[],
+): boolean {
   if (state.size < 2 || state.size > namesLimit) return false;
   for (const { at, names } of earlyMatches(state, entries)) {
     const late = new Map([...state].filter(([name]) => !names.has(name)));
-    const walk = new Walk(state);
+    const replay = new LogReplay(state);
     for (const [count, entry] of entries.entries()) {
-      walk.apply(entry);
-      if (count >= at && walk.hasSameKeyCount && walk.containsAll(late)) return true;
+      replay.apply(entry);
+      if (count >= at && replay.hasSameKeyCount && replay.containsAll(late)) return true;
     }
   }
   return false;
@@ -59,19 +62,19 @@ function earlyMatches(
   state: StateValues,
   entries: readonly StoredEntryLine[],
 ): readonly { readonly at: number; readonly names: ReadonlySet<Hash> }[] {
-  const walk = new Walk(state);
+  const replay = new LogReplay(state);
   const found = new Map<number, { at: number; names: ReadonlySet<Hash> }>();
   for (const [at, entry] of entries.entries()) {
-    walk.apply(entry);
-    const size = walk.names.size;
-    if (walk.equal !== size || size >= state.size || found.has(size)) continue;
-    found.set(size, { at, names: new Set(walk.names.keys()) });
+    replay.apply(entry);
+    const size = replay.names.size;
+    if (replay.equal !== size || size >= state.size || found.has(size)) continue;
+    found.set(size, { at, names: new Set(replay.names.keys()) });
   }
   return [...found.values()];
 }
 
 /** Applies entries one after the other, and compares the result with a state. Names and values are hashes. */
-class Walk {
+class LogReplay {
   /** The number of names that now have the same value as in the state. */
   equal = 0;
   readonly #state: StateValues;
@@ -93,7 +96,7 @@ class Walk {
     }
   }
 
-  get isState(): boolean {
+  get matchesState(): boolean {
     return this.equal === this.#state.size && this.hasSameKeyCount;
   }
 

@@ -13,7 +13,7 @@ const linesAtEnd = 20_000;
  * whole log. Empty lines replace the lines that are left out, so each line keeps its number. Null for a short
  * log.
  */
-export function firstLookAt({ lineCount, textOf }: LongDocument): string | null {
+export function extractFirstLookText({ lineCount, textOf }: LongDocument): string | null {
   if (lineCount <= linesAtStart + linesAtEnd) return null;
   const beginning = textOf(0, linesAtStart);
   const from = lineCount - linesAtEnd;

@@ -1,7 +1,7 @@
 import type { FileKind } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import { isSameStoredEntry, LogLineReader, type StoredEntryLine } from "../documents/log-line.ts";
-import { readObjectFile, storageIn } from "../documents/object-file.ts";
+import { parseJsonObjectFile, parseStorageContent } from "../documents/json-object-file.ts";
 import { readOutputLine, type ColumnSpan } from "../node-output/output-line.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryNoteOf, type EntryMark } from "./entry-notes.ts";
@@ -89,7 +89,7 @@ function outputHighlights({ from, lines }: EditorLines): readonly LineHighlight[
 
 function storageHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {
   const text = lines.join("\n");
-  const storage = storageIn(text, readObjectFile(text));
+  const storage = parseStorageContent(text, parseJsonObjectFile(text));
   if (storage === undefined) return [];
   const { start, end } = storage.termAt;
   const number = { start: start.character, end: end.character };

@@ -19,13 +19,13 @@ import type {
 import {
   addressText,
   formatNodeOfFile,
-  ownerOf,
+  nodeNameOfFile,
   type FolderView,
 } from "../documents/folder-view.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { wholeLine } from "../rules/log-lines-rule.ts";
-import { offsetAt, rangeIn } from "../documents/object-file.ts";
+import { wholeLineRange } from "../rules/log-lines-rule.ts";
+import { offsetAt, rangeOfOffsets } from "../documents/json-object-file.ts";
 import { commandInLine } from "./outline.ts";
 import { isDisputed, storedEntryStatusOf } from "../rules/entry-status.ts";
 
@@ -62,9 +62,9 @@ function entryHover(document: LogDocument, line: number, analysis: FolderAnalysi
   const index = document.shape.firstIndex + line;
   const command = sanitizeForDisplay(commandInLine(document, line), 200);
   const isNoOp = entry.writes.length === 0;
-  const owner = ownerOf(analysis.view, document);
+  const owner = nodeNameOfFile(analysis.view, document);
   return {
-    range: wholeLine(document, line),
+    range: wholeLineRange(document, line),
     lines: [
       [
         text(
@@ -176,7 +176,7 @@ function storageHover(
 ): Hover | null {
   const { text: content, storage } = document;
   if (storage === undefined) return null;
-  const node = ownerOf(view, document) ?? "this node";
+  const node = nodeNameOfFile(view, document) ?? "this node";
   const { term, termAt, votedFor, votedForAt } = storage;
   const isVote =
     votedForAt !== termAt && offsetAt(content, position) >= offsetAt(content, votedForAt.start);
@@ -227,9 +227,9 @@ function stateHover(
   const found = [...object.members].find(
     ([, { keyStart, valueEnd }]) => offset >= keyStart && offset <= valueEnd,
   );
-  const explained = analysis.explanations.get(file);
+  const explained = analysis.appliedCounts.get(file);
   const log = analysis.view.logOf.get(node);
-  const owner = ownerOf(analysis.view, document);
+  const owner = nodeNameOfFile(analysis.view, document);
   const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
   if (explained !== undefined && log !== undefined) {
     const { min, max } = explained;
@@ -242,14 +242,14 @@ function stateHover(
     ]);
   }
   if (found === undefined)
-    return lines.length === 0 ? null : { range: rangeIn(content, 0, content.length), lines };
+    return lines.length === 0 ? null : { range: rangeOfOffsets(content, 0, content.length), lines };
   const [name, member] = found;
   const wrote = explained === undefined ? undefined : lastWriter(log, name, explained.min);
   if (wrote !== undefined)
     lines.unshift([text(`Set by entry ${wrote.index} of term ${wrote.term}.`)]);
   return lines.length === 0
     ? null
-    : { range: rangeIn(content, member.keyStart, member.valueEnd), lines };
+    : { range: rangeOfOffsets(content, member.keyStart, member.valueEnd), lines };
 }
 
 /** The last entry that sets `name`, among the first `count` entries of the log. */

@@ -2,11 +2,11 @@ import type { LogDocument } from "../documents/documents.ts";
 import {
   addressOfFile,
   formatNodeOfFile,
-  ownerOf,
+  nodeNameOfFile,
   type FolderView,
 } from "../documents/folder-view.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
-import { commonEnd } from "../rules/comparison.ts";
+import { commonPrefixEnd } from "../rules/log-comparison.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryMarks } from "./entry-notes.ts";
 
@@ -66,7 +66,7 @@ function behind(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption
   const end = endIndexOf(log.shape);
   const isAhead = (other: LogDocument) => {
     const last = endIndexOf(other.shape) - 1;
-    return last >= end && commonEnd(log, other) >= end;
+    return last >= end && commonPrefixEnd(log, other) >= end;
   };
   const committedOn = (other: LogDocument) => analysis.commitment.known.get(other)?.index ?? 0;
   const [ahead] = analysis.comparison.logs
@@ -81,7 +81,7 @@ function behind(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption
 }
 
 function linksOf(log: LogDocument, view: FolderView): readonly LogCaption[] {
-  const owner = ownerOf(view, log);
+  const owner = nodeNameOfFile(view, log);
   const name = view.names.get(addressOfFile(log));
   const links = [
     { text: ".storage", file: view.storageOf.get(log.node)?.file },

@@ -14,8 +14,8 @@ import type {
   LogDocument,
   StateDocument,
 } from "../documents/documents.ts";
-import { wholeLine } from "../rules/log-lines-rule.ts";
-import { rangeIn } from "../documents/object-file.ts";
+import { wholeLineRange } from "../rules/log-lines-rule.ts";
+import { rangeOfOffsets } from "../documents/json-object-file.ts";
 import { groupEntriesByTerm, groupOutputByTermAndRole, type LineBlock } from "./line-blocks.ts";
 
 /** A longer outline would help nobody, and it would be slow to make and to draw. */
@@ -63,7 +63,7 @@ function termItem(document: LogDocument, run: LineBlock, from: number): OutlineI
     name: run.key,
     detail: first === last ? `entry ${first}` : `entries ${first} to ${last}`,
     kind: "term",
-    range: rangeOfBlock(run, (line) => wholeLine(document, line)),
+    range: rangeOfBlock(run, (line) => wholeLineRange(document, line)),
     children: Array.from({ length: run.last + 1 - from }, (_, at) =>
       entryItem(document, from + at),
     ),
@@ -75,7 +75,7 @@ function entryItem(document: LogDocument, line: number): OutlineItem {
     name: String(document.shape.firstIndex + line),
     detail: sanitizeForDisplay(commandInLine(document, line), 60),
     kind: "entry",
-    range: wholeLine(document, line),
+    range: wholeLineRange(document, line),
     children: [],
   };
 }
@@ -118,7 +118,7 @@ function stateOutline({ text, object }: StateDocument): readonly OutlineItem[] {
       60,
     ),
     kind: "field",
-    range: rangeIn(text, member.keyStart, member.valueEnd),
+    range: rangeOfOffsets(text, member.keyStart, member.valueEnd),
     children: [],
   }));
 }

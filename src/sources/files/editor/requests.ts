@@ -14,7 +14,7 @@ export interface CheckFolderParameters {
 }
 
 /** The response to `checkFolderRequest`. */
-export interface FolderChecked {
+export interface CheckFolderResponse {
   /** The number of files that Raft Lab can check. */
   readonly files: number;
   readonly errors: number;
@@ -28,10 +28,10 @@ export interface FolderChecked {
 /** Checks the beginning and the last test of a long log, before the editor sends the whole log. */
 export const firstLookRequest = "raftLab/firstLook";
 
-export interface FirstLook {
+export interface FirstLookParameters {
   readonly uri: string;
   readonly languageId: string;
-  /** The text that `firstLookAt` makes; null if the log was closed before the editor sent all of it. */
+  /** The text that `extractFirstLookText` makes; null if the log was closed before the editor sent all of it. */
   readonly text: string | null;
 }
 

@@ -3,8 +3,8 @@ import { receivesOf, sendOf, wholeLineLocation } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { wholeLine } from "../rules/log-lines-rule.ts";
-import { rangeAt } from "../rules/logs-rule.ts";
+import { wholeLineRange } from "../rules/log-lines-rule.ts";
+import { entryRangeAt } from "../rules/logs-rule.ts";
 import type { Position, TextLocation } from "../../text/index.ts";
 
 /**
@@ -22,11 +22,11 @@ export function findSameEntryLocations(
     const receives = receivesOf(send, labLogs);
     return receives.length === 0 ? [] : [send, ...receives].map(wholeLineLocation);
   }
-  const index = indexAt(document, position);
+  const index = entryIndexAtPosition(document, position);
   if (index === null) return [];
   return comparison.logs
     .filter(({ shape }) => entryOf(shape, index) !== undefined)
-    .map((log) => ({ file: log.file, range: rangeAt(log, index, wholeLine) }));
+    .map((log) => ({ file: log.file, range: entryRangeAt(log, index, wholeLineRange) }));
 }
 
 /**
@@ -49,7 +49,7 @@ export function nextSameEntryLocation(
 }
 
 /** The index of the entry that a line contains or tells about. */
-export function indexAt(document: Document, { line }: Position): number | null {
+export function entryIndexAtPosition(document: Document, { line }: Position): number | null {
   if (document.kind === "log") {
     const { shape } = document;
     return shape.entries[line] === undefined ? null : shape.firstIndex + line;

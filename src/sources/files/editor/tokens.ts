@@ -18,7 +18,7 @@ import { storedEntryStatusOf, type StoredEntryStatus } from "../rules/entry-stat
  * The tokens of the lines from `from` up to `to`, without line `to` itself. Tokens show what the grammar
  * cannot know, for example whether an entry is committed.
  */
-export function tokensIn(
+export function computeSemanticTokens(
   document: Document,
   from: number,
   to: number,

@@ -6,7 +6,7 @@ export interface OutputFacts {
   /** For each term in which the node was leader: the first line that says so. */
   readonly ledAt: ReadonlyMap<number, number>;
   /** For each term, the leaders that the node named, each with the first line that names it. */
-  readonly beliefs: readonly Belief[];
+  readonly beliefs: readonly LeaderBelief[];
   /** The votes that the node gave. A vote that is told twice in a row counts once. */
   readonly votes: readonly Vote[];
   /** The node's own address. It is known once the node has led, because a leader names itself as leader. */
@@ -24,14 +24,14 @@ export interface OutputFacts {
    * The replacements of entries since the node last started. The node output is saved at once, but the log file
    * later. So the log file may show a replacement late, or never if the node crashed in between.
    */
-  readonly replacements: readonly ReplacementInOutput[];
+  readonly replacements: readonly LoggedEntryReplacement[];
   /** Lines with a lower term than the line before, though the node did not restart in between. */
   readonly termFalls: readonly { readonly line: number; readonly from: number }[];
   /** For each log file that the node output names: the last entry before the file begins. */
   readonly logBegins: ReadonlyMap<string, number>;
 }
 
-export interface Belief {
+export interface LeaderBelief {
   readonly term: number;
   readonly address: string;
   readonly line: number;
@@ -53,7 +53,7 @@ export interface CommittedInOutput {
   readonly line: number;
 }
 
-export interface ReplacementInOutput {
+export interface LoggedEntryReplacement {
   /** The index of the first entry that was replaced. */
   readonly from: number;
   /**
@@ -64,8 +64,8 @@ export interface ReplacementInOutput {
 }
 
 /** Goes through the lines once. Skips lines without a term, because they prove nothing. */
-export function factsOf(lines: readonly ParsedOutputLine[]): OutputFacts {
-  const facts = new Gathered();
+export function collectOutputFacts(lines: readonly ParsedOutputLine[]): OutputFacts {
+  const facts = new OutputFactsCollector();
   for (const [line, parsed] of lines.entries()) {
     if (parsed.term !== null) facts.add(line, parsed, parsed.term);
   }
@@ -78,7 +78,7 @@ export function factsOf(lines: readonly ParsedOutputLine[]): OutputFacts {
  */
 export function committedOnDisk(
   committed: CommittedInOutput | null,
-  replacements: readonly ReplacementInOutput[],
+  replacements: readonly LoggedEntryReplacement[],
   entries: number,
 ): number {
   const unsure = replacements
@@ -87,14 +87,14 @@ export function committedOnDisk(
   return Math.min(committed?.index ?? 0, ...unsure.map((from) => from - 1));
 }
 
-class Gathered implements OutputFacts {
+class OutputFactsCollector implements OutputFacts {
   readonly ledAt = new Map<number, number>();
-  readonly beliefs: Belief[] = [];
+  readonly beliefs: LeaderBelief[] = [];
   readonly votes: Vote[] = [];
   readonly droppedCommitted: { line: number; committedLine: number }[] = [];
   readonly termFalls: { line: number; from: number }[] = [];
   readonly commitFalls: { line: number; before: CommittedInOutput }[] = [];
-  replacements: ReplacementInOutput[] = [];
+  replacements: LoggedEntryReplacement[] = [];
   readonly logBegins = new Map<string, number>();
   address: string | null = null;
   committed: CommittedInOutput | null = null;

@@ -11,14 +11,14 @@ import { inputLimits } from "./input-limits.ts";
 import { openFlags, type OmittedFile } from "./lab-files.ts";
 import { readFileChunks, readLogFromChunks, smallChunkBytes } from "./lab-log-file.ts";
 import type { ReadLimits } from "./lab-log-file.ts";
-import type { FileNotice, ReadLog } from "./notice.ts";
-import { peeked, type Peeked } from "./peeked.ts";
+import type { FileNotice, LogReadResult } from "./notice.ts";
+import { peekStream, type PeekedStream } from "./peek-stream.ts";
 import { tarMembers } from "./tar-members.ts";
 import { zipMembers, type ArchiveMember } from "./zip-members.ts";
 
 /** The files of an archive that may be logs, and the notices. Both are named by their paths in the archive. */
 export interface ArchiveLogs {
-  readonly logs: Map<string, ReadLog | null>;
+  readonly logs: Map<string, LogReadResult | null>;
   /** The empty name is that of the archive itself. */
   readonly notices: OmittedFile[];
 }
@@ -28,7 +28,7 @@ interface ArchiveOptions extends ReadLimits {
 }
 
 /** Reads the logs in a zip or a tar archive, without writing to the disk. If it is too large, none is returned. */
-export async function archiveLogs(
+export async function readArchiveLogs(
   path: string,
   forms: readonly LineForm[],
   options: ArchiveOptions = {},
@@ -127,8 +127,8 @@ async function openedLog(
   { pieces }: ArchiveMember,
   path: string,
   pieceBytes: number,
-): Promise<Peeked | null> {
-  const log = await peeked(isGzipped(path) ? unpacked(pieces(), pieceBytes) : pieces());
+): Promise<PeekedStream | null> {
+  const log = await peekStream(isGzipped(path) ? unpacked(pieces(), pieceBytes) : pieces());
   if (await mayHoldLogs(posix.basename(path), log.start)) return log;
   await log.close();
   return null;
@@ -143,7 +143,7 @@ type ExcessAt = (bytesRead: number) => Promise<FileNotice | null>;
 
 /** Reads each member of one archive, or notes why it does not. */
 class ArchiveReader {
-  readonly #logs = new Map<string, ReadLog | null>();
+  readonly #logs = new Map<string, LogReadResult | null>();
   readonly #notices: OmittedFile[] = [];
   readonly #otherFiles: string[] = [];
   readonly #forms: readonly LineForm[];

@@ -1,13 +1,13 @@
 import { groupBy } from "../../../platform/index.ts";
 import { noLineCounts, type StatementAtLine } from "../../logs/index.ts";
 import type { ExportedLog } from "./exports/export-row-buffer.ts";
-import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
+import { joinedNotices, type FileNotice, type LogReadResult } from "./notice.ts";
 
 /** Gives the lines of a node's log the numbers that they have in the export. */
 export function withExportLineNumbers(
-  { document, notice }: ReadLog,
+  { document, notice }: LogReadResult,
   { writer, lacksLabel, unknownLabels, rows }: ExportedLog,
-): ReadLog {
+): LogReadResult {
   const lineOf = (line: number) => rows[line]?.line ?? line;
   const moved = <Placed extends { readonly line: number }>(each: Placed) => ({
     ...each,
@@ -55,9 +55,9 @@ export function withExportLineNumbers(
 
 /** One log with all lines of the export, which has the logs of the nodes as its parts. */
 export function mergeExportedLogs(
-  read: readonly ReadLog[],
+  read: readonly LogReadResult[],
   notice: FileNotice | null,
-): ReadLog | null {
+): LogReadResult | null {
   const logs = read.map(({ document }) => document);
   const [first] = logs;
   if (first === undefined) return null;

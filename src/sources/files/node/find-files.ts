@@ -23,16 +23,16 @@ import {
   isPassedOver,
   mayBePrinted,
 } from "../../text/index.ts";
-import { archiveLogs } from "./archive-logs.ts";
-import { readAtOneMoment } from "./at-one-moment.ts";
+import { readArchiveLogs } from "./archive-logs.ts";
+import { readFilesConsistently } from "./consistent-read.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputDoubtsIn, withInputDoubts } from "./input-doubts.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
 import {
-  isOfLab,
-  isOtherLog,
+  isLabFileName,
   labFilesIn,
+  mayBeOtherProgramLog,
   openFlags,
   readLabFile,
   type OmittedFile,
@@ -41,12 +41,12 @@ import {
   readLabLog,
   readLogFromChunks,
   withBudget,
-  type Budgeted,
   type ReadLimits,
+  type WithLineBudget,
 } from "./lab-log-file.ts";
-import type { FoundLines } from "./lines-file.ts";
-import type { FileNotice, ReadLog } from "./notice.ts";
-import { taughtLines } from "./taught-lines.ts";
+import type { FoundLinesFile } from "./lines-file.ts";
+import type { FileNotice, LogReadResult } from "./notice.ts";
+import { findProjectLinesFile } from "./project-lines-file.ts";
 import { readWalEnd } from "./wal-end.ts";
 import type { WalEnd } from "../documents/documents.ts";
 
@@ -70,9 +70,9 @@ export class FoundFiles {
   /** The path from the folder that the user named to the one from which the files are named. */
   readonly below: string;
   /** The `raft-lines.json` with which the logs were read. */
-  readonly lines: FoundLines | null;
+  readonly lines: FoundLinesFile | null;
 
-  constructor(below: string, lines: FoundLines | null) {
+  constructor(below: string, lines: FoundLinesFile | null) {
     this.below = below;
     this.lines = lines;
   }
@@ -107,7 +107,7 @@ export interface FindOptions extends ReadLimits {
   readonly progress?: ((share: number) => void) | undefined;
 }
 
-type Search = Budgeted<FindOptions>;
+type Search = WithLineBudget<FindOptions>;
 
 /**
  * Reads the files of a folder. If it has none about Raft, and the folders in it each hold one node of a
@@ -171,7 +171,7 @@ function addRemarks(found: FoundFiles, { below, notices, skipped }: FoundFiles):
 export async function folderWithFiles(folder: string): Promise<string> {
   const [newest] = await runFoldersIn(folder);
   if (newest === undefined) return folder;
-  return (await readdir(folder).catch(() => [])).some(isOfLab) ? folder : newest;
+  return (await readdir(folder).catch(() => [])).some(isLabFileName) ? folder : newest;
 }
 
 /** The paths of the logs in the folders that each hold one node of a cluster, from the folder above them. */
@@ -230,7 +230,7 @@ const maxNodes = 32;
 /** The logs of a node may lie as deep as in `node1/var/log`. */
 const deepestLogs = 3;
 
-type Failed = (folder: string, error: string) => void;
+type FolderErrorHandler = (folder: string, error: string) => void;
 
 /**
  * Reads these folders below `root`, one after the other, and then the archives in them. The logs of folders that
@@ -239,7 +239,7 @@ type Failed = (folder: string, error: string) => void;
 export function findInFolders(
   root: string,
   folders: readonly string[],
-  failed: Failed,
+  failed: FolderErrorHandler,
   given: FindOptions = {},
 ): AsyncGenerator<FoundFiles> {
   const options = withBudget(given);
@@ -272,7 +272,7 @@ export function findInArchives(
 async function* eachFolder(
   root: string,
   folders: readonly string[],
-  failed: Failed,
+  failed: FolderErrorHandler,
   options: Search,
 ): AsyncGenerator<FoundFiles> {
   for (const path of folders) {
@@ -294,8 +294,12 @@ async function* foldersOfArchive(
 ): AsyncGenerator<FoundFiles> {
   if (options.budget.isExceeded) return;
   const path = await realpath(resolve(root, archive));
-  const lines = await taughtLines(dirname(path));
-  const { logs, notices } = await archiveLogs(path, options.forms ?? lines?.forms ?? [], options);
+  const lines = await findProjectLinesFile(dirname(path));
+  const { logs, notices } = await readArchiveLogs(
+    path,
+    options.forms ?? lines?.forms ?? [],
+    options,
+  );
   options.signal?.throwIfAborted();
   const top = new FoundFiles(archive, null);
   top.notices.push(...notices);
@@ -361,12 +365,12 @@ export const standardInput = "-";
  *
  * @throws the system's error if a file does not exist
  */
-export async function findNamed(
+export async function readNamedFiles(
   paths: readonly string[],
   given: FindOptions = {},
 ): Promise<FoundFiles> {
   const options = withBudget(given);
-  const found = new FoundFiles("", await taughtLines(dirname(paths[0] ?? ".")));
+  const found = new FoundFiles("", await findProjectLinesFile(dirname(paths[0] ?? ".")));
   const forms = options.forms ?? found.lines?.forms ?? [];
   for (const path of new Set(paths)) {
     if (options.budget.isExceeded) break;
@@ -382,7 +386,7 @@ export async function findNamed(
         await readLogFromChunks(createReadStream(path), path, forms, options),
         true,
       );
-    } else if (options.onlyLogs !== true && isOfLab(name) && !found.texts.has(name)) {
+    } else if (options.onlyLogs !== true && isLabFileName(name) && !found.texts.has(name)) {
       // The name of a node's own file tells the node, and each node has one such file.
       await readNodeFile(found, name, await realpath(path), path, options);
       if (found.texts.has(name)) found.paths.set(name, path);
@@ -407,10 +411,10 @@ async function readMembersBeside({ texts, paths }: FoundFiles): Promise<void> {
 async function readFolder(root: string, below: string, options: Search): Promise<FoundFiles> {
   const { onlyLogs = false, signal, progress } = options;
   const folder = join(root, below);
-  const found = new FoundFiles(below, await taughtLines(folder, root));
+  const found = new FoundFiles(below, await findProjectLinesFile(folder, root));
   const { names, left } = await labFilesIn(folder);
   found.notices.push(...left);
-  await readAtOneMoment(folder, names, found.texts, async () => {
+  await readFilesConsistently(folder, names, found.texts, async () => {
     for (const [at, name] of names.entries()) {
       signal?.throwIfAborted();
       if (options.budget.isExceeded) break;
@@ -428,7 +432,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
     if (options.budget.isExceeded) break;
     const { name } = entry;
     if (entry.isDirectory() || leftOut.has(name)) continue;
-    if (isOtherLog(name)) await readLog(found, name, join(folder, name), false, options);
+    if (mayBeOtherProgramLog(name)) await readLog(found, name, join(folder, name), false, options);
     else if (isArchive(name) && entry.isFile() && !isPassedOver(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
@@ -451,7 +455,7 @@ async function readNodeFile(
   shown: string,
   options: Search,
 ): Promise<void> {
-  const start = await startOf(path).catch(() => null);
+  const start = await readFileStart(path).catch(() => null);
   if (start !== null && detectReportFormat(start) !== null) {
     found.notices.push({ name: shown, notice: { kind: "report" } });
     return;
@@ -484,7 +488,7 @@ async function readLog(
     return;
   }
   try {
-    const start = await startOf(path);
+    const start = await readFileStart(path);
     if (start === null) {
       const read = await readLabFile(path);
       if (matters && read.kind === "notice")
@@ -517,7 +521,12 @@ const refusals: ReadonlySet<FileNotice["kind"]> = new Set([
 ]);
 
 /** `isWanted` is true if one understood line is enough. */
-function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: boolean): void {
+function take(
+  found: FoundFiles,
+  file: string,
+  read: LogReadResult | null,
+  isWanted: boolean,
+): void {
   const log = read && { ...read.document, file };
   const isLog = log !== null && (isLogOfRaft(log) || (isWanted && log.statements.length > 0));
   if (read?.notice?.kind === "empty") {
@@ -544,7 +553,7 @@ function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: b
  *
  * @throws the system's error if the file cannot be read
  */
-export async function startOf(path: string): Promise<Uint8Array | null> {
+export async function readFileStart(path: string): Promise<Uint8Array | null> {
   if (!(await lstat(path)).isFile()) return null;
   const file = await retryRead(path, () => open(path, openFlags));
   try {

@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
-import { printsIn, type GoPrint } from "./go-prints.ts";
+import { parseGoPrintCalls, type GoPrintCall } from "./go-prints.ts";
 import { readLabFile } from "./lab-files.ts";
-import { Slices } from "./slices.ts";
+import { EventLoopYielder } from "./event-loop-yielder.ts";
 
 /** A Go call that prints a line, and the file that contains the call. */
-export interface GoPrintInFile extends GoPrint {
+export interface GoPrintInFile extends GoPrintCall {
   readonly path: string;
 }
 
@@ -17,13 +17,13 @@ const notTheirs =
   /^(?:\..*|node_modules|vendor|labrpc|labgob|porcupine|models\d?|tester\d?|mr|mrapps|raftapi)$/;
 
 /** Finds the calls that print a line, in the Go files of a folder and its subfolders. Tests are left out. */
-export async function printsBelow(
+export async function findGoPrintsInFolder(
   folder: string,
   signal?: AbortSignal,
 ): Promise<readonly GoPrintInFile[]> {
   const prints: GoPrintInFile[] = [];
   const folders = [folder];
-  const slices = new Slices();
+  const slices = new EventLoopYielder();
   let files = 0;
   for (let at = 0; at < Math.min(folders.length, maxFolders); at++) {
     const here = folders[at] ?? folder;
@@ -34,7 +34,7 @@ export async function printsBelow(
       if (!/(?<!_test)\.go$/.test(entry.name) || ++files > maxFiles) continue;
       const found = await readLabFile(path);
       if (found.kind !== "text" || found.text.length > 1_000_000) continue;
-      for (const print of printsIn(found.text)) prints.push({ ...print, path });
+      for (const print of parseGoPrintCalls(found.text)) prints.push({ ...print, path });
       await slices.rest();
       signal?.throwIfAborted();
     }

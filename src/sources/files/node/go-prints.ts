@@ -2,7 +2,7 @@ import { closing, codeOnly } from "../../go-tests/index.ts";
 import { readTemplate } from "../../logs/index.ts";
 
 /** A call in a Go program that prints a line. */
-export interface GoPrint {
+export interface GoPrintCall {
   /** The texts and the arguments of the line, in order. */
   readonly pieces: readonly (string | { readonly argument: string })[];
   /** The name of the called function, such as `rf.debug`. */
@@ -17,9 +17,9 @@ const calls = /(?<![\w.])[\w.]{0,60}(?:print|debug|log|trace|info|warn)\w{0,20}\
 const notPrinting = /\b(?:Sprint|Fprint|Errorf)/;
 
 /** Finds the calls in a Go file that print a line, with the pieces of that line. */
-export function printsIn(text: string): readonly GoPrint[] {
+export function parseGoPrintCalls(text: string): readonly GoPrintCall[] {
   const code = codeOnly(text);
-  const prints: GoPrint[] = [];
+  const prints: GoPrintCall[] = [];
   let [line, counted] = [0, 0];
   const found = [...code.matchAll(calls)].slice(0, maxCalls);
   for (const { 0: name, index } of found) {
@@ -71,7 +71,7 @@ function stringIn(argument: string): string | null {
 const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "" };
 
 /** What `Println` prints: its arguments with spaces between them. */
-function spaced(given: readonly string[]): GoPrint["pieces"] {
+function spaced(given: readonly string[]): GoPrintCall["pieces"] {
   return given.flatMap((argument, at) => {
     const piece = stringIn(argument) ?? { argument };
     return at === 0 ? [piece] : [" ", piece];
@@ -79,7 +79,7 @@ function spaced(given: readonly string[]): GoPrint["pieces"] {
 }
 
 /** What `Printf` prints. Before the format there may be other arguments, such as a topic. */
-function formatted(given: readonly string[]): GoPrint["pieces"] {
+function formatted(given: readonly string[]): GoPrintCall["pieces"] {
   const at = given.findIndex((argument) => stringIn(argument) !== null);
   const format = stringIn(given[at] ?? "") ?? "";
   const rest = given.slice(at + 1);
@@ -97,8 +97,8 @@ function formatted(given: readonly string[]): GoPrint["pieces"] {
  * Writes the printed line as a template. `placeholderOf` gives the placeholder for an argument, such as `{term}`.
  * Arguments without a text between them become one `{*}`, which stands for any text.
  */
-export function templateOf(
-  { pieces }: GoPrint,
+export function printCallTemplate(
+  { pieces }: GoPrintCall,
   placeholderOf: (argument: string) => string,
 ): string {
   let template = "";
@@ -120,6 +120,6 @@ export function templateOf(
 }
 
 /** A template that fits every line that this call can print. */
-export function looseTemplate(print: GoPrint): ReturnType<typeof readTemplate> {
-  return readTemplate(templateOf(print, () => "{*}"));
+export function looseTemplate(print: GoPrintCall): ReturnType<typeof readTemplate> {
+  return readTemplate(printCallTemplate(print, () => "{*}"));
 }

@@ -3,62 +3,62 @@
  * server.
  */
 export {
-  isOfLab,
-  isOtherLog,
+  isLabFileName,
   labFilesIn,
+  listOtherProgramLogs,
   maxLabFileBytes,
   maxLabFiles,
-  otherLogsIn,
+  mayBeOtherProgramLog,
   readLabFile,
-  type LabFile,
+  type LabFileReadResult,
 } from "./lab-files.ts";
 export {
   findInArchives,
   findInFolder,
   findInFolders,
-  findNamed,
   folderWithFiles,
   logsOfNodeFolders,
+  readFileStart,
+  readNamedFiles,
   standardInput,
-  startOf,
   type FoundFiles,
   type SkippedFile,
 } from "./find-files.ts";
-export { readAtOneMoment } from "./at-one-moment.ts";
+export { readFilesConsistently } from "./consistent-read.ts";
 export { FileVersions, type FileVersion } from "./file-versions.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { LineBudget } from "./line-budget.ts";
 export { detectExportFormat, mayHoldLogs } from "./exports/export-format.ts";
 export { gunzipped } from "./gunzipped.ts";
 export { logsToPlay, maxBytesToPlay } from "./logs-to-play.ts";
-export { printsBelow } from "./go-files.ts";
+export { findGoPrintsInFolder } from "./go-files.ts";
 export {
-  findLines,
+  findLinesFile,
   isWithin,
-  linesAt,
   linesFileName,
-  readLineForms,
-  type FoundLines,
-  type LinesProblem,
   linesProblemCode,
+  readLineForms,
+  readLinesFile,
+  type FoundLinesFile,
+  type LinesFileProblem,
 } from "./lines-file.ts";
-export { taughtLines } from "./taught-lines.ts";
-export { suggestLines, type SuggestedLine } from "./suggest-lines.ts";
+export { findProjectLinesFile } from "./project-lines-file.ts";
+export { suggestLineForms, type SuggestedLineForm } from "./suggest-lines.ts";
 export { logsToLearnFrom, sampledLogs } from "./sampled-logs.ts";
-export { addLines, newLinesFile } from "./write-lines.ts";
+export { appendToLinesFile, newLinesFile } from "./write-lines-file.ts";
 export {
-  damageOf,
   minStatementsPerLog,
+  readErrorNotice,
   readFileChunks,
   readLabLog,
   readLogFromChunks,
   smallChunkBytes,
   withFile,
-  type ReadSoFar,
+  type PartialReadResult,
 } from "./lab-log-file.ts";
 export { fileNoticeText, isLimitExceededNotice, noticeCodes, type FileNotice } from "./notice.ts";
-export { formatPaperSection, messageOf, oneLine } from "./texts.ts";
-export { inSlices, Slices } from "./slices.ts";
-export { printOfLine } from "./print-of-line.ts";
+export { formatPaperSection, formatProblemMessage, oneLine } from "./message-text.ts";
+export { EventLoopYielder, runStepsWithPauses } from "./event-loop-yielder.ts";
+export { findPrintCallOfLine } from "./print-of-line.ts";
 export { updateWalEnds } from "./wal-end.ts";
 export { inputDoubtsIn, isHarmlessNotice, withInputDoubts } from "./input-doubts.ts";

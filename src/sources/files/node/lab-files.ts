@@ -7,7 +7,7 @@ import { isMembersFile } from "../index.ts";
 import type { FileNotice } from "./notice.ts";
 
 /** The result of reading one file of a lab. */
-export type LabFile =
+export type LabFileReadResult =
   | {
       readonly kind: "text";
       readonly text: string;
@@ -19,7 +19,7 @@ export type LabFile =
   | { readonly kind: "missing" }
   | { readonly kind: "notice"; readonly notice: FileNotice };
 
-export interface LabFiles {
+export interface LabFileListing {
   /** File names without their folder, sorted. */
   readonly names: readonly string[];
   /** Files that are not read, each with the reason. */
@@ -41,7 +41,7 @@ export const maxLabFiles = 400;
  *
  * @throws the system's error if the folder exists but cannot be read
  */
-export async function labFilesIn(folder: string): Promise<LabFiles> {
+export async function labFilesIn(folder: string): Promise<LabFileListing> {
   let all: readonly string[];
   try {
     all = await readdir(folder);
@@ -49,7 +49,7 @@ export async function labFilesIn(folder: string): Promise<LabFiles> {
     if (codeOf(error) === "ENOENT") return { names: [], left: [] };
     throw error;
   }
-  const ours = all.filter(isOfLab).toSorted();
+  const ours = all.filter(isLabFileName).toSorted();
   const insteadOf = copiesAmong(ours);
   const copies = [...insteadOf, ...conflictCopiesAmong(all)].map(([name, instead]) => {
     return { name, notice: { kind: "copy", instead } as const };
@@ -64,20 +64,20 @@ export async function labFilesIn(folder: string): Promise<LabFiles> {
 /**
  * The names of files in this folder that may be logs of other programs. Only their content tells if they are.
  */
-export async function otherLogsIn(folder: string): Promise<readonly string[]> {
+export async function listOtherProgramLogs(folder: string): Promise<readonly string[]> {
   const files = (await listFolder(folder)).filter((each) => each.isFile());
   const names = files.map(({ name }) => name);
   const copies = conflictCopiesAmong(names);
-  return names.filter((name) => isOtherLog(name) && !copies.has(name)).toSorted();
+  return names.filter((name) => mayBeOtherProgramLog(name) && !copies.has(name)).toSorted();
 }
 
 /** True if a file with this name may be the log of another program. */
-export function isOtherLog(name: string): boolean {
-  return !isOfLab(name) && mayBeLog(name);
+export function mayBeOtherProgramLog(name: string): boolean {
+  return !isLabFileName(name) && mayBeLog(name);
 }
 
 /** True for the files of nodes, and for the file that lists the members of the cluster. */
-export function isOfLab(name: string): boolean {
+export function isLabFileName(name: string): boolean {
   return kindOf(name) !== null || isMembersFile(name);
 }
 
@@ -87,7 +87,7 @@ export function isOfLab(name: string): boolean {
  *
  * Only regular files are opened. A link could lead out of the folder, and reading a pipe could wait for ever.
  */
-export async function readLabFile(path: string): Promise<LabFile> {
+export async function readLabFile(path: string): Promise<LabFileReadResult> {
   try {
     const found = await lstat(path);
     const wrong = noticeAbout(found);
@@ -118,7 +118,10 @@ export const openFlags =
 const pieceBytes = 1024 * 1024;
 
 /** Reads in pieces, because the file may be long and may grow while it is read. */
-async function readText(file: FileHandle, { size, mtimeMs: modified }: Stats): Promise<LabFile> {
+async function readText(
+  file: FileHandle,
+  { size, mtimeMs: modified }: Stats,
+): Promise<LabFileReadResult> {
   let encoding: Encoding = "utf-8";
   let decoder = new TextDecoder();
   const buffer = new Uint8Array(Math.min(size + 4096, pieceBytes));
@@ -146,7 +149,7 @@ function noticeAbout(found: Stats): FileNotice | null {
   return found.size > maxLabFileBytes ? { kind: "tooLarge", bytes: found.size } : null;
 }
 
-function noticeOf(notice: FileNotice): LabFile {
+function noticeOf(notice: FileNotice): LabFileReadResult {
   return { kind: "notice", notice };
 }
 

@@ -22,15 +22,15 @@ import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
 import { mergeExportedLogs, withExportLineNumbers } from "./exported-logs.ts";
 import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
 import { ExportQuery } from "./exports/export-query.ts";
-import { ExportSize } from "./exports/export-size.ts";
+import { ExportSizeCounter } from "./exports/export-size.ts";
 import { ExportRowBuffer } from "./exports/export-row-buffer.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { inputLimits } from "./input-limits.ts";
 import { openFlags } from "./lab-files.ts";
 import { LineBudget } from "./line-budget.ts";
 import { LogDecoder } from "./log-decoder.ts";
-import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
-import { peeked } from "./peeked.ts";
+import { joinedNotices, type FileNotice, type LogReadResult } from "./notice.ts";
+import { peekStream } from "./peek-stream.ts";
 import { StringInterner } from "./string-interner.ts";
 import { WordSearch } from "./word-search.ts";
 
@@ -54,8 +54,8 @@ export async function readLabLog(
   path: string,
   forms: readonly LineForm[] = [],
   limits: ReadLimits = {},
-): Promise<ReadLog | null> {
-  const size = limits.goesOn === undefined ? chunkBytes : smallChunkBytes;
+): Promise<LogReadResult | null> {
+  const size = limits.shouldContinue === undefined ? chunkBytes : smallChunkBytes;
   return withFile(path, (file) =>
     readLogFromChunks(
       readFileChunks(file, size),
@@ -69,20 +69,20 @@ export async function readLabLog(
 
 export interface ReadLimits {
   /** With this, each log on disk is read in small pieces. */
-  readonly goesOn?: GoesOn;
+  readonly shouldContinue?: ShouldContinueReading;
   /** Calls that read parts of one input share a budget. Without it, a call has its own. */
   readonly budget?: LineBudget;
 }
 
 /** The same options, with a new budget if they have none. */
-export function withBudget<Options extends ReadLimits>(options: Options): Budgeted<Options> {
+export function withBudget<Options extends ReadLimits>(options: Options): WithLineBudget<Options> {
   return { ...options, budget: options.budget ?? new LineBudget() };
 }
 
-export type Budgeted<Options = ReadLimits> = Options & { readonly budget: LineBudget };
+export type WithLineBudget<Options = ReadLimits> = Options & { readonly budget: LineBudget };
 
 /** Is asked after each piece of a log, which has this many bytes. If it says no, the rest is not read. */
-export type GoesOn = (found: ReadSoFar, bytes: number) => Promise<boolean>;
+export type ShouldContinueReading = (found: PartialReadResult, bytes: number) => Promise<boolean>;
 
 /** A piece of this size is read in some milliseconds. */
 export const smallChunkBytes = 32 * 1024;
@@ -104,7 +104,7 @@ export async function withFile<T>(
 }
 
 /** What was found in the first pieces of a log. */
-export interface ReadSoFar {
+export interface PartialReadResult {
   readonly statements: readonly StatementAtLine[];
   /** The name of the program, if its log cannot be read. */
   readonly unread: string | null;
@@ -120,9 +120,9 @@ export async function readLogFromChunks(
   forms: readonly LineForm[],
   given: ReadLimits = {},
   preview?: AsyncIterable<Uint8Array>,
-): Promise<ReadLog | null> {
+): Promise<LogReadResult | null> {
   const limits = withBudget(given);
-  const { start, all, close } = await peeked(pieces);
+  const { start, all, close } = await peekStream(pieces);
   const text = new LogDecoder().decode(start).slice(0, 4 * formatDetectionBytes);
   const form = whyNoLog(text) ?? (await detectExportFormat(name, start));
   if (form?.kind === "rows") {
@@ -136,7 +136,7 @@ export async function readLogFromChunks(
 }
 
 /** A log without lines, and the reason for that. */
-function unreadLog(file: string, forms: readonly LineForm[], notice: FileNotice): ReadLog {
+function unreadLog(file: string, forms: readonly LineForm[], notice: FileNotice): LogReadResult {
   const document = {
     kind: "labLog",
     file,
@@ -157,20 +157,20 @@ function whyNoLog(start: string): FileNotice | null {
   return isArchive ? { kind: "archive", why: "unnamed" } : null;
 }
 
-async function isStopped({ goesOn }: ReadLimits): Promise<boolean> {
-  return (await goesOn?.({ statements: [], unread: null }, 0)) === false;
+async function isStopped({ shouldContinue }: ReadLimits): Promise<boolean> {
+  return (await shouldContinue?.({ statements: [], unread: null }, 0)) === false;
 }
 
-function maxRowsOf({ budget }: Budgeted): number {
+function maxRowsOf({ budget }: WithLineBudget): number {
   return inputLimits.rowsPerRaftLine * budget.limit;
 }
 
 async function excessIn(
   pieces: AsyncIterable<Uint8Array>,
   form: RowsFormat,
-  limits: Budgeted,
+  limits: WithLineBudget,
 ): Promise<FileNotice | null> {
-  const size = new ExportSize(form, maxRowsOf(limits));
+  const size = new ExportSizeCounter(form, maxRowsOf(limits));
   try {
     for await (const piece of pieces) {
       size.add(piece);
@@ -194,10 +194,10 @@ async function readExport(
   { form, start, pieces }: ExportInput,
   name: string,
   forms: readonly LineForm[],
-  limits: Budgeted,
-): Promise<ReadLog | null> {
+  limits: WithLineBudget,
+): Promise<LogReadResult | null> {
   const held = new ExportRowBuffer(maxRowsOf(limits));
-  const size = new ExportSize(form, maxRowsOf(limits));
+  const size = new ExportSizeCounter(form, maxRowsOf(limits));
   const query = new ExportQuery();
   async function* texts(): AsyncGenerator<string> {
     const decoder = new LogDecoder();
@@ -213,13 +213,13 @@ async function readExport(
       (row) => held.add(row),
       (response) => query.readResponse(response),
     )
-    .catch(damageOf);
+    .catch(readErrorNotice);
   const excess = size.excess ?? held.excess;
   if (excess !== null) return unreadLog(name, forms, excess);
   if (await isStopped(limits)) return null;
   query.readTitle(start.split("\n", held.firstLine).join("\n"));
   const notice = joinedNotices([damage, held.notice, ...query.notices(held.count)]);
-  const parts: ReadLog[] = [];
+  const parts: LogReadResult[] = [];
   for await (const log of held.logs()) {
     const read = await readText(log.pieces, name, forms, limits);
     if (limits.budget.isExceeded) return read;
@@ -232,8 +232,8 @@ async function readText(
   pieces: AsyncIterable<Uint8Array>,
   name: string,
   forms: readonly LineForm[],
-  { goesOn, budget }: Budgeted,
-): Promise<ReadLog | null> {
+  { shouldContinue, budget }: WithLineBudget,
+): Promise<LogReadResult | null> {
   const reader = new LogReader(forms, budget);
   let rest = "";
   /** This much of `rest` was read already. It is kept because it shows whether the text has columns. */
@@ -256,10 +256,10 @@ async function readText(
         longLines.add(reader.lineNumber);
         [rest, done] = ["", 0];
       }
-      if (budget.isExceeded || (await goesOn?.(reader, bytes.length)) === false) break;
+      if (budget.isExceeded || (await shouldContinue?.(reader, bytes.length)) === false) break;
     }
   } catch (error) {
-    damage = damageOf(error);
+    damage = readErrorNotice(error);
   }
   if (isEmpty) damage ??= { kind: "empty" };
   // The last line before a damage may be cut, as "term 1" of "term 12".
@@ -312,18 +312,18 @@ export async function* readFileChunks(
 }
 
 /** The notice about an error that ended the reading of a log. */
-export function damageOf(error: unknown): FileNotice {
+export function readErrorNotice(error: unknown): FileNotice {
   const name = errorName(error);
   // A compressed log that is still being written, or was copied in part, ends in the middle.
   if (name === "Z_BUF_ERROR") return { kind: "torn" };
   return name.startsWith("Z_") ? { kind: "damaged" } : { kind: "unreadable", error: name };
 }
 
-class LogReader implements ReadSoFar {
+class LogReader implements PartialReadResult {
   unread: string | null = null;
   readonly #quotes = new Map<number, string>();
   readonly #kept = new StatementCollector();
-  readonly #holes = new Holes();
+  readonly #silences = new Holes();
   /** The end of the text that was read. */
   #before = "";
   readonly #texts = new StringInterner();
@@ -379,7 +379,7 @@ class LogReader implements ReadSoFar {
   }
 
   /** Returns null if there is nothing to check. */
-  result(file: string, damage: FileNotice | null): ReadLog | null {
+  result(file: string, damage: FileNotice | null): LogReadResult | null {
     const { unread } = this;
     const statements = this.#kept.all();
     const isOfRaft =
@@ -393,7 +393,7 @@ class LogReader implements ReadSoFar {
       statements,
       healthWarnings: this.#kept.healthWarnings,
       // A log that was read in part does not end where the reading did.
-      holes: damage !== null ? [] : this.#holes.all(this.#before, this.#line),
+      holes: damage !== null ? [] : this.#silences.all(this.#before, this.#line),
       lines: null,
       quotes: this.#quotes,
       forms: this.#forms,
@@ -414,7 +414,7 @@ class LogReader implements ReadSoFar {
       const own = decoded.length > maxSlicedLength ? structuredClone(statement) : statement;
       const placed = { line: this.#line, length, statement: this.#texts.of(own) };
       this.#kept.add(placed);
-      this.#holes.add(placed, () => this.#textUpTo(text, done, main));
+      this.#silences.add(placed, () => this.#textUpTo(text, done, main));
       // The result quotes the wins, also those that come late in a long log.
       const room = statement.said.kind === "leads" ? 2 * maxQuotes : maxQuotes;
       const isQuoted = statement.isGuess && this.#quotes.size < room;

@@ -19,17 +19,17 @@ export const linesFileName = "raft-lines.json";
 /** The content of a `raft-lines.json`. A line with a mistake is missing in `forms`. */
 export interface LinesFile {
   readonly forms: readonly LineForm[];
-  readonly problems: readonly LinesProblem[];
+  readonly problems: readonly LinesFileProblem[];
 }
 
-export interface LinesProblem {
+export interface LinesFileProblem {
   readonly range: TextRange;
   /** Tells the user what is allowed. */
   readonly message: string;
 }
 
 /** The `raft-lines.json` that was found for the logs of a folder. */
-export interface FoundLines extends LinesFile {
+export interface FoundLinesFile extends LinesFile {
   readonly path: string;
   /** How many folders above the logs the file is; 0 if it is in the same folder. */
   readonly up: number;
@@ -37,17 +37,17 @@ export interface FoundLines extends LinesFile {
 }
 
 /** Finds the nearest `raft-lines.json` for the logs of a folder: in the folder or above it, up to `top`. */
-export async function findLines(folder: string, top: string): Promise<FoundLines | null> {
+export async function findLinesFile(folder: string, top: string): Promise<FoundLinesFile | null> {
   const isBelow = isWithin(folder, top);
   for (let [at, up] = [resolve(folder), 0]; ; at = dirname(at), up++) {
-    const found = await linesAt(join(at, linesFileName));
+    const found = await readLinesFile(join(at, linesFileName));
     if (found !== null) return { ...found, up };
     if (!isBelow || relative(top, at) === "" || dirname(at) === at) return null;
   }
 }
 
 /** Reads a file with forms of lines, whatever it is called. Returns null if it does not exist. */
-export async function linesAt(path: string): Promise<FoundLines | null> {
+export async function readLinesFile(path: string): Promise<FoundLinesFile | null> {
   try {
     const bytes = await readRegular(path, maxLabFileBytes);
     const text = bytes && textOfUserFile(bytes);

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isNamedAsLog } from "../../text/index.ts";
-import { findInFolder, findNamed, type FoundFiles } from "./find-files.ts";
-import { minStatementsPerLog, type GoesOn } from "./lab-log-file.ts";
-import { Slices } from "./slices.ts";
+import { findInFolder, readNamedFiles, type FoundFiles } from "./find-files.ts";
+import { minStatementsPerLog, type ShouldContinueReading } from "./lab-log-file.ts";
+import { EventLoopYielder } from "./event-loop-yielder.ts";
 
 export type LogsToPlay =
   /** `bytes` is the part of the limit that the logs have taken. */
@@ -36,18 +36,18 @@ export async function logsToPlay(
   const named = await stat(path);
   const bytes = named.isDirectory() ? await bytesOfNamedLogs(path) : named.size;
   if (bytes > limit) return { kind: "tooLarge", bytes };
-  const slices = new Slices();
+  const slices = new EventLoopYielder();
   let left = limit;
-  const goesOn: GoesOn = async ({ statements }, length) => {
+  const shouldContinue: ShouldContinueReading = async ({ statements }, length) => {
     // A long file about something else takes no memory.
     if (statements.length >= minStatementsPerLog) left -= length;
     await slices.rest();
     return left >= 0 && !signal.aborted;
   };
-  const options = { onlyLogs: true, ...(forms && { forms }), goesOn, signal };
+  const options = { onlyLogs: true, ...(forms && { forms }), shouldContinue, signal };
   const found = await (named.isDirectory()
     ? findInFolder(path, options)
-    : findNamed([path], options));
+    : readNamedFiles([path], options));
   signal.throwIfAborted();
   return left < 0
     ? { kind: "tooLarge", bytes: null }

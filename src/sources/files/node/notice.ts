@@ -3,7 +3,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { LabLog } from "../../logs/index.ts";
 import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import { byteLimitText, inputLimits } from "./input-limits.ts";
-import { oneLine } from "./texts.ts";
+import { oneLine } from "./message-text.ts";
 
 /** The reason why a file of a lab is not read, or a remark about how it is stored. */
 export type FileNotice =
@@ -78,7 +78,7 @@ export type FileNotice =
   | { readonly kind: "notCompared"; readonly logs: readonly string[]; readonly unseen: number };
 
 /** A log of another program. The notice says if the log was read only in part, or is in UTF-16. */
-export interface ReadLog {
+export interface LogReadResult {
   readonly document: LabLog;
   readonly notice: FileNotice | null;
 }

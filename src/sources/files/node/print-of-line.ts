@@ -1,15 +1,15 @@
 import { fit, Effort, withoutColours } from "../../logs/index.ts";
-import { printsBelow, type GoPrintInFile } from "./go-files.ts";
+import { findGoPrintsInFolder, type GoPrintInFile } from "./go-files.ts";
 import { looseTemplate } from "./go-prints.ts";
 
 /** Finds the call in the Go files of these folders that printed a log line; null if no call fits the line. */
-export async function printOfLine(
+export async function findPrintCallOfLine(
   written: string,
   folders: readonly string[],
 ): Promise<GoPrintInFile | null> {
   const line = withoutColours(written.slice(0, maxLineLength));
   for (const folder of folders) {
-    const found = bestFor(line, await printsBelow(folder));
+    const found = bestMatchingPrintCall(line, await findGoPrintsInFolder(folder));
     if (found !== null) return found;
   }
   return null;
@@ -18,7 +18,7 @@ export async function printOfLine(
 const maxLineLength = 1_000;
 
 /** Finds the call that fits the line. If several fit, the one with the most fixed text is returned. */
-export function bestFor<Print extends GoPrintInFile>(
+export function bestMatchingPrintCall<Print extends GoPrintInFile>(
   line: string,
   prints: readonly Print[],
 ): Print | null {

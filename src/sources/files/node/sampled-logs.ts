@@ -10,11 +10,11 @@ import {
   parseRotatedLogName,
 } from "../../text/index.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
-import { startOf } from "./find-files.ts";
-import { isOfLab, isOtherLog } from "./lab-files.ts";
+import { readFileStart } from "./find-files.ts";
+import { isLabFileName, mayBeOtherProgramLog } from "./lab-files.ts";
 import { readFileChunks, withFile } from "./lab-log-file.ts";
 import { LogDecoder } from "./log-decoder.ts";
-import { Slices } from "./slices.ts";
+import { EventLoopYielder } from "./event-loop-yielder.ts";
 
 const maxFolders = 300;
 export const maxLogsToLearnFrom = 60;
@@ -44,10 +44,12 @@ export async function logsToLearnFrom(folder: string): Promise<readonly string[]
 
 /** Whether a file is a log about Raft is not known yet: that is what is to be learned. */
 async function isPrinted(path: string, name: string): Promise<boolean> {
-  if (!isOfLab(name) && !isOtherLog(name)) return false;
-  const start = await startOf(path).catch(() => null);
+  if (!isLabFileName(name) && !mayBeOtherProgramLog(name)) return false;
+  const start = await readFileStart(path).catch(() => null);
   if (start === null || start.length === 0) return false;
-  return isOfLab(name) ? mayBePrinted(name, textOfBytes(start)) : await mayHoldLogs(name, start);
+  return isLabFileName(name)
+    ? mayBePrinted(name, textOfBytes(start))
+    : await mayHoldLogs(name, start);
 }
 
 export interface SampleOptions {
@@ -79,7 +81,7 @@ export async function sampledLogs(
   // The search may have ended before the last log.
   sample.isCut = areEnough(paths);
   const unread: string[] = [];
-  const slices = new Slices();
+  const slices = new EventLoopYielder();
   for (const path of paths) {
     const name = relative(options.folder, path);
     options.progress?.(name);

@@ -10,10 +10,10 @@ import {
 } from "../../logs/index.ts";
 import { meanings, readTemplate, requiredPlaceholder } from "../../logs/index.ts";
 import type { GoPrintInFile } from "./go-files.ts";
-import { templateOf } from "./go-prints.ts";
+import { printCallTemplate } from "./go-prints.ts";
 
 /** A suggested line for `raft-lines.json`, which the user can confirm or correct. */
-export interface SuggestedLine {
+export interface SuggestedLineForm {
   readonly line: string;
   /** The meaning of the line; null if its words do not tell it. */
   readonly says: LineMeaning | null;
@@ -30,13 +30,13 @@ export interface SuggestedLine {
 }
 
 /** Suggests forms for printed lines about Raft that Raft Lab would otherwise miss or misread. */
-export function suggestLines(
+export function suggestLineForms(
   prints: readonly GoPrintInFile[],
   known: readonly LineForm[],
-): readonly SuggestedLine[] {
-  const suggested = new Map<string, SuggestedLine>();
+): readonly SuggestedLineForm[] {
+  const suggested = new Map<string, SuggestedLineForm>();
   for (const print of prints) {
-    const line = templateOf(print, placeholderOf);
+    const line = printCallTemplate(print, placeholderOf);
     const isNew = !suggested.has(line) && readByForm(exampleOf(line), known) === undefined;
     const found = isNew ? suggestionFor(line, print) : null;
     if (found !== null) suggested.set(line, found);
@@ -44,7 +44,7 @@ export function suggestLines(
   return [...suggested.values()];
 }
 
-function suggestionFor(written: string, print: GoPrintInFile): SuggestedLine | null {
+function suggestionFor(written: string, print: GoPrintInFile): SuggestedLineForm | null {
   const example = exampleOf(written);
   const origin = `${basename(print.path)}:${print.line + 1}`;
   // Methods such as `rf.debug` often print the node at the start of each line.

@@ -14,7 +14,7 @@ export async function* tarMembers(
   pieces: AsyncIterator<Uint8Array>,
   count: () => void,
 ): AsyncGenerator<ArchiveMember> {
-  const tape = new Tape(pieces);
+  const tape = new SequentialReader(pieces);
   /** A long name or a large size stands in an entry before that of the file. */
   let extended = new Map<string, string>();
   for (let header = await tape.read(block); /[^\0]/.test(header); header = await tape.read(block)) {
@@ -56,7 +56,7 @@ const typesOfFiles: ReadonlySet<string> = new Set(["", "0", "7", "S"]);
 const typesWithoutFile: ReadonlySet<string> = new Set(["5", "D", "g", "V"]);
 
 /** The bytes of an archive, which can be read only forwards. */
-class Tape {
+class SequentialReader {
   position = 0;
   readonly #pieces: AsyncIterator<Uint8Array>;
   #rest: Uint8Array = new Uint8Array();
@@ -120,13 +120,13 @@ function paxFieldsIn(text: string): Map<string, string> {
 }
 
 /** GNU lists the holes in the header. A flag at the end of the list says that it goes on in another block. */
-async function skipGnuHoles(tape: Tape, header: string): Promise<void> {
+async function skipGnuHoles(tape: SequentialReader, header: string): Promise<void> {
   let goesOn = header[482] !== "\0";
   while (goesOn) goesOn = (await tape.read(block))[504] !== "\0";
 }
 
 /** POSIX lists the holes in the file's first blocks: a line with their number, and then two lines for each. */
-async function skipPaxHoles(tape: Tape, end: number): Promise<void> {
+async function skipPaxHoles(tape: SequentialReader, end: number): Promise<void> {
   const first = await tape.read(block);
   let linesLeft = 1 + 2 * Number.parseInt(first, 10) - lineEndsIn(first);
   while (linesLeft > 0 && tape.position < end) linesLeft -= lineEndsIn(await tape.read(block));

@@ -3,9 +3,9 @@ import type { LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { wholeLine } from "./log-lines-rule.ts";
+import { wholeLineRange } from "./log-lines-rule.ts";
 
-const added: ProblemKind = { rule: "entry-not-in-wal", severity: "warning" };
+const entryNotInWal: ProblemKind = { rule: "entry-not-in-wal", severity: "warning" };
 
 /**
  * Reports the first entry of a log beyond the end of its wal. Our nodes write each entry to the wal first.
@@ -21,8 +21,8 @@ export function checkAddedEntries(view: FolderView, collector: Findings): void {
     const continuesWal = entryOf(shape, walEnd.index)?.term === walEnd.term;
     // In a copied or synced folder, the wal may be older than the logs.
     if (!continuesWal || !isOnlyHolder(log, index, view)) continue;
-    collector.add(log.file, added, () => ({
-      range: wholeLine(log, index - shape.firstIndex),
+    collector.add(log.file, entryNotInWal, () => ({
+      range: wholeLineRange(log, index - shape.firstIndex),
       fact: `No other log has this entry, and the node's own .wal ends with entry ${walEnd.index}.`,
       explanation: "A node saves each entry there first. Was this line added?",
     }));

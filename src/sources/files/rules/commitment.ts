@@ -1,11 +1,11 @@
 import { committedOnDisk } from "../node-output/output-facts.ts";
-import { commonEnd } from "./comparison.ts";
+import { commonPrefixEnd } from "./log-comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
-import { logOfName, type FolderView } from "../documents/folder-view.ts";
+import { findLogByNodeName, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { rangeInLine, type TextLocation } from "../../text/index.ts";
-import type { StateOrigin } from "../documents/state-from-log.ts";
-import { firstLineRange } from "../documents/object-file.ts";
+import type { AppliedCountRange } from "../documents/state-from-log.ts";
+import { firstLineRange } from "../documents/json-object-file.ts";
 
 /** Evidence that a node knew the first entries of its own log to be committed. */
 export interface CommitEvidence {
@@ -19,7 +19,7 @@ export interface CommitEvidence {
 }
 
 /** The committed entries of each log, as far as the files show them, and the nodes that knew them. */
-export interface Commitment {
+export interface CommitAnalysis {
   readonly witnesses: readonly CommitEvidence[];
   readonly known: ReadonlyMap<LogDocument, KnownCommitted>;
 }
@@ -30,14 +30,17 @@ export interface KnownCommitted {
 }
 
 /** For each state file: how many entries of its node's log give this state; undefined if no number does. */
-export type Explanations = ReadonlyMap<string, StateOrigin | undefined>;
+export type AppliedCountsByFile = ReadonlyMap<string, AppliedCountRange | undefined>;
 
-export function commitmentOf(view: FolderView, explanations: Explanations): Commitment {
+export function analyseCommits(
+  view: FolderView,
+  appliedCounts: AppliedCountsByFile,
+): CommitAnalysis {
   // Output names only an index. In a cluster of one node, only the state can show that the line was edited.
   const isLoneLogDoubtful =
-    view.logs.length === 1 && [...explanations.values()].includes(undefined);
+    view.logs.length === 1 && [...appliedCounts.values()].includes(undefined);
   const ofOutput = isLoneLogDoubtful ? [] : nodeOutputWitnesses(view);
-  const witnesses = [...stateWitnesses(view, explanations), ...ofOutput].toSorted(
+  const witnesses = [...stateWitnesses(view, appliedCounts), ...ofOutput].toSorted(
     (one, other) => other.index - one.index,
   );
   const known = new Map<LogDocument, KnownCommitted>();
@@ -62,19 +65,24 @@ export function commitmentOf(view: FolderView, explanations: Explanations): Comm
  */
 function agreedUpTo(one: LogDocument, other: LogDocument): number {
   const first = Math.max(one.shape.firstIndex, other.shape.firstIndex);
-  const end = commonEnd(one, other);
+  const end = commonPrefixEnd(one, other);
   return end > first || one.shape.firstIndex === other.shape.firstIndex ? end - 1 : 0;
 }
 
-function stateWitnesses(view: FolderView, explanations: Explanations): readonly CommitEvidence[] {
+function stateWitnesses(
+  view: FolderView,
+  appliedCounts: AppliedCountsByFile,
+): readonly CommitEvidence[] {
   return view.states.flatMap(({ file, node, text }) => {
-    const explained = explanations.get(file);
+    const appliedRange = appliedCounts.get(file);
     const log = view.logOf.get(node);
     // The node applied these entries to reach its state, and a node applies only committed entries.
-    if (explained === undefined || log === undefined || explained.min === 0) return [];
-    const index = log.shape.firstIndex + explained.min - 1;
+    if (appliedRange === undefined || log === undefined || appliedRange.min === 0) return [];
+    const index = log.shape.firstIndex + appliedRange.min - 1;
     const location = { file, range: firstLineRange(text) };
-    return [{ log, index, term: termKnown(view, log), how: "stateMachine", location } as const];
+    return [
+      { log, index, term: latestKnownTerm(view, log), how: "stateMachine", location } as const,
+    ];
   });
 }
 
@@ -82,7 +90,7 @@ function nodeOutputWitnesses(view: FolderView): readonly CommitEvidence[] {
   return view.nodeOutputs.flatMap(({ file, node, facts, lines }) => {
     const { committed } = facts;
     if (committed === null) return [];
-    const own = logOfName(view, node);
+    const own = findLogByNodeName(view, node);
     const log = own ?? anyLogWith(view, committed.index);
     if (log === undefined) return [];
     const entries = own === undefined ? 0 : own.shape.firstIndex + own.shape.entries.length - 1;
@@ -103,14 +111,14 @@ function anyLogWith(view: FolderView, index: number): LogDocument | undefined {
   if (view.logs.length < view.nodeOutputs.length) return undefined;
   const [first, ...others] = view.logs.filter((log) => entryOf(log.shape, index) !== undefined);
   if (first === undefined) return undefined;
-  return others.every((other) => commonEnd(first, other) > index) ? first : undefined;
+  return others.every((other) => commonPrefixEnd(first, other) > index) ? first : undefined;
 }
 
 /**
  * The newest term that the node's files show. What the node knew to be committed was committed in this term
  * or earlier. Null without a `.storage`, because the log alone may not show the newest term.
  */
-function termKnown(view: FolderView, { node, shape }: LogDocument): number | null {
+function latestKnownTerm(view: FolderView, { node, shape }: LogDocument): number | null {
   const storage = view.storageOf.get(node)?.storage;
   return storage === undefined ? null : Math.max(storage.term, shape.lastTerm);
 }

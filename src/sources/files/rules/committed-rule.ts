@@ -1,14 +1,14 @@
-import type { Commitment, CommitEvidence } from "./commitment.ts";
-import { commonEnd } from "./comparison.ts";
+import type { CommitAnalysis, CommitEvidence } from "./commitment.ts";
+import { commonPrefixEnd } from "./log-comparison.ts";
 import type { NodeOutputDocument, LogDocument } from "../documents/documents.ts";
 import { type Findings, type ProblemKind, rangeInLine } from "../../text/index.ts";
 import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { wholeLine } from "./log-lines-rule.ts";
-import { rangeAt } from "./logs-rule.ts";
+import { wholeLineRange } from "./log-lines-rule.ts";
+import { entryRangeAt } from "./logs-rule.ts";
 
-const lost: ProblemKind = { rule: "committed-stays", severity: "error" };
-const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error" };
+const committedEntryLost: ProblemKind = { rule: "committed-stays", severity: "error" };
+const commitIndexDecreased: ProblemKind = { rule: "commit-never-goes-back", severity: "error" };
 
 /**
  * §5.4: a committed entry stays. Another node may hold another entry at that index, because it lags behind.
@@ -17,7 +17,7 @@ const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error"
  */
 export function checkCommittedEntries(
   view: FolderView,
-  commitment: Commitment,
+  commitment: CommitAnalysis,
   collector: Findings,
 ): void {
   for (const nodeOutput of view.nodeOutputs) {
@@ -34,7 +34,7 @@ export function checkCommittedEntries(
 function checkTruncations({ file, lines, facts }: NodeOutputDocument, collector: Findings): void {
   for (const { line, committedLine } of facts.droppedCommitted) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
-    collector.add(file, lost, () => ({
+    collector.add(file, committedEntryLost, () => ({
       range: rangeOf(line),
       fact: "The node deletes committed entries, but committed entries are permanent: they may have been acknowledged and applied.",
       explanation:
@@ -53,7 +53,7 @@ function checkCommitMonotonic(
 ): void {
   for (const { line, before } of facts.commitFalls) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
-    collector.add(file, falling, () => ({
+    collector.add(file, commitIndexDecreased, () => ({
       range: rangeOf(line),
       fact: `The node's commit index was ${before.index}, and is now lower.`,
       explanation:
@@ -72,10 +72,10 @@ function checkCommitMonotonic(
 function checkLog(
   witness: CommitEvidence,
   log: LogDocument,
-  { view, commitment }: { readonly view: FolderView; readonly commitment: Commitment },
+  { view, commitment }: { readonly view: FolderView; readonly commitment: CommitAnalysis },
   collector: Findings,
 ): void {
-  const index = commonEnd(log, witness.log);
+  const index = commonPrefixEnd(log, witness.log);
   if (index > witness.index) return;
   const [ours, theirs] = [entryOf(log.shape, index), entryOf(witness.log.shape, index)];
   // Two different commands of the same term are reported by the rule of log matching, not here.
@@ -87,14 +87,14 @@ function checkLog(
     rival === undefined
       ? `The leader of term ${ours.term} was elected later, so it should have had that entry. Do nodes refuse to vote for a candidate whose log is less up to date?`
       : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
-  collector.add(log.file, lost, () => ({
-    range: wholeLine(log, index - log.shape.firstIndex),
+  collector.add(log.file, committedEntryLost, () => ({
+    range: wholeLineRange(log, index - log.shape.firstIndex),
     fact: `${formatNodeOfFile(view, witness.log)} committed entry ${index} from term ${theirs.term} (${formatCommitEvidence(witness)}), but this log has an entry from term ${ours.term} there.`,
     explanation: reason,
     because: [
       {
         file: witness.log.file,
-        range: rangeAt(witness.log, index, wholeLine),
+        range: entryRangeAt(witness.log, index, wholeLineRange),
         message: `The committed entry ${index} of term ${theirs.term}.`,
       },
       { ...witness.location, message: "This shows that it was committed." },

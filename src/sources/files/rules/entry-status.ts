@@ -1,5 +1,5 @@
 import type { LogDocument } from "../documents/documents.ts";
-import type { Version } from "./comparison.ts";
+import type { EntryVariant } from "./log-comparison.ts";
 import type { FolderAnalysis } from "./folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
 
@@ -21,16 +21,16 @@ export function storedEntryStatusOf(
   analysis: FolderAnalysis,
 ): StoredEntryStatus {
   const { commitment, differences } = analysis;
-  if (isCalledCommitted(log, index, analysis)) {
+  if (hasCommitEvidence(log, index, analysis)) {
     return isDisputed(log, index, analysis) ? "conflict" : "committed";
   }
   const difference = differences.get(index);
   if (difference !== undefined && entryOf(log.shape, index) !== undefined) {
     const others = difference.versions.filter((version) => !version.logs.includes(log));
-    const isBeaten = others.some(({ logs }) =>
-      logs.some((other) => isCalledCommitted(other, index, analysis)),
+    const isSuperseded = others.some(({ logs }) =>
+      logs.some((other) => hasCommitEvidence(other, index, analysis)),
     );
-    return isBeaten ? "stale" : "conflict";
+    return isSuperseded ? "stale" : "conflict";
   }
   return commitment.witnesses.length > 0 ? "uncommitted" : "unknown";
 }
@@ -52,15 +52,15 @@ export function isDisputed(log: LogDocument, index: number, analysis: FolderAnal
   const versions = analysis.differences.get(index)?.versions ?? [];
   const own = versions.find(({ logs }) => logs.includes(log));
   if (own === undefined) return false;
-  const isCommitted = ({ logs }: Version) =>
-    logs.some((each) => isCalledCommitted(each, index, analysis));
+  const isCommitted = ({ logs }: EntryVariant) =>
+    logs.some((each) => hasCommitEvidence(each, index, analysis));
   return versions.some((other) => {
     const isRival = other !== own && other.logs.length >= own.logs.length;
     return isRival && (other.term === own.term || (isCommitted(own) && isCommitted(other)));
   });
 }
 
-function isCalledCommitted(
+function hasCommitEvidence(
   log: LogDocument,
   index: number,
   { commitment }: FolderAnalysis,

@@ -1,27 +1,27 @@
 import { checkNodeOutput } from "./node-output-rule.ts";
-import { commitmentOf, type Commitment, type Explanations } from "./commitment.ts";
+import { analyseCommits, type AppliedCountsByFile, type CommitAnalysis } from "./commitment.ts";
 import { checkCommittedEntries } from "./committed-rule.ts";
-import { compareLogs, type Comparison, type LogDifference } from "./comparison.ts";
+import { compareLogs, type LogDifference, type LogFilesComparison } from "./log-comparison.ts";
 import { checkLabLogs, clustersInSteps, type LabLogs } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
 import { Findings, type Problem } from "../../text/index.ts";
-import { ownerOf, viewOf, type FolderView } from "../documents/folder-view.ts";
+import { createFolderView, nodeNameOfFile, type FolderView } from "../documents/folder-view.ts";
 import { checkLogLines } from "./log-lines-rule.ts";
 import { checkLogsAgree } from "./logs-rule.ts";
 import { checkMembersFile } from "./members-rule.ts";
 import { checkOutputForm } from "./output-form-rule.ts";
 import { checkAddedEntries } from "./added-entry-rule.ts";
-import { checkStateMachineFile, checkStorageFile, explainStates } from "./state-rule.ts";
-import { problemsOfBoth, twoRunsIn, type TwoRuns } from "./two-runs.ts";
+import { checkStateMachineFile, checkStorageFile, computeAppliedCounts } from "./state-rule.ts";
+import { mergeProblemsOfTwoRuns, splitIntoTwoRuns, type TwoRuns } from "./two-runs.ts";
 
 /** All that the present files of a folder show. */
 export interface FolderAnalysis {
   readonly view: FolderView;
   readonly labLogs: LabLogs;
-  readonly comparison: Comparison;
+  readonly comparison: LogFilesComparison;
   readonly differences: ReadonlyMap<number, LogDifference>;
-  readonly explanations: Explanations;
-  readonly commitment: Commitment;
+  readonly appliedCounts: AppliedCountsByFile;
+  readonly commitment: CommitAnalysis;
   readonly problems: ReadonlyMap<string, readonly Problem[]>;
   /** If the folder has two runs, `problems` has those of both, and the other fields are about the main one. */
   readonly twoRuns?: TwoRuns<FolderAnalysis>;
@@ -35,12 +35,12 @@ export function* analyseFolder(
   documents: readonly Document[],
   before: FolderAnalysis | undefined,
 ): Generator<void, FolderAnalysis> {
-  const runs = twoRunsIn(documents);
+  const runs = splitIntoTwoRuns(documents);
   if (runs === undefined) return yield* checkRun(documents, before);
   const { note } = runs;
   const main = yield* checkRun(runs.main, before);
   const other = yield* checkRun(runs.other, before?.twoRuns?.other);
-  const problems = problemsOfBoth({ main: main.problems, other: other.problems, note });
+  const problems = mergeProblemsOfTwoRuns({ main: main.problems, other: other.problems, note });
   return { ...main, problems, twoRuns: { main, other, note } };
 }
 
@@ -48,17 +48,17 @@ function* checkRun(
   documents: readonly Document[],
   before: FolderAnalysis | undefined,
 ): Generator<void, FolderAnalysis> {
-  const view = viewOf(documents);
+  const view = createFolderView(documents);
   const collector = new Findings(ownersIn(view));
   for (const log of view.logs) {
     checkLogLines(log, view, collector);
     yield;
   }
   const comparison = yield* compareLogs(view.logs);
-  const explanations = yield* explainStates(view, before);
-  const commitment = commitmentOf(view, explanations);
+  const appliedCounts = yield* computeAppliedCounts(view, before);
+  const commitment = analyseCommits(view, appliedCounts);
   yield;
-  const known = { explanations, commitment };
+  const known = { appliedCounts, commitment };
   yield* checkLogsAgree(comparison, { view, commitment }, collector);
   yield;
   checkCommittedEntries(view, commitment, collector);
@@ -78,7 +78,7 @@ function* checkRun(
     labLogs: { logs: view.labLogs, clusters },
     comparison,
     differences: new Map(comparison.differences.map((each) => [each.index, each])),
-    explanations,
+    appliedCounts,
     commitment,
     problems: new Map(documents.map(({ file }) => [file, collector.of(file)])),
   };
@@ -88,7 +88,7 @@ function* checkRun(
 function ownersIn(view: FolderView): ReadonlyMap<string, string> {
   return new Map(
     [...view.logs, ...view.storages, ...view.states].flatMap((document) => {
-      const owner = ownerOf(view, document);
+      const owner = nodeNameOfFile(view, document);
       return owner === undefined ? [] : [[document.file, owner]];
     }),
   );

@@ -26,14 +26,17 @@ const kinds = {
 export function checkLogLines(document: LogDocument, view: FolderView, collector: Findings): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
-    collector.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), ...packedTexts }));
+    collector.add(file, kinds.packed, () => ({
+      range: wholeLineRange(document, 0),
+      ...packedTexts,
+    }));
     return;
   }
   const [first] = lines.lines;
   const blankEnd = firstTrailingBlankLine(lines.lines);
   if (blankEnd > 0 && first !== undefined && first.kind !== "entry" && isNoLog(document)) {
     collector.add(file, kinds.malformed, () => ({
-      range: wholeLine(document, 0),
+      range: wholeLineRange(document, 0),
       fact: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs.`,
       explanation: `Line 1 ${first.reason}. ${entryFormatHint}`,
     }));
@@ -45,7 +48,7 @@ export function checkLogLines(document: LogDocument, view: FolderView, collector
   for (const [line, read] of lines.lines.entries()) {
     if (line === blankEnd) {
       collector.add(file, kinds.blankEnd, () => ({
-        range: wholeLine(document, line),
+        range: wholeLineRange(document, line),
         fact: "This log ends with a blank line.",
         explanation: blankAdvice(isOfRaftos),
       }));
@@ -94,7 +97,7 @@ const packedTexts = {
     "Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
 };
 
-interface Pair {
+interface AdjacentEntries {
   readonly line: number;
   readonly entry: StoredEntryLine;
   readonly before: { readonly line: number; readonly entry: StoredEntryLine };
@@ -102,7 +105,7 @@ interface Pair {
 
 function checkAdjacentEntries(
   document: LogDocument,
-  { line, entry, before }: Pair,
+  { line, entry, before }: AdjacentEntries,
   collector: Findings,
 ): void {
   const { file } = document;
@@ -128,7 +131,7 @@ function checkAdjacentEntries(
   }
   if (isGap) {
     collector.add(file, kinds.gap, () => ({
-      range: wholeLine(document, line),
+      range: wholeLineRange(document, line),
       fact: `Index ${entry.index} follows index ${before.entry.index}.`,
       explanation:
         "A log has no gaps: a follower must reject AppendEntries if it has no entry at prevLogIndex.",
@@ -196,12 +199,12 @@ const notCompared = " The entries after it are not compared with the other logs 
 
 /** The last character of a line. It marks that something is missing after the line. */
 function lineEnd(document: LogDocument, line: number): TextRange {
-  const { start, end } = wholeLine(document, line);
+  const { start, end } = wholeLineRange(document, line);
   return rangeInLine(line, Math.max(start.character, end.character - 1), end.character);
 }
 
 /** The whole line, to mark a problem that concerns all of it. */
-export function wholeLine({ text, lines }: LogDocument, line: number): TextRange {
+export function wholeLineRange({ text, lines }: LogDocument, line: number): TextRange {
   const start = firstColumn(text, line);
   return rangeInLine(line, start, start + (lines.lines[line]?.length ?? 0));
 }

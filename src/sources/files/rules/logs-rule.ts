@@ -1,5 +1,10 @@
-import type { Commitment } from "./commitment.ts";
-import type { Comparison, LogDifference, Reunion, Version } from "./comparison.ts";
+import type { CommitAnalysis } from "./commitment.ts";
+import type {
+  EntryVariant,
+  LogDifference,
+  LogFilesComparison,
+  LogReconvergence,
+} from "./log-comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import {
   listed,
@@ -10,46 +15,47 @@ import {
 } from "../../text/index.ts";
 import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { commandRange, termRange, wholeLine } from "./log-lines-rule.ts";
+import { commandRange, termRange, wholeLineRange } from "./log-lines-rule.ts";
 
 const kinds = {
   matching: { rule: "log-matching", severity: "error" },
   diverge: { rule: "logs-diverge", severity: "warning" },
 } as const satisfies Record<string, ProblemKind>;
 
-interface Known {
+interface RuleContext {
   readonly view: FolderView;
-  readonly commitment: Commitment;
+  readonly commitment: CommitAnalysis;
 }
 
 /** Reports where the logs of a folder contradict each other. Each log that takes part gets the problem. */
 export function* checkLogsAgree(
-  comparison: Comparison,
-  known: Known,
+  comparison: LogFilesComparison,
+  known: RuleContext,
   collector: Findings,
 ): Generator<void, void> {
   for (const [at, difference] of comparison.differences.entries()) {
-    if (at % differencesInStep === differencesInStep - 1) yield;
+    if (at % differencesPerStep === differencesPerStep - 1) yield;
     for (const version of difference.versions) {
       for (const log of version.logs) {
         checkEntry({ difference, version, log }, known, collector);
       }
     }
   }
-  for (const reunion of comparison.reunions) checkReconvergence(reunion, known.view, collector);
+  for (const reconvergence of comparison.reconvergences)
+    checkReconvergence(reconvergence, known.view, collector);
 }
 
-const differencesInStep = 500;
+const differencesPerStep = 500;
 
 interface ConflictingEntry {
   readonly difference: LogDifference;
-  readonly version: Version;
+  readonly version: EntryVariant;
   readonly log: LogDocument;
 }
 
 function checkEntry(
   conflict: ConflictingEntry,
-  { view, commitment }: Known,
+  { view, commitment }: RuleContext,
   collector: Findings,
 ): void {
   const { difference, version, log } = conflict;
@@ -58,24 +64,24 @@ function checkEntry(
   const otherTerms = versions.filter((each) => each.term !== version.term);
   if (sameTerm.length > 0) {
     collector.add(log.file, kinds.matching, () => ({
-      range: rangeAt(log, index, commandRange),
+      range: entryRangeAt(log, index, commandRange),
       fact: `Entry ${index} of term ${version.term} has a different command on ${nodesOf(sameTerm, view)}, but a leader creates at most one entry at an index in its term and never changes it.`,
       explanation: `Look for two leaders in term ${version.term}, an edited log, or files from two different runs in this folder.`,
-      because: relatedTo(sameTerm, index, view),
+      because: relatedLocations(sameTerm, index, view),
     }));
   }
   if (otherTerms.length > 0) {
     collector.add(log.file, kinds.diverge, () => ({
-      range: rangeAt(log, index, wholeLine),
+      range: entryRangeAt(log, index, wholeLineRange),
       fact: `Entry ${index} has term ${version.term} here${alsoOn(conflict, view)}, but ${versionsText(otherTerms, view)}.`,
-      explanation: meaningOf(conflict, commitment),
-      because: relatedTo(otherTerms, index, view),
+      explanation: outcomeText(conflict, commitment),
+      because: relatedLocations(otherTerms, index, view),
     }));
   }
 }
 
 function checkReconvergence(
-  { index, term, logs, differAt }: Reunion,
+  { index, term, logs, differAt }: LogReconvergence,
   view: FolderView,
   collector: Findings,
 ): void {
@@ -83,19 +89,19 @@ function checkReconvergence(
     const other = logs[1 - at];
     if (other === undefined) continue;
     collector.add(log.file, kinds.matching, () => ({
-      range: rangeAt(log, index, termRange),
+      range: entryRangeAt(log, index, termRange),
       fact: `This log and the log of ${formatNodeOfFile(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}.`,
       explanation:
         "Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.",
       because: [
         {
           file: log.file,
-          range: rangeAt(log, differAt, wholeLine),
+          range: entryRangeAt(log, differAt, wholeLineRange),
           message: "The logs differ here.",
         },
         {
           file: other.file,
-          range: rangeAt(other, differAt, wholeLine),
+          range: entryRangeAt(other, differAt, wholeLineRange),
           message: `Entry ${differAt} on ${formatNodeOfFile(view, other)}.`,
         },
       ],
@@ -104,7 +110,10 @@ function checkReconvergence(
 }
 
 /** Tells what will happen to an entry that differs from the entries of other nodes. */
-function meaningOf({ difference, version, log }: ConflictingEntry, commitment: Commitment): string {
+function outcomeText(
+  { difference, version, log }: ConflictingEntry,
+  commitment: CommitAnalysis,
+): string {
   const { index, versions } = difference;
   const isCommitted = (each: LogDocument) => (commitment.known.get(each)?.index ?? 0) >= index;
   if (isCommitted(log)) {
@@ -122,11 +131,11 @@ function alsoOn({ version, log }: ConflictingEntry, view: FolderView): string {
   return others.length === 0 ? "" : ` and on ${namesOf(others, view)}`;
 }
 
-function versionsText(versions: readonly Version[], view: FolderView): string {
+function versionsText(versions: readonly EntryVariant[], view: FolderView): string {
   return listed(versions.map(({ term, logs }) => `term ${term} on ${namesOf(logs, view)}`));
 }
 
-function nodesOf(versions: readonly Version[], view: FolderView): string {
+function nodesOf(versions: readonly EntryVariant[], view: FolderView): string {
   return namesOf(
     versions.flatMap(({ logs }) => logs),
     view,
@@ -139,8 +148,8 @@ function namesOf(logs: readonly LogDocument[], view: FolderView): string {
 
 const relatedLimit = 9;
 
-function relatedTo(
-  versions: readonly Version[],
+function relatedLocations(
+  versions: readonly EntryVariant[],
   index: number,
   view: FolderView,
 ): readonly RelatedLocation[] {
@@ -149,7 +158,7 @@ function relatedTo(
     .slice(0, relatedLimit)
     .map(({ term, log }) => ({
       file: log.file,
-      range: rangeAt(log, index, wholeLine),
+      range: entryRangeAt(log, index, wholeLineRange),
       message: `Entry ${index} of term ${term} on ${formatNodeOfFile(view, log)}.`,
     }));
 }
@@ -157,12 +166,12 @@ function relatedTo(
 type RangeOfEntry = typeof commandRange;
 
 /** The location of the entry at an index, or of the part of it that `part` chooses. */
-export function rangeAt(
+export function entryRangeAt(
   log: LogDocument,
   index: number,
-  part: RangeOfEntry | typeof wholeLine,
+  part: RangeOfEntry | typeof wholeLineRange,
 ): TextRange {
   const line = index - log.shape.firstIndex;
   const entry = entryOf(log.shape, index);
-  return entry === undefined ? wholeLine(log, line) : part(log, line, entry);
+  return entry === undefined ? wholeLineRange(log, line) : part(log, line, entry);
 }

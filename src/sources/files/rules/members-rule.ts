@@ -1,7 +1,7 @@
 import type { MembersDocument } from "../documents/documents.ts";
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { FolderView } from "../documents/folder-view.ts";
-import { rangeIn } from "../documents/object-file.ts";
+import { rangeOfOffsets } from "../documents/json-object-file.ts";
 
 const unreadable: ProblemKind = { rule: "malformed-file", severity: "warning" };
 
@@ -15,7 +15,7 @@ export function checkMembersFile(view: FolderView, collector: Findings): void {
     return;
   const at = syntaxErrorOffset(members);
   if (at === undefined) return;
-  const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));
+  const range = rangeOfOffsets(members.text, at, Math.min(at + 1, members.text.length));
   collector.add(members.file, unreadable, () => ({
     range,
     fact: `This file is not valid JSON at line ${range.start.line + 1}.`,

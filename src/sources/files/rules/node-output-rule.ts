@@ -29,14 +29,14 @@ export function checkNodeOutput(view: FolderView, collector: Findings): void {
   checkElectionSafety(view, collector);
   checkFollowedLeaders(view, collector);
   for (const nodeOutput of view.nodeOutputs) {
-    if (isUnknown(nodeOutput)) reportUnknown(nodeOutput, collector);
+    if (isUnrecognisedOutput(nodeOutput)) reportUnknown(nodeOutput, collector);
     checkTerms(nodeOutput, collector);
     checkVotes(nodeOutput, view, collector);
   }
 }
 
 /** True if the file holds text, but Raft Lab can read none of its lines. */
-export function isUnknown({ text, lines }: NodeOutputDocument): boolean {
+export function isUnrecognisedOutput({ text, lines }: NodeOutputDocument): boolean {
   return (
     lines.lines.every(({ term, said }) => term === null && said.kind === "other") && /\S/.test(text)
   );
@@ -138,17 +138,17 @@ function checkTerms(nodeOutput: NodeOutputDocument, collector: Findings): void {
 /** §5.2: a node votes for at most one candidate in a term. */
 function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, collector: Findings): void {
   const votes = new TermVotes<Vote>();
-  const lastOf = new Map<number, Vote>();
+  const lastVoteByTerm = new Map<number, Vote>();
   for (const vote of nodeOutput.facts.votes) {
     const first = votes.otherVoteOf(nodeOutput.node, vote.term, vote.candidate, vote);
     if (first !== undefined) reportDoubleVote(nodeOutput, first, vote, collector);
-    lastOf.set(vote.term, vote);
+    lastVoteByTerm.set(vote.term, vote);
   }
   const address = view.addresses.get(nodeOutput.node);
   const saved = view.storages.find((storage) => addressOfFile(storage) === address);
   if (address === undefined || saved?.storage === undefined) return;
   const { term, votedFor } = saved.storage;
-  const vote = lastOf.get(term);
+  const vote = lastVoteByTerm.get(term);
   if (vote === undefined || votedFor === null) return;
   const candidate = vote.candidate === "itself" ? address : view.addresses.get(vote.candidate);
   if (candidate === undefined || candidate === votedFor) return;

@@ -4,7 +4,7 @@ import type { FolderView } from "../documents/folder-view.ts";
 import { readOutputLine } from "../node-output/output-line.ts";
 import { outputLineRange } from "./node-output-rule.ts";
 
-const foreign: ProblemKind = { rule: "unknown-lines", severity: "warning" };
+const unknownLine: ProblemKind = { rule: "unknown-lines", severity: "warning" };
 
 /**
  * Our nodes begin each line with a time, a term and a role. Reports the first of each series of other lines in their
@@ -30,7 +30,7 @@ export function checkOutputForm(
       isSkipping = said?.kind === "stopped" && lineText(output, line).includes("| stopped: ");
     } else if (!isSkipping && said?.kind === "other" && !mayBeCutOff(lineText(output, line))) {
       isSkipping = true;
-      collector.add(output.file, foreign, () => ({
+      collector.add(output.file, unknownLine, () => ({
         range: outputLineRange(output, line),
         fact: `Line ${line + 1} does not begin with a time, a term and a role, as the lines of ${output.node} do, so it was not checked.`,
         explanation: "Was this file changed?",

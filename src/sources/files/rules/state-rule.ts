@@ -1,7 +1,11 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { isReplay, explain, type StateOrigin } from "../documents/state-from-log.ts";
-import type { Commitment, Explanations } from "./commitment.ts";
+import {
+  findAppliedCountRange,
+  isStateDuringReplay,
+  type AppliedCountRange,
+} from "../documents/state-from-log.ts";
+import type { AppliedCountsByFile, CommitAnalysis } from "./commitment.ts";
 import type { LogDocument, StateDocument, StorageDocument } from "../documents/documents.ts";
 import {
   listed,
@@ -12,8 +16,13 @@ import {
   type TextRange,
 } from "../../text/index.ts";
 import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
-import { termRange, wholeLine } from "./log-lines-rule.ts";
-import { firstLineRange, positionAt, rangeIn, type ObjectFile } from "../documents/object-file.ts";
+import { termRange, wholeLineRange } from "./log-lines-rule.ts";
+import {
+  firstLineRange,
+  positionAt,
+  rangeOfOffsets,
+  type JsonObjectFile,
+} from "../documents/json-object-file.ts";
 
 const kinds = {
   empty: { rule: "empty-file", severity: "error" },
@@ -70,49 +79,49 @@ export function checkStorageFile(
     fact: `The term saved here is ${storage.term}, but this node's log has an entry of term ${lastTerm}.`,
     explanation:
       "A node must save a new term before it accepts entries from that term. Otherwise, after a restart, it could vote twice in the same term.",
-    because: [lineOf(log, lastTermLine, `The entry of term ${lastTerm}.`)],
+    because: [relatedLine(log, lastTermLine, `The entry of term ${lastTerm}.`)],
   }));
 }
 
-interface ExplainedBefore {
+interface PreviousAnalysis {
   readonly view: FolderView;
-  readonly explanations: Explanations;
+  readonly appliedCounts: AppliedCountsByFile;
 }
 
 /**
  * Finds how many entries of its node's log give each state. Skips a state if that log is missing or does not
  * begin with entry 1. If both files are unchanged since `before`, the earlier result is used again.
  */
-export function* explainStates(
+export function* computeAppliedCounts(
   view: FolderView,
-  before: ExplainedBefore | undefined,
-): Generator<void, Explanations> {
-  const explanations = new Map<string, StateOrigin | undefined>();
+  before: PreviousAnalysis | undefined,
+): Generator<void, AppliedCountsByFile> {
+  const appliedCounts = new Map<string, AppliedCountRange | undefined>();
   for (const state of view.states) {
     const { file, node, object } = state;
     const log = view.logOf.get(node);
     if (object.kind !== "object" || log === undefined || log.shape.firstIndex !== 1) continue;
     if (before?.view.stateOf.get(node) === state && before.view.logOf.get(node) === log) {
-      explanations.set(file, before.explanations.get(file));
+      appliedCounts.set(file, before.appliedCounts.get(file));
       continue;
     }
-    explanations.set(file, explain(object.members, log.shape.entries));
+    appliedCounts.set(file, findAppliedCountRange(object.members, log.shape.entries));
     yield;
   }
-  return explanations;
+  return appliedCounts;
 }
 
 /** What all files together show about the applied and committed entries. */
-interface Known {
-  readonly explanations: Explanations;
-  readonly commitment: Commitment;
+interface RuleContext {
+  readonly appliedCounts: AppliedCountsByFile;
+  readonly commitment: CommitAnalysis;
 }
 
 /** Reports what is wrong in a `.state_machine`, by itself and compared with the logs. */
 export function* checkStateMachineFile(
   document: StateDocument,
   view: FolderView,
-  { explanations, commitment }: Known,
+  { appliedCounts, commitment }: RuleContext,
   collector: Findings,
 ): Generator<void, void> {
   const { file, node, text, object } = document;
@@ -122,10 +131,10 @@ export function* checkStateMachineFile(
     return;
   }
   checkObject(document, 'It should contain {"NAME": VALUE, …}.', collector);
-  const isCheckable = explanations.has(file) && explanations.get(file) === undefined;
+  const isCheckable = appliedCounts.has(file) && appliedCounts.get(file) === undefined;
   if (object.kind !== "object" || log === undefined || !isCheckable || !log.shape.isWhole) return;
 
-  if (isReplay(object.members, log.shape.entries)) {
+  if (isStateDuringReplay(object.members, log.shape.entries)) {
     collector.add(file, kinds.replay, () => ({
       range: firstLineRange(text),
       fact: "Applying this node's log from the start never produces this state.",
@@ -137,12 +146,12 @@ export function* checkStateMachineFile(
   const related: RelatedLocation[] = [];
   for (const other of view.logs) {
     yield;
-    const explained =
+    const appliedRange =
       other === log || other.shape.firstIndex !== 1
         ? undefined
-        : explain(object.members, other.shape.entries);
-    if (explained === undefined) continue;
-    related.push(lineOf(other, explained.max - 1, explanation(other, explained, view)));
+        : findAppliedCountRange(object.members, other.shape.entries);
+    if (appliedRange === undefined) continue;
+    related.push(relatedLine(other, appliedRange.max - 1, explanation(other, appliedRange, view)));
   }
   const entries = counted(log.shape.entries.length, "entry", "entries");
   const others = otherLogsText(
@@ -166,7 +175,7 @@ function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
 function checkEmptyState(
   { file, node, text }: StateDocument,
   view: FolderView,
-  commitment: Commitment,
+  commitment: CommitAnalysis,
   collector: Findings,
 ): void {
   const log = view.logOf.get(node);
@@ -182,14 +191,14 @@ function checkEmptyState(
     range: firstLineRange(text),
     fact: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}.`,
     explanation: `${reason}The node rebuilds it from the log when it starts.`,
-    because: [lineOf(log, count - 1, "The last entry of the log.")],
+    because: [relatedLine(log, count - 1, "The last entry of the log.")],
   }));
 }
 
 interface ObjectDocument {
   readonly file: string;
   readonly text: string;
-  readonly object: ObjectFile;
+  readonly object: JsonObjectFile;
 }
 
 function checkObject(
@@ -224,7 +233,7 @@ function checkObject(
       }));
       return;
     case "cut":
-      malformed(
+      reportMalformed(
         file,
         rangeAtEnd(text),
         "This file is incomplete: the node was stopped while writing it, or is still writing.",
@@ -233,23 +242,29 @@ function checkObject(
       );
       return;
     case "bad":
-      malformed(
+      reportMalformed(
         file,
-        rangeIn(text, object.at, object.at + 1),
+        rangeOfOffsets(text, object.at, object.at + 1),
         "This file is not valid JSON at this point.",
         form,
         collector,
       );
       return;
     case "notAnObject":
-      malformed(file, firstLineRange(text), "This file is not a JSON object.", form, collector);
+      reportMalformed(
+        file,
+        firstLineRange(text),
+        "This file is not a JSON object.",
+        form,
+        collector,
+      );
       return;
     default:
       unreachable(object);
   }
 }
 
-function malformed(
+function reportMalformed(
   file: string,
   range: TextRange,
   fact: string,
@@ -264,7 +279,7 @@ function rangeAtEnd(text: string): TextRange {
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function explanation(log: LogDocument, { min, max }: StateOrigin, view: FolderView): string {
+function explanation(log: LogDocument, { min, max }: AppliedCountRange, view: FolderView): string {
   const node = formatNodeOfFile(view, log);
   const last = log.shape.firstIndex + max - 1;
   return min === max
@@ -272,9 +287,9 @@ function explanation(log: LogDocument, { min, max }: StateOrigin, view: FolderVi
     : `Applying the log of ${node} up to any entry from ${min} to ${last} produces this state.`;
 }
 
-function lineOf(log: LogDocument, line: number, message: string): RelatedLocation {
+function relatedLine(log: LogDocument, line: number, message: string): RelatedLocation {
   const entry = log.shape.entries[line];
   const at = Math.max(0, line);
-  const range = entry === undefined ? wholeLine(log, at) : termRange(log, at, entry);
+  const range = entry === undefined ? wholeLineRange(log, at) : termRange(log, at, entry);
   return { file: log.file, range, message };
 }

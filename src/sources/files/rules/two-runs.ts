@@ -1,7 +1,7 @@
 import { citeRule } from "../../../rules/index.ts";
 import { explainedFact, type Problem } from "../../text/index.ts";
 import type { Document } from "../documents/documents.ts";
-import { viewOf, type FolderView } from "../documents/folder-view.ts";
+import { createFolderView, type FolderView } from "../documents/folder-view.ts";
 
 const hosts = ["127.0.0.1", "localhost"];
 
@@ -16,10 +16,10 @@ export interface TwoRuns<Run> {
  * Two nodes cannot listen on one port. So files named `localhost_8000` and `127.0.0.1_8000` are from two runs, and
  * must not be compared. Undefined if no port has both names.
  */
-export function twoRunsIn(
+export function splitIntoTwoRuns(
   documents: readonly Document[],
 ): TwoRuns<readonly Document[]> | undefined {
-  const view = viewOf(documents);
+  const view = createFolderView(documents);
   const [main, other] = hosts
     .map((host) => filesOfHost(host, view))
     .toSorted((a, b) => b.members - a.members || b.logs - a.logs || b.entries - a.entries);
@@ -47,7 +47,7 @@ export function twoRunsIn(
 }
 
 /** The problems of both runs, and the note that they are two. */
-export function problemsOfBoth({
+export function mergeProblemsOfTwoRuns({
   main,
   other,
   note,

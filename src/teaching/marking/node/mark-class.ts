@@ -3,7 +3,7 @@ import { basename, dirname, resolve } from "node:path";
 import type { ThreadSpec } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { LineForm } from "../../../sources/logs/index.ts";
-import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
+import { findLinesFile, findProjectLinesFile } from "../../../sources/files/node/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
 import { commonRunNotes, likenessesIn, type Traits } from "../likeness.ts";
@@ -133,8 +133,8 @@ async function teacherLines(
   folder: string,
   taskFolder: string | undefined,
 ): Promise<{ readonly forms: readonly LineForm[]; readonly problems: readonly string[] }> {
-  const ofTask = taskFolder === undefined ? null : await findLines(taskFolder, taskFolder);
-  const ofClass = await taughtLines(folder);
+  const ofTask = taskFolder === undefined ? null : await findLinesFile(taskFolder, taskFolder);
+  const ofClass = await findProjectLinesFile(folder);
   const found = [ofTask, ofClass?.path === ofTask?.path ? null : ofClass].flatMap(
     (each) => each ?? [],
   );

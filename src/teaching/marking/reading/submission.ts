@@ -8,7 +8,7 @@ import {
   type LineForm,
 } from "../../../sources/logs/index.ts";
 import {
-  isOfLab,
+  isLabFileName,
   linesFileName,
   mayHoldLogs,
   readLineForms,
@@ -255,7 +255,7 @@ async function textsOf(
         const bytes = await (isGzippedLog(name)
           ? unpackedLog(file, budget, problems)
           : file.read());
-        if (!isOfLab(name) && !(await mayHoldLogs(name, bytes))) continue;
+        if (!isLabFileName(name) && !(await mayHoldLogs(name, bytes))) continue;
         budget.takeLines(file.path, bytes);
         known.set(file, textOfBytes(bytes));
       }
@@ -272,7 +272,7 @@ async function textsOf(
 function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): LabFolder | null {
   const lab = new LabFolder();
   lab.forms = forms;
-  for (const [name, text] of texts) lab.set(name, text, isOfLab(name) ? undefined : "labLog");
+  for (const [name, text] of texts) lab.set(name, text, isLabFileName(name) ? undefined : "labLog");
   for (const log of lab.view().labLogs) if (!isLogOfRaft(log)) lab.delete(log.file);
   return lab.checked.length > 0 ? lab : null;
 }

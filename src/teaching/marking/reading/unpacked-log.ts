@@ -1,4 +1,4 @@
-import { damageOf, gunzipped, fileNoticeText } from "../../../sources/files/node/index.ts";
+import { fileNoticeText, gunzipped, readErrorNotice } from "../../../sources/files/node/index.ts";
 import {
   limits,
   UnreadableSubmission,
@@ -35,7 +35,7 @@ export async function unpackedLog(
     return Buffer.concat(pieces);
   } catch (error) {
     if (error instanceof UnreadableSubmission) throw error;
-    problems.push(`${file.path}: ${fileNoticeText(damageOf(error))}`);
+    problems.push(`${file.path}: ${fileNoticeText(readErrorNotice(error))}`);
     const text = Buffer.concat(pieces);
     return text.subarray(0, text.lastIndexOf("\n") + 1);
   }

@@ -4,15 +4,15 @@ import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { pathExists, runFoldersIn, retryRead } from "../../../platform/node/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
+  fileNoticeText,
   findInFolder,
   folderWithFiles,
   labFilesIn,
   linesFileName,
-  fileNoticeText,
-  readAtOneMoment,
-  readLabFile,
   oneLine,
-  startOf,
+  readFilesConsistently,
+  readFileStart,
+  readLabFile,
   type FoundFiles,
 } from "../../../sources/files/node/index.ts";
 import {
@@ -166,7 +166,7 @@ async function folderOfRun(path: string, opened: OpenedRun): Promise<string | un
   if (opened.kind !== "run" || opened.about?.run?.kind !== "ownNodes") return undefined;
   const projects = [dirname(path), join(path, "../../.."), "."];
   for (const folder of (await Promise.all(projects.map(runFoldersIn))).flat()) {
-    const start = await startOf(join(folder, embeddedRunName)).catch(() => null);
+    const start = await readFileStart(join(folder, embeddedRunName)).catch(() => null);
     if (start && textOfBytes(start).includes(`"date":${opened.about.date},`)) return folder;
   }
   return undefined;
@@ -287,7 +287,8 @@ async function readFolder(named: string, options: ReadSourceOptions): Promise<Re
   if (lab.checked.length > 0) {
     const clusterHistory = await listClusterHistoryFiles(path);
     const run = join(path, embeddedRunName);
-    const hasRun = clusterHistory.length === 0 && (await startOf(run).catch(() => null)) !== null;
+    const hasRun =
+      clusterHistory.length === 0 && (await readFileStart(run).catch(() => null)) !== null;
     const opened = hasRun ? await openRun(run, options) : undefined;
     if (opened?.kind === "run" && opened.about?.run?.kind === "ownNodes") {
       const ofTasks = await sourceOfTasks(path, run, options, remarks);
@@ -330,7 +331,7 @@ function remarksOn({ lines, notices, skipped }: FoundFiles): readonly string[] {
 async function filesIn(folder: string): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   const { names } = await labFilesIn(folder);
-  await readAtOneMoment(folder, names, files, async () => {
+  await readFilesConsistently(folder, names, files, async () => {
     for (const name of names) {
       const found = await readLabFile(join(folder, name));
       if (found.kind === "text") files.set(name, found.text);

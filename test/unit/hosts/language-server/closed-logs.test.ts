@@ -17,7 +17,7 @@ import { gzipSync } from "node:zlib";
 import type { Location } from "vscode-languageserver";
 import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/check/check-folder.ts";
-import type { FolderChecked } from "../../../../src/sources/files/index.ts";
+import type { CheckFolderResponse } from "../../../../src/sources/files/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { folderFor } from "../../sources/live/folders.ts";
 import type { LabTiming } from "../../../../src/hosts/language-server/watched-lab.ts";
@@ -252,7 +252,7 @@ test("a folder that is checked by command shows the problems of all logs", async
   });
   const { connection } = folder.editor;
   const asked = { folder: uriOf(folder.path) };
-  const checked = await connection.sendRequest<FolderChecked>("raftLab/checkFolder", asked);
+  const checked = await connection.sendRequest<CheckFolderResponse>("raftLab/checkFolder", asked);
   const { read, ...counts } = checked;
   assert.deepEqual(counts, { files: 3, errors: 2, warnings: 0, skipped: ["notes.txt"] });
   assert.deepEqual(read, (await checkFolder(folder.path)).read);
@@ -267,7 +267,7 @@ test("a checked folder with a folder for each node is one cluster, also while a 
     await folder.write(`node${node}/output`, leads(node));
   }
   const asked = { folder: uriOf(folder.path) };
-  const checked = await folder.editor.connection.sendRequest<FolderChecked>(
+  const checked = await folder.editor.connection.sendRequest<CheckFolderResponse>(
     "raftLab/checkFolder",
     asked,
   );
@@ -285,7 +285,7 @@ test("a checked folder names the same skipped files as raft-lab check", async (t
   const files = { "n1.log": leads(1), res2: "zq leader zq\nzq vote zq\n", todo: "Buy milk.\n" };
   const folder = await Folder.with(t, files);
   await writeFile(folder.pathOf("n3.log.gz"), gzipSync(leads(3)).subarray(0, 12));
-  const { skipped } = await folder.editor.connection.sendRequest<FolderChecked>(
+  const { skipped } = await folder.editor.connection.sendRequest<CheckFolderResponse>(
     "raftLab/checkFolder",
     { folder: uriOf(folder.path) },
   );
@@ -352,7 +352,7 @@ for (const name of checkedFolders) {
     const { files, findings } = await checkFolder(path);
     const editor = await TestEditor.open(t);
     const asked = { folder: uriOf(path) };
-    const checked = await editor.connection.sendRequest<FolderChecked>(
+    const checked = await editor.connection.sendRequest<CheckFolderResponse>(
       "raftLab/checkFolder",
       asked,
     );

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
-import type { FolderChecked } from "../../../../src/sources/files/index.ts";
+import type { CheckFolderResponse } from "../../../../src/sources/files/index.ts";
 import type { LabTiming } from "../../../../src/hosts/language-server/watched-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { log, TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
@@ -228,7 +228,7 @@ test("a folder is checked on demand and followed from then on", async (t) => {
   await mkdir(folder);
   await writeFile(join(folder, "127.0.0.1_1.log"), log("2:x=1 1:x=2"));
   const asked = { folder: uriOf(folder) };
-  const checked = await lab.editor.connection.sendRequest<FolderChecked>(
+  const checked = await lab.editor.connection.sendRequest<CheckFolderResponse>(
     "raftLab/checkFolder",
     asked,
   );

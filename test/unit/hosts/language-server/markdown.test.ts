@@ -6,7 +6,7 @@ import {
   renderHoverMarkdown,
   renderHoverPlainText,
 } from "../../../../src/hosts/language-server/markdown.ts";
-import { messageOf, oneLine } from "../../../../src/sources/files/node/texts.ts";
+import { formatProblemMessage, oneLine } from "../../../../src/sources/files/node/message-text.ts";
 import { codePoint } from "../../../support/code-point.ts";
 
 /** Texts that have a special meaning in Markdown, in HTML or in VS Code's own notation. */
@@ -75,9 +75,9 @@ test("what cannot be seen is written out", () => {
 });
 
 test("a problem tells its section", () => {
-  assert.equal(messageOf({ text: "So.", section: "§5.3" }), "So. (Raft §5.3)");
-  assert.equal(messageOf({ text: "So.", section: "Figure 8" }), "So. (Raft, Figure 8)");
-  assert.equal(messageOf({ text: "So.", section: "" }), "So.");
+  assert.equal(formatProblemMessage({ text: "So.", section: "§5.3" }), "So. (Raft §5.3)");
+  assert.equal(formatProblemMessage({ text: "So.", section: "Figure 8" }), "So. (Raft, Figure 8)");
+  assert.equal(formatProblemMessage({ text: "So.", section: "" }), "So.");
 });
 
 test("without Markdown it is the text", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { test } from "node:test";
-import { findInFolder, otherLogsIn } from "../../../../src/sources/files/node/index.ts";
+import { findInFolder, listOtherProgramLogs } from "../../../../src/sources/files/node/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/text/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
@@ -31,7 +31,7 @@ for (const mark of marks) {
       progress: await checkLabProgress({ workspace: null, folder, run: none, report: none }),
       report: (await lab.report()).text,
       checked: (await findInFolder(folder)).toLab().checked,
-      otherLogs: await otherLogsIn(folder),
+      otherLogs: await listOtherProgramLogs(folder),
     });
     const before = await results();
     await writeFile(join(folder, "127.0.0.1_8001.wal"), "");

@@ -11,7 +11,7 @@ import { longTest } from "../../../support/long-test.ts";
 const maxTimes = 15;
 
 /**
- * The least cost that counts, in milliseconds of processor time. The clock is too coarse for less.
+ * The least cost that counts, in milliseconds of CPU time. The clock is too coarse for less.
  */
 const minCostMillis = 20;
 

@@ -59,7 +59,7 @@ export function problemLabelsOfFolder(folder: LabFolder): readonly string[] {
   );
 }
 
-export function only(folder: LabFolder, file: string, code: string): Problem {
+export function onlyProblem(folder: LabFolder, file: string, code: string): Problem {
   const found = folder.problems(file).filter((problem) => problem.code === code);
   const [problem] = found;
   if (problem === undefined || found.length > 1) {
@@ -81,7 +81,7 @@ export function nodeOutput(...lines: readonly string[]): string {
 }
 
 /** The words that a reader sees when the pointer is over a line, which is counted from 1. */
-export function hovered(folder: LabFolder, file: string, line: number, character = 9): string {
+export function hoverText(folder: LabFolder, file: string, line: number, character = 9): string {
   const hover = folder.hover(file, { line: line - 1, character });
   if (hover === null) return "nothing";
   const words = (part: HoverPart) => (part.kind === "section" ? `[${part.section}]` : part.text);

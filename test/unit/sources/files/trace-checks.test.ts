@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { visibleNamesIn } from "../../../support/visible-names.ts";
 import type { RuleVerdict } from "../../../../src/rules/checks/index.ts";
 import { runSeed } from "../../../../tools/fuzz/index.ts";
-import { checksOn, LabFolder } from "../../../../src/sources/files/index.ts";
+import { LabFolder, runTraceChecksOnFiles } from "../../../../src/sources/files/index.ts";
 import type { Rule } from "../../../../src/raft/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -15,14 +15,14 @@ import { lab, log, one, two } from "./lab.ts";
 
 /** The results of the checks for these files, grouped by their kind. */
 function reported(folder: LabFolder): Readonly<Record<RuleVerdict["kind"], readonly string[]>> {
-  const all = checksOn(folder);
+  const all = runTraceChecksOnFiles(folder);
   const of = (kind: RuleVerdict["kind"]) =>
     all.filter(({ verdict }) => verdict.kind === kind).map(({ id }) => id);
   return { holds: of("holds"), broken: of("broken"), notJudged: of("notJudged") };
 }
 
 function verdictOf(folder: LabFolder, check: string): RuleVerdict | undefined {
-  return checksOn(folder).find(({ id }) => id === check)?.verdict;
+  return runTraceChecksOnFiles(folder).find(({ id }) => id === check)?.verdict;
 }
 
 function folderOf(files: Files): LabFolder {

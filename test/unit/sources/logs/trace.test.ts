@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../../src/cluster/index.ts";
-import { LabFolder, runIn } from "../../../../src/sources/files/index.ts";
+import { buildLoggedRun, LabFolder } from "../../../../src/sources/files/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 import { formsOfPlayedWins } from "./operations.ts";
 
@@ -23,7 +23,7 @@ function runOf(...lines: readonly string[]) {
   const folder = new LabFolder();
   folder.forms = formsOfPlayedWins;
   folder.set("output.log", `${lines.join("\n")}\n`, "labLog");
-  const steps = runIn(folder);
+  const steps = buildLoggedRun(folder);
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -165,5 +165,5 @@ test("a node that is called by its file is not drawn again by its address", () =
     `${raft}heartbeat timeout reached, starting election: last-leader=h1:8300\n`,
     "labLog",
   );
-  assert.deepEqual(Object.keys(rolesAfter(resultOf(runIn(folder)).events)), ["n1", "n2"]);
+  assert.deepEqual(Object.keys(rolesAfter(resultOf(buildLoggedRun(folder)).events)), ["n1", "n2"]);
 });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
-import { findLines } from "../../../../src/sources/files/node/index.ts";
+import { findLinesFile } from "../../../../src/sources/files/node/index.ts";
 import { loadSetup } from "../../../../src/sources/own-nodes/setup/index.ts";
 import { findCorrections } from "../../../../src/sources/translation/index.ts";
 import { readAnswersAt } from "../../../../src/teaching/answers/node/read-answers-at.ts";
@@ -26,7 +26,7 @@ const kinds: readonly (readonly [string, string, (folder: string) => Promise<unk
   [
     "raft-lines.json",
     `"lines": [{ "line": "{node} won ${word} in {term}", "says": "leads" }]`,
-    async (folder) => ({ ...(await findLines(folder, folder)), text: "" }),
+    async (folder) => ({ ...(await findLinesFile(folder, folder)), text: "" }),
   ],
   [
     "raft-practice.json",

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { causesIn, LabFolder } from "../../../../src/sources/files/index.ts";
+import { findRootCauses, LabFolder } from "../../../../src/sources/files/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { folderWith } from "../../../marking/class-with.ts";
 
@@ -21,7 +21,7 @@ function labOf(files: Record<string, string>): LabFolder {
 }
 
 function causesOf(files: Record<string, string>): readonly string[] {
-  return causesIn(labOf(files)).map(({ at, rule }) => `${at.file} ${rule}`);
+  return findRootCauses(labOf(files)).map(({ at, rule }) => `${at.file} ${rule}`);
 }
 
 const twoRuns = { ...logsOf("127.0.0.1", 1, 1), ...logsOf("localhost", 2, 2) };

@@ -13,13 +13,13 @@ import {
 import type { Lab } from "../../../../commands/index.ts";
 import {
   checkFolderRequest,
-  firstLookAt,
+  extractFirstLookText,
   firstLookRequest,
   highlightsChangedNotification,
   highlightsRequest,
   type CheckFolderParameters,
-  type FirstLook,
-  type FolderChecked,
+  type CheckFolderResponse,
+  type FirstLookParameters,
   type Highlights,
   type HighlightsParameters,
 } from "../../../../sources/files/index.ts";
@@ -29,7 +29,7 @@ import { syncOpenLogsWithDisk } from "./sync-with-disk.ts";
 
 /** A running language server. */
 export interface LanguageServer {
-  checkFolder(uri: string): Promise<FolderChecked>;
+  checkFolder(uri: string): Promise<CheckFolderResponse>;
   /** Ends the server within `millis`. */
   stop(millis: number): Promise<void>;
 }
@@ -97,7 +97,7 @@ export async function startLanguageServer({
   await client.start();
   return {
     checkFolder: (folder) =>
-      client.sendRequest<FolderChecked>(checkFolderRequest, {
+      client.sendRequest<CheckFolderResponse>(checkFolderRequest, {
         folder,
       } satisfies CheckFolderParameters),
     stop(millis) {
@@ -112,16 +112,16 @@ export async function startLanguageServer({
  * The part of a long log that the server checks first; null if it gets the whole log at once. VS Code needs
  * about a second to hand over 50 MB, and the user would see nothing until then.
  */
-function firstLook(document: TextDocument): FirstLook | null {
+function firstLook(document: TextDocument): FirstLookParameters | null {
   const { languageId, lineCount, uri } = document;
   if (languageId !== "raft-output") return null;
   const textOf = (from: number, to: number) => document.getText(new Range(from, 0, to, 0));
-  const text = firstLookAt({ lineCount, textOf });
+  const text = extractFirstLookText({ lineCount, textOf });
   return text === null ? null : { uri: uri.toString(), languageId, text };
 }
 
 /** Resolves when the server has checked the first look, but after a second at the latest. */
-async function requestFirstLook(client: LanguageClient, look: FirstLook): Promise<void> {
+async function requestFirstLook(client: LanguageClient, look: FirstLookParameters): Promise<void> {
   const timeout = new Promise<void>((resolve) => setTimeout(resolve, 1_000));
   await Promise.race([client.sendRequest(firstLookRequest, look).catch(() => {}), timeout]);
 }

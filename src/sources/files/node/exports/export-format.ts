@@ -2,13 +2,13 @@ import { clockAt, timeInLine } from "../../../logs/index.ts";
 import { beginsAsLog, formatDetectionBytes } from "../../../text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";
 import type { FileNotice } from "../notice.ts";
-import { hasFields, type ExportRow, type ReadRows } from "./export-row.ts";
+import { hasFields, type ExportRow, type RowsReader } from "./export-row.ts";
 import {
   isKnownField,
   isTextField,
   isTimeField,
   nodeLabels,
-  plainFieldName,
+  normalizeExportFieldName,
 } from "./field-names.ts";
 import { readJsonRows } from "./json-rows.ts";
 import { lineRowsReaderFor } from "./line-rows.ts";
@@ -22,7 +22,7 @@ export type ExportFormat =
 
 export interface RowsFormat {
   readonly kind: "rows";
-  readonly read: ReadRows;
+  readonly read: RowsReader;
   /** True if the number of lines says nothing about the number of rows, as in a JSON list. */
   readonly hasFreeLayout?: boolean;
 }
@@ -62,7 +62,7 @@ export async function mayHoldLogs(name: string, start: Uint8Array): Promise<bool
 
 async function formatOfJson(sample: string, titleLines: number): Promise<ExportFormat | null> {
   const rows: ExportRow[] = [];
-  const read: ReadRows = (pieces, take, onResponse) =>
+  const read: RowsReader = (pieces, take, onResponse) =>
     readJsonRows(titleLines, pieces, take, onResponse);
   const end = await read([sample], (row) => rows.push(row));
   const isOneLongRow = rows.length === 0 && end?.kind === "export" && end.why === "tornRow";
@@ -77,7 +77,7 @@ async function formatOfTable(name: string, lines: readonly string[]): Promise<Ex
   const isNamedAsTable = /\.[ct]sv(?:\.gz)?$/i.test(name);
   let unknown: ExportFormat | null = null;
   for (const layout of possibleLayouts(lines, isNamedAsTable)) {
-    const read: ReadRows = (pieces, take) => readTableRows(layout, pieces, take);
+    const read: RowsReader = (pieces, take) => readTableRows(layout, pieces, take);
     const rows: ExportRow[] = [];
     const end = await read([lines.join("\n")], (row) => rows.push(row));
     if (end?.kind === "unfitRows" && end.count > rows.length) continue;
@@ -136,7 +136,7 @@ function areOfStore(rows: readonly ExportRow[]): boolean {
 function isOfStoreWithoutText({ fields }: ExportRow): boolean {
   if (holdsWholeLine(fields)) return false;
   const names = Object.keys(fields);
-  const hasStoreField = names.some((name) => storeFields.includes(plainFieldName(name)));
+  const hasStoreField = names.some((name) => storeFields.includes(normalizeExportFieldName(name)));
   const hasOnlyKnownFields = names.every(isKnownField);
   return names.some(isTimeField)
     ? hasStoreField || hasOnlyKnownFields
@@ -152,7 +152,7 @@ const storeFields = ["logstream", "loggroup", "ingestiontime", "tsns"];
 function isOfStore({ fields, isAlone = false }: ExportRow): boolean {
   const content = rowContentOf(fields);
   if (content === null) return false;
-  const names = Object.keys(fields).map(plainFieldName);
+  const names = Object.keys(fields).map(normalizeExportFieldName);
   const hasTime = names.some(isTimeField);
   const isOfDocker = names.includes("log") && Object.keys(content.labels).length === 0;
   if (isAlone && (!hasTime || isOfDocker)) return false;

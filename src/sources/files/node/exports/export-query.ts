@@ -1,6 +1,6 @@
 import type { FileNotice } from "../notice.ts";
 import { hasFields, type RowFields } from "./export-row.ts";
-import { nodeLabels, plainFieldName } from "./field-names.ts";
+import { nodeLabels, normalizeExportFieldName } from "./field-names.ts";
 
 /** Collects what an export says about the query that made it, to find out whether rows are missing. */
 export class ExportQuery {
@@ -77,5 +77,5 @@ function hasInsightsFilter(title: string): boolean {
   return [...filters]
     .flatMap(([, filter = ""]) => filter.split(/\s(?:and|or)\s/i))
     .map((condition) => /[\w.@]{1,80}/.exec(condition)?.[0] ?? "")
-    .some((field) => !nodeLabels.includes(plainFieldName(field)));
+    .some((field) => !nodeLabels.includes(normalizeExportFieldName(field)));
 }

@@ -3,11 +3,11 @@ import type { Millis } from "../../../../raft/index.ts";
 import { timeInLine } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import { joinedNotices, type FileNotice } from "../notice.ts";
-import { Slices } from "../slices.ts";
+import { EventLoopYielder } from "../event-loop-yielder.ts";
 import type { ExportRow, RowFields } from "./export-row.ts";
 import { isKnownField, isTextField, isTimeField } from "./field-names.ts";
 import { rowContentOf, rowLabelsOf, unknownLabelsOf, type RowLabels } from "./row-content.ts";
-import { streamWriters } from "./stream-writers.ts";
+import { nodeNamesOfStreams } from "./stream-node-names.ts";
 
 /** The lines that one node has printed, the oldest first. */
 export interface ExportedLog {
@@ -126,14 +126,14 @@ export class ExportRowBuffer {
   /** The log of each node, in the order of their names. */
   async *logs(): AsyncGenerator<ExportedLog> {
     this.#inheritLabels();
-    const slices = new Slices();
+    const slices = new EventLoopYielder();
     const used = new Set<RowLabels>();
     for (const [at, { stream }] of this.#rows.entries()) {
       used.add(stream);
       if (at % rowsInStep === 0) await slices.rest();
     }
     const streams = [...used];
-    const names = streamWriters(streams);
+    const names = nodeNamesOfStreams(streams);
     const unknownLabels = unknownLabelsOf({ ...this.#first?.stream, ...this.#first?.fields });
     const writers = new Map(streams.map((stream, at) => [stream, names[at]]));
     const byWriter = new Map<string | null, Row[]>();

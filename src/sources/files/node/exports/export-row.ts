@@ -20,7 +20,7 @@ export type TextChunks = AsyncIterable<string> | readonly string[];
  * Parses an export while it is read, and gives each row to `take`. `onResponse` gets the objects around the rows of
  * JSON. The notice says which rows were not read.
  */
-export type ReadRows = (
+export type RowsReader = (
   pieces: TextChunks,
   take: (row: ExportRow) => void,
   onResponse?: (response: RowFields) => void,

@@ -3,7 +3,7 @@ import type { FileNotice } from "../notice.ts";
 import type { RowsFormat } from "./export-format.ts";
 
 /** Counts the bytes and lines of an export. That is many times faster than parsing it. */
-export class ExportSize {
+export class ExportSizeCounter {
   readonly #maxLines: number;
   #bytes = 0;
   #lines = 0;

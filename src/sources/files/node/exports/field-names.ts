@@ -42,7 +42,7 @@ const maxPlainNames = 1_000;
 const maxNameLength = 200;
 
 /** One form for all spellings of a name: `pod` for `Pod Name`, `k8s_pod_name` and `kubernetes.pod_name`. */
-export function plainFieldName(name: string): string {
+export function normalizeExportFieldName(name: string): string {
   if (name.length > maxNameLength) return "";
   const known = plainNames.get(name);
   if (known !== undefined) return known;
@@ -65,15 +65,15 @@ export function isTextField(name: unknown): boolean {
   return (
     typeof name === "string" &&
     name.length <= maxTextFieldLength &&
-    textFields.includes(plainFieldName(name))
+    textFields.includes(normalizeExportFieldName(name))
   );
 }
 
 export function isKnownField(name: string): boolean {
-  const plain = plainFieldName(name);
+  const plain = normalizeExportFieldName(name);
   return [textFields, timeFields, nodeLabels, labelGroups].some((names) => names.includes(plain));
 }
 
 export function isTimeField(name: string): boolean {
-  return timeFields.includes(plainFieldName(name));
+  return timeFields.includes(normalizeExportFieldName(name));
 }

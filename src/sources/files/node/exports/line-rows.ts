@@ -1,10 +1,10 @@
 import { withoutColours } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
-import type { ExportRow, ReadRows, TextChunks } from "./export-row.ts";
+import type { ExportRow, RowsReader, TextChunks } from "./export-row.ts";
 
 /** Finds the reader for a tool that prints its time and labels in front of each line; null for other lines. */
-export function lineRowsReaderFor(name: string, lines: readonly string[]): ReadRows | null {
+export function lineRowsReaderFor(name: string, lines: readonly string[]): RowsReader | null {
   const all = lines.map(withoutColours).filter((line) => !besideRows.test(line));
   // Each row begins with its time. Its text may go on for many lines, as a stack trace does.
   const rows = /^\d/.test(all[0] ?? "") ? all.filter((line) => /^\d/.test(line)) : all;

@@ -5,7 +5,7 @@ import {
   isKnownField,
   labelGroups,
   nodeLabels,
-  plainFieldName,
+  normalizeExportFieldName,
   textFields,
   timeFields,
 } from "./field-names.ts";
@@ -25,7 +25,7 @@ export interface RowContent {
 /** Finds the text, the time and the labels by the names of the fields. Null if the row has no text. */
 export function rowContentOf(fields: RowFields): RowContent | null {
   const byName = new Map<string, unknown>();
-  for (const name of Object.keys(fields)) byName.set(plainFieldName(name), fields[name]);
+  for (const name of Object.keys(fields)) byName.set(normalizeExportFieldName(name), fields[name]);
   const messages = textFields
     .map((name) => messageIn(byName.get(name)))
     .filter((each) => each !== "");
@@ -72,7 +72,7 @@ function timeOf(byName: ReadonlyMap<string, unknown>, text: string): Millis | nu
 export function rowLabelsOf(fields: RowFields): RowLabels {
   const labels = ownLabelsOf(fields);
   for (const name of Object.keys(fields)) {
-    if (labelGroups.includes(plainFieldName(name)))
+    if (labelGroups.includes(normalizeExportFieldName(name)))
       Object.assign(labels, ownLabelsOf(groupIn(fields[name])));
   }
   return labels;
@@ -81,7 +81,7 @@ export function rowLabelsOf(fields: RowFields): RowLabels {
 /** The names of the other fields and labels. The user may know that one of them names the node. */
 export function unknownLabelsOf(fields: RowFields): readonly string[] {
   const groups = Object.keys(fields)
-    .filter((name) => labelGroups.includes(plainFieldName(name)))
+    .filter((name) => labelGroups.includes(normalizeExportFieldName(name)))
     .map((name) => groupIn(fields[name]));
   return [...groups, fields].flatMap((each) =>
     Object.keys(each).filter((name) => !isKnownField(name) && scalarIn(each[name]) !== ""),
@@ -94,7 +94,7 @@ const maxLabelLength = 512;
 function ownLabelsOf(fields: RowFields): Record<string, string> {
   const labels: Record<string, string> = {};
   for (const name of Object.keys(fields)) {
-    const label = plainFieldName(name);
+    const label = normalizeExportFieldName(name);
     const value = nodeLabels.includes(label) ? scalarIn(fields[name]) : "";
     if (value !== "") labels[label] = value.slice(0, maxLabelLength);
   }

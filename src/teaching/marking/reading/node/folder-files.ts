@@ -3,7 +3,7 @@ import { lstat, open, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { retryRead } from "../../../../platform/node/index.ts";
 import { errorName } from "../../../../cluster/index.ts";
-import { startOf } from "../../../../sources/files/node/index.ts";
+import { readFileStart } from "../../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../../sources/text/index.ts";
 import type { Upload } from "../../marked.ts";
 import {
@@ -54,7 +54,7 @@ export async function uploadedFiles(
           bytes: found.size,
           onDisk,
           read: () => readFrom(onDisk, shown, budget),
-          readStart: () => startOf(onDisk),
+          readStart: () => readFileStart(onDisk),
         });
       } else if (!found.isDirectory()) problems.push(`${shown} is not a regular file.`);
       else if (depth > limits.depth) {

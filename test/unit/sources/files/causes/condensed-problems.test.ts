@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { changedOrBroken, undecided } from "../../../../../src/sources/files/causes/cause.ts";
+import {
+  editedOrFaultyHint,
+  unknownEditHint,
+} from "../../../../../src/sources/files/causes/cause.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { hasTwoWitnesses, randomLineChange } from "../../../../logs/change-line.ts";
 import { correctFoldersIn, isAtChange, problemsOf } from "../../../../logs/check-change.ts";
@@ -15,7 +18,7 @@ function problemsIn(files: Texts) {
 /** Each problem as `FILE:LINE TEXT`, with the two usual endings shortened. */
 function shown(files: Texts): readonly string[] {
   return problemsIn(files).map(({ at, text }) => {
-    const short = text.replace(changedOrBroken, "HERE").replace(undecided, "UNDECIDED");
+    const short = text.replace(editedOrFaultyHint, "HERE").replace(unknownEditHint, "UNDECIDED");
     return `${at.file.replace("127.0.0.1_", "")}:${at.range.start.line + 1} ${short}`;
   });
 }

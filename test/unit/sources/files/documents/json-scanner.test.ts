@@ -2,12 +2,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import { reformat } from "../../../../../src/cluster/index.ts";
-import { JsonScanner, type Scan } from "../../../../../src/sources/files/documents/json-scanner.ts";
+import {
+  JsonScanner,
+  type JsonScanResult,
+} from "../../../../../src/sources/files/documents/json-scanner.ts";
 import { codePoint } from "../../../../support/code-point.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
-function scan(text: string): Scan {
+function scan(text: string): JsonScanResult {
   return new JsonScanner(() => {}).scan(text, 0, text.length);
 }
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { firstLookAt } from "../../../../../src/sources/files/index.ts";
+import { extractFirstLookText } from "../../../../../src/sources/files/index.ts";
 
 /** The lines that the first look takes from a log; null if the whole log is handed over at once. */
 function lookAt(lines: readonly string[]): readonly string[] | null {
@@ -9,7 +9,9 @@ function lookAt(lines: readonly string[]): readonly string[] | null {
       .slice(from, to)
       .map((line) => `${line}\n`)
       .join("");
-  return firstLookAt({ lineCount: lines.length, textOf })?.split("\n").slice(0, -1) ?? null;
+  return (
+    extractFirstLookText({ lineCount: lines.length, textOf })?.split("\n").slice(0, -1) ?? null
+  );
 }
 
 const many = (count: number) => Array.from({ length: count }, (_, at) => `line ${at}`);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nodeOutput, hovered, lab, log, members, one, three, two } from "../lab.ts";
+import { hoverText, lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
 
 test("an entry tells its index, its term, what it sets and where else it stands", () => {
   const folder = lab({
@@ -9,24 +9,29 @@ test("an entry tells its index, its term, what it sets and where else it stands"
     [three.log]: log("1:1"),
   });
   assert.equal(
-    hovered(folder, one.log, 2),
+    hoverText(folder, one.log, 2),
     'Entry 2 of term 1\nSets {"x": 2}\nSame entry on 127.0.0.1_8001.\nNot on 127.0.0.1_8002.\n' +
       "In 2 of 3 logs in this folder. The files do not show that it is committed. An entry from an earlier term can be stored on a majority and still be overwritten. [5.4.2]",
   );
-  assert.match(hovered(folder, one.log, 3), /^Different entry on 127\.0\.0\.1_8001 \(term 2\)\.$/m);
+  assert.match(
+    hoverText(folder, one.log, 3),
+    /^Different entry on 127\.0\.0\.1_8001 \(term 2\)\.$/m,
+  );
 });
 
 test("an entry of the same term with another command says so", () => {
   const folder = lab({ [one.log]: log("1:1"), [two.log]: log("1:2") });
   assert.match(
-    hovered(folder, one.log, 1),
+    hoverText(folder, one.log, 1),
     /Different entry on 127\.0\.0\.1_8001 \(different command\)/,
   );
 });
 
 test("letters that the file escapes are shown as letters, and nothing else is", () => {
   const shown = (command: string) =>
-    hovered(lab({ [one.log]: `{"term": 1, "command": ${command}}\n` }), one.log, 1).split("\n")[1];
+    hoverText(lab({ [one.log]: `{"term": 1, "command": ${command}}\n` }), one.log, 1).split(
+      "\n",
+    )[1];
   assert.equal(shown(String.raw`{"a": "Z\u00fcrich \ud83d\ude00"}`), 'Sets {"a": "Zürich 😀"}');
   for (const kept of [String.raw`{"a": "\\u00fc"}`, String.raw`{"a": "\n\u202e\ud83d"}`]) {
     assert.equal(shown(kept), `Sets ${kept}`);
@@ -37,10 +42,10 @@ test("letters that the file escapes are shown as letters, and nothing else is", 
 test("an entry on a minority is not said to be on a majority", () => {
   const folder = lab({ [one.log]: log("1:1"), [two.log]: "", [three.log]: "" });
   assert.match(
-    hovered(folder, one.log, 1),
+    hoverText(folder, one.log, 1),
     /In 1 of 3 logs in this folder\. The files do not show/,
   );
-  assert.doesNotMatch(hovered(folder, one.log, 1), /majority/);
+  assert.doesNotMatch(hoverText(folder, one.log, 1), /majority/);
 });
 
 test("an entry is committed if a state holds it, and it says whose", () => {
@@ -53,12 +58,12 @@ test("an entry is committed if a state holds it, and it says whose", () => {
   for (const file of [one.log, two.log]) {
     for (const line of [1, 2]) {
       assert.match(
-        hovered(folder, file, line),
+        hoverText(folder, file, line),
         new RegExp(`^Committed, as ${how}\\. \\[5\\.3\\]$`, "m"),
       );
     }
   }
-  assert.match(hovered(folder, one.log, 3), /do not show that it is committed/);
+  assert.match(hoverText(folder, one.log, 3), /do not show that it is committed/);
 });
 
 test("an entry is committed if a node's output says so", () => {
@@ -68,31 +73,34 @@ test("an entry is committed if a node's output says so", () => {
     [one.log]: log("1:1 1:2"),
   });
   assert.match(
-    hovered(folder, one.log, 1),
+    hoverText(folder, one.log, 1),
     /^Committed, as .* shows: its output says that all entries up to 1 are committed\./m,
   );
-  assert.match(hovered(folder, one.log, 2), /do not show that it is committed/);
+  assert.match(hoverText(folder, one.log, 2), /do not show that it is committed/);
 });
 
 test("an entry that another one beats is said to be replaced only if that one is committed", () => {
   const logs = { [one.log]: log("1:1 2:2"), [two.log]: log("1:1 3:3") };
-  assert.match(hovered(lab(logs), one.log, 2), /do not show that it is committed, and another log/);
+  assert.match(
+    hoverText(lab(logs), one.log, 2),
+    /do not show that it is committed, and another log/,
+  );
   const known = lab({ ...logs, [two.state]: '{"x": 3}' });
   assert.match(
-    hovered(known, one.log, 2),
+    hoverText(known, one.log, 2),
     /is committed at this index, so a leader will overwrite this one/,
   );
 });
 
 test("an empty entry is told for what it is", () => {
   const folder = lab({ [one.log]: '{"term": 2, "command": {}}\n' });
-  assert.match(hovered(folder, one.log, 1), /A no-op entry.*\[8\]/);
+  assert.match(hoverText(folder, one.log, 1), /A no-op entry.*\[8\]/);
 });
 
 test("nothing is told of a line that cannot be read, nor of those after it", () => {
   const folder = lab({ [one.log]: `${log("1:1")}?\n${log("1:2")}` });
-  for (const line of [2, 3, 4, 99]) assert.equal(hovered(folder, one.log, line), "nothing");
-  assert.equal(hovered(folder, "no such file", 1), "nothing");
+  for (const line of [2, 3, 4, 99]) assert.equal(hoverText(folder, one.log, line), "nothing");
+  assert.equal(hoverText(folder, "no such file", 1), "nothing");
 });
 
 test("what comes from a file is told as it stands, with what cannot be seen written out", () => {
@@ -105,11 +113,14 @@ test("what comes from a file is told as it stands, with what cannot be seen writ
 test("a saved term and a saved vote are told as Figure 2 names them", () => {
   const text = '{"term": 7, "voted_for": "127.0.0.1:8002"}';
   const folder = lab({ [one.storage]: text, [two.storage]: '{"term": 7, "voted_for": null}' });
-  assert.match(hovered(folder, one.storage, 1), /^currentTerm: .* is 7\. \[Figure 2\]/);
+  assert.match(hoverText(folder, one.storage, 1), /^currentTerm: .* is 7\. \[Figure 2\]/);
   const vote = text.indexOf("127");
-  assert.match(hovered(folder, one.storage, 1, vote), /^votedFor: in term 7, .* 127\.0\.0\.1:8002/);
   assert.match(
-    hovered(folder, two.storage, 1, vote),
+    hoverText(folder, one.storage, 1, vote),
+    /^votedFor: in term 7, .* 127\.0\.0\.1:8002/,
+  );
+  assert.match(
+    hoverText(folder, two.storage, 1, vote),
     /^votedFor: this node has no vote saved for term 7/,
   );
 });
@@ -121,10 +132,10 @@ test("a value of a state tells which entry set it, and how far the state goes", 
     [one.state]: text,
   });
   assert.equal(
-    hovered(folder, one.state, 1, 2),
+    hoverText(folder, one.state, 1, 2),
     "Set by entry 2 of term 1.\nThe state after applying the first 3 of 4 entries in the log. [5.3]",
   );
-  assert.match(hovered(folder, one.state, 1, text.indexOf("y")), /^Set by entry 3 of term 2\./);
+  assert.match(hoverText(folder, one.state, 1, text.indexOf("y")), /^Set by entry 3 of term 2\./);
 });
 
 test("a line of a node's output is told in words, and what names no term is only a belief", () => {
@@ -137,13 +148,13 @@ test("a line of a node's output is told in words, and what names no term is only
     ),
     "task2_node1.txt": "LEADER => 127.0.0.1:8001\nLEADER => None\n",
   });
-  assert.match(hovered(folder, "node1.log", 1), /^node1 is a follower in term 2\.\nA node votes/);
+  assert.match(hoverText(folder, "node1.log", 1), /^node1 is a follower in term 2\.\nA node votes/);
   assert.match(
-    hovered(folder, "node1.log", 2),
+    hoverText(folder, "node1.log", 2),
     /127\.0\.0\.1:8001 is the leader\. That is node2\./,
   );
-  assert.doesNotMatch(hovered(folder, "node1.log", 2), /believed/);
-  assert.match(hovered(folder, "node1.log", 3), /from 4 on/);
-  assert.match(hovered(folder, "task2_node1.txt", 1), /believed when it was last asked/);
-  assert.match(hovered(folder, "task2_node1.txt", 2), /does not know of a leader/);
+  assert.doesNotMatch(hoverText(folder, "node1.log", 2), /believed/);
+  assert.match(hoverText(folder, "node1.log", 3), /from 4 on/);
+  assert.match(hoverText(folder, "task2_node1.txt", 1), /believed when it was last asked/);
+  assert.match(hoverText(folder, "task2_node1.txt", 2), /does not know of a leader/);
 });

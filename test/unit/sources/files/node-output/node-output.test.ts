@@ -6,7 +6,7 @@ import {
   members,
   nodeOutput,
   one,
-  only,
+  onlyProblem,
   problemLabels,
   problemLabelsOfFolder,
   two,
@@ -37,7 +37,7 @@ test("two nodes that lead in one term are told in both node outputs", () => {
     "node1.log:1 election-safety",
     "node2.log:2 election-safety",
   ]);
-  const problem = only(folder, "node1.log", "election-safety");
+  const problem = onlyProblem(folder, "node1.log", "election-safety");
   assert.equal(problem.because[0]?.file, "node2.log");
   assert.equal(problem.section, "§5.2");
 });

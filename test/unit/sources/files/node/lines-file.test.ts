@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { checkFolder } from "../../../../../src/hosts/cli/check/check-folder.ts";
 import { meanings, readTemplate } from "../../../../../src/sources/logs/index.ts";
-import { findLines, readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
+import { findLinesFile, readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
 import { folderFor } from "../../live/folders.ts";
 import { TestEditor, until, uriOf } from "../../../hosts/language-server/test-editor.ts";
 
@@ -74,10 +74,10 @@ test("the nearest file counts, and none above the workspace", async (t) => {
   const logs = join(top, "project", "logs");
   await mkdir(logs, { recursive: true });
   await writeFile(join(top, "raft-lines.json"), taught);
-  assert.equal(await findLines(logs, join(top, "project")), null);
-  assert.equal((await findLines(logs, top))?.up, 2);
+  assert.equal(await findLinesFile(logs, join(top, "project")), null);
+  assert.equal((await findLinesFile(logs, top))?.up, 2);
   await writeFile(join(logs, "raft-lines.json"), taught);
-  assert.equal((await findLines(logs, top))?.up, 0);
+  assert.equal((await findLinesFile(logs, top))?.up, 0);
 });
 
 test("raft-lab check reads logs by the forms that were taught above them", async (t) => {

@@ -1,10 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bestFor } from "../../../../../src/sources/files/node/print-of-line.ts";
-import { printsIn, templateOf } from "../../../../../src/sources/files/node/go-prints.ts";
+import { bestMatchingPrintCall } from "../../../../../src/sources/files/node/print-of-line.ts";
+import {
+  parseGoPrintCalls,
+  printCallTemplate,
+} from "../../../../../src/sources/files/node/go-prints.ts";
 import { readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
-import { suggestLines } from "../../../../../src/sources/files/node/suggest-lines.ts";
-import { addLines, newLinesFile } from "../../../../../src/sources/files/node/write-lines.ts";
+import { suggestLineForms } from "../../../../../src/sources/files/node/suggest-lines.ts";
+import {
+  appendToLinesFile,
+  newLinesFile,
+} from "../../../../../src/sources/files/node/write-lines-file.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 const source = `package raft
@@ -23,11 +29,11 @@ func (rf *Raft) elect() {
 }
 `;
 
-const prints = printsIn(source).map((print) => ({ ...print, path: "/lab/raft.go" }));
+const prints = parseGoPrintCalls(source).map((print) => ({ ...print, path: "/lab/raft.go" }));
 
 test("the print calls of a Go file tell the form of its lines, and where each is printed", () => {
   assert.deepEqual(
-    prints.map((print) => [print.line + 1, templateOf(print, () => "{*}")]),
+    prints.map((print) => [print.line + 1, printCallTemplate(print, () => "{*}")]),
     [
       [7, "peer {*} 成为本届领导 term={*}"],
       [8, "S{*} 投票支持 S{*}, ({*})"],
@@ -41,7 +47,7 @@ test("the print calls of a Go file tell the form of its lines, and where each is
 
 test("lines that are read without a form, and those about other things, are not suggested", () => {
   assert.deepEqual(
-    suggestLines(prints, []).map(({ line, says, becomes }) => [line, says, becomes]),
+    suggestLineForms(prints, []).map(({ line, says, becomes }) => [line, says, becomes]),
     [
       ["peer {node} 成为本届领导 term={term}", "leads", "node 1 becomes leader in term 3."],
       ["S{node} 投票支持 S{other}, ({*})", "votes", "S1 votes for S2."],
@@ -51,7 +57,7 @@ test("lines that are read without a form, and those about other things, are not 
 });
 
 test("the file that is written can be read, and has the same lines", () => {
-  const text = newLinesFile(suggestLines(prints, []));
+  const text = newLinesFile(suggestLineForms(prints, []));
   assert.match(
     text,
     /\/\/ raft.go:7: peer 1 成为本届领导 term=3\n {4}\/\/ → node 1 becomes leader in term 3/,
@@ -59,14 +65,14 @@ test("the file that is written can be read, and has the same lines", () => {
   const { forms, problems } = readLineForms(text);
   assert.deepEqual([forms.length, problems], [2, []]);
   assert.deepEqual(
-    suggestLines(prints, forms).map(({ says }) => says),
+    suggestLineForms(prints, forms).map(({ says }) => says),
     [null],
   );
   assert.deepEqual(readLineForms(newLinesFile([])).forms.length, 1);
 });
 
 test("lines are added to a file without a change to what stands there", () => {
-  const suggested = suggestLines(prints, []);
+  const suggested = suggestLineForms(prints, []);
   const own = '{ "line": "x {node}", "says": "leads" }';
   const files = [
     `{"lines": []}`,
@@ -76,17 +82,17 @@ test("lines are added to a file without a change to what stands there", () => {
     `{"lines": [\n  // none, yet\n]}`,
   ];
   for (const text of files) {
-    const added = addLines(text, suggested) ?? "";
+    const added = appendToLinesFile(text, suggested) ?? "";
     const { forms, problems } = readLineForms(added);
     assert.deepEqual(problems, [], added);
     assert.equal(forms.length, text.includes(own) ? 3 : 2, added);
     for (const comment of text.match(/\/\/.*/g) ?? []) assert(added.includes(comment), added);
   }
-  assert.equal(addLines("{}", suggested), null);
+  assert.equal(appendToLinesFile("{}", suggested), null);
 });
 
 test("a line leads to the call that fits it best", () => {
-  const lineOf = (line: string) => (bestFor(line, prints)?.line ?? -1) + 1;
+  const lineOf = (line: string) => (bestMatchingPrintCall(line, prints)?.line ?? -1) + 1;
   assert.equal(lineOf("2025/03/02 10:15:04 peer 2 成为本届领导 term=4"), 7);
   assert.equal(lineOf("000300 LEAD S1 becomes leader T4"), 10);
   assert.equal(lineOf("node 2 commits 7"), 9);
@@ -106,7 +112,7 @@ longTest("broken Go hangs nothing", () => {
   ];
   for (const piece of pieces) {
     const begin = performance.now();
-    printsIn(piece.repeat(20_000));
+    parseGoPrintCalls(piece.repeat(20_000));
     const millis = performance.now() - begin;
     assert(millis < 5_000, `${piece} took ${millis} ms`);
   }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  hovered,
+  hoverText,
   lab,
   log,
   members,
@@ -42,16 +42,16 @@ test("the hover calls a changed entry neither committed nor about to be overwrit
     [{ ...logs, [one.state]: '{"x": 2}' }, "1:1 1:7"],
   ] as const) {
     const folder = lab({ ...files, [two.log]: log(changed) });
-    assert.match(hovered(folder, two.log, 2), /\nRaft never lets logs differ in this way.*$/);
-    assert.match(hovered(folder, two.log, 1), /\nCommitted/);
-    assert.match(hovered(folder, one.log, 2), /\nCommitted/);
+    assert.match(hoverText(folder, two.log, 2), /\nRaft never lets logs differ in this way.*$/);
+    assert.match(hoverText(folder, two.log, 1), /\nCommitted/);
+    assert.match(hoverText(folder, one.log, 2), /\nCommitted/);
   }
 });
 
 test("the entry of a single node is not called committed if its state contradicts it", () => {
   const files = { "node1.log": outputOf("leader"), [one.state]: '{"x": 2}' };
   const hoverOf = (entries: string) =>
-    hovered(lab({ ...files, [one.log]: log(entries) }), one.log, 2);
+    hoverText(lab({ ...files, [one.log]: log(entries) }), one.log, 2);
   assert.match(hoverOf("1:1 1:2"), /\nCommitted/);
   assert.match(hoverOf("1:1 1:7"), /do not show that it is committed/);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { problemLimit } from "../../../../../src/sources/text/index.ts";
-import { lab, log, one, only, problemLabels, problemLabelsOfText } from "../lab.ts";
+import { lab, log, one, onlyProblem, problemLabels, problemLabelsOfText } from "../lab.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}';
 
@@ -20,7 +20,7 @@ test("a gap in terms is nothing wrong", () => {
 
 test("a term that falls is told where it falls", () => {
   const folder = lab({ [one.log]: log("1:1 3:2 2:3 2:4") });
-  const problem = only(folder, one.log, "term-decreases");
+  const problem = onlyProblem(folder, one.log, "term-decreases");
   assert.deepEqual(problem.at.range, {
     start: { line: 2, character: 9 },
     end: { line: 2, character: 10 },
@@ -112,7 +112,7 @@ test("a log of MessagePack is told once, with what to do", () => {
   const text = `${packed.toString("utf8")}\n${packed.toString("utf8")}\n`;
   assert.deepEqual(problemLabelsOfText(text), ["1 messagepack error"]);
   assert.deepEqual(problemLabelsOfText(packed.toString("latin1")), ["1 messagepack error"]);
-  const { text: message } = only(lab({ [one.log]: text }), one.log, "messagepack");
+  const { text: message } = onlyProblem(lab({ [one.log]: text }), one.log, "messagepack");
   assert.match(message, /JSONSerializer/);
 });
 
@@ -154,6 +154,6 @@ test("problems come in order of position", () => {
 test("a file that is no log says so once, and not for each of its lines", () => {
   const text = "2025/03/02 10:15:04 [node1] listening on port 8000\n".repeat(77);
   const folder = lab({ [one.log]: text });
-  const { text: message } = only(folder, one.log, "malformed-line");
+  const { text: message } = onlyProblem(folder, one.log, "malformed-line");
   assert.match(message, /^None of the 77 lines of this file is a log entry, /);
 });

@@ -1,6 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lab, log, one, only, problemLabels, problemLabelsOfFolder, three, two } from "../lab.ts";
+import {
+  lab,
+  log,
+  one,
+  onlyProblem,
+  problemLabels,
+  problemLabelsOfFolder,
+  three,
+  two,
+} from "../lab.ts";
 
 test("logs of which one is the beginning of the other have nothing wrong", () => {
   const folder = lab({ [one.log]: log("1:1 1:2 2:3"), [two.log]: log("1:1"), [three.log]: "" });
@@ -37,7 +46,7 @@ for (const [name, first, second] of [
       `${one.log}:1 log-matching`,
       `${two.log}:1 log-matching`,
     ]);
-    const problem = only(folder, one.log, "log-matching");
+    const problem = onlyProblem(folder, one.log, "log-matching");
     assert.deepEqual(problem.because[0]?.file, two.log);
     assert.equal(problem.section, "§5.3");
   });
@@ -50,7 +59,7 @@ test("another term at the same index is a warning, and it says which nodes agree
     [three.log]: log("1:1 3:2"),
   });
   assert.deepEqual(problemLabels(folder.problems(two.log)), ["2 logs-diverge warning"]);
-  const problem = only(folder, two.log, "logs-diverge");
+  const problem = onlyProblem(folder, two.log, "logs-diverge");
   assert.match(
     problem.text,
     /has term 2 here, but term 3 on 127\.0\.0\.1_8000 and 127\.0\.0\.1_8002/,
@@ -67,7 +76,7 @@ test("logs that meet again after they differed contradict the property of log ma
     "2 logs-diverge warning",
     "3 log-matching error",
   ]);
-  const { text: message } = only(folder, one.log, "log-matching");
+  const { text: message } = onlyProblem(folder, one.log, "log-matching");
   assert.match(message, /both have entry 3 of term 4, yet they differ at index 2/);
 });
 
@@ -84,7 +93,7 @@ test("what follows from another command in the same term is not told again, howe
     problemLabelsOfFolder(folder),
     [one.log, two.log, three.log, four].map((file) => `${file}:2 log-matching`),
   );
-  const { text: message, because } = only(folder, one.log, "log-matching");
+  const { text: message, because } = onlyProblem(folder, one.log, "log-matching");
   assert.match(message, /on 127\.0\.0\.1_8001, 127\.0\.0\.1_8002 and 127\.0\.0\.1_8003,/);
   assert.equal(because.length, 3);
 });
@@ -129,7 +138,7 @@ test("a storage of an earlier term than the log's last entry is told", () => {
   const storage = '{"term": 2, "voted_for": null}';
   const folder = lab({ [one.log]: log("1:1 3:2"), [one.storage]: storage });
   assert.deepEqual(problemLabelsOfFolder(folder), [`${one.storage}:1 storage-behind-log`]);
-  const problem = only(folder, one.storage, "storage-behind-log");
+  const problem = onlyProblem(folder, one.storage, "storage-behind-log");
   assert.deepEqual(problem.at.range.start, { line: 0, character: 9 });
   assert.equal(problem.because[0]?.range.start.line, 1);
 });
@@ -194,7 +203,7 @@ test("a state that no first entries of the log come to is told, with whose log e
     [three.log]: log("1:1 1:2 1:3"),
   });
   assert.deepEqual(problemLabelsOfFolder(folder), [`${one.state}:1 state-not-from-log`]);
-  const problem = only(folder, one.state, "state-not-from-log");
+  const problem = onlyProblem(folder, one.state, "state-not-from-log");
   assert.deepEqual(
     problem.because.map(({ file, range }) => `${file}:${range.start.line + 1}`),
     [`${two.log}:4`],

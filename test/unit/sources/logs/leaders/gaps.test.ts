@@ -35,7 +35,7 @@ function reported(...lines: readonly string[]): string {
 }
 
 const summary = (...lines: readonly string[]) =>
-  formatReadSummary({ read: folderOf(lines, formsOfWins).whatWasRead(), skipped: [] });
+  formatReadSummary({ read: folderOf(lines, formsOfWins).readStatistics(), skipped: [] });
 const stands = (node: string, term: number) => `${node} starts election for term ${term}`;
 const wins = (node: string, term: number) => [
   stands(node, term),

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderSummaryLines, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
-import { hovered, lab, problemLabelsOfFolder } from "../../files/lab.ts";
+import { hoverText, lab, problemLabelsOfFolder } from "../../files/lab.ts";
 import { a, b, formsOfWins, foundIn, wins } from "../operations.ts";
 
 const elected = (node: number, term: number) =>
@@ -41,7 +41,7 @@ for (const [why, log] of Object.entries(misread)) {
       log.split("\n").filter((line) => line.includes("becomes leader")),
     );
     assert.doesNotMatch(JSON.stringify(folder.outline("out.log")), /leads/);
-    assert.match(hovered(folder, "out.log", 2), new RegExp(`^This line may mean: .*\n.*${why}`));
+    assert.match(hoverText(folder, "out.log", 2), new RegExp(`^This line may mean: .*\n.*${why}`));
   });
 }
 

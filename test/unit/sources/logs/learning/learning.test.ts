@@ -5,7 +5,7 @@ import { lineShapeOf } from "../../../../../src/sources/logs/learning/line-shape
 import { LogSample } from "../../../../../src/sources/logs/learning/log-sample.ts";
 import { readByForm } from "../../../../../src/sources/logs/programs/line-form.ts";
 import { learnedLines } from "../../../../../src/sources/logs/index.ts";
-import { inSlices, readLineForms } from "../../../../../src/sources/files/node/index.ts";
+import { readLineForms, runStepsWithPauses } from "../../../../../src/sources/files/node/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 /** How a program prints each event. `N` is the node, `O` the other node and `T` the term. */
@@ -42,7 +42,9 @@ async function learned(wording: Wording, files: "one file" | "a file for each no
     const own = printed(wording).filter(([node]) => file === null || node === file);
     for (const [at, [, line]] of own.entries()) sample.take(`n${file ?? ""}.log`, at, line);
   }
-  const lines = (await inSlices(learnedLines(sample))).filter((each) => !each.isSecondChoice);
+  const lines = (await runStepsWithPauses(learnedLines(sample))).filter(
+    (each) => !each.isSecondChoice,
+  );
   return lines.map(({ isSure, says, line }) => `${isSure ? "" : "? "}${says}: ${line}`);
 }
 
@@ -83,7 +85,7 @@ test("nodes may have words as names", async () => {
       line.replace(/<(\d)/, (_, node: string) => `<${names[Number(node)]}`),
     );
   }
-  const [win] = await inSlices(learnedLines(sample));
+  const [win] = await runStepsWithPauses(learnedLines(sample));
   assert.deepEqual(
     [win?.line, win?.becomes],
     ["<{node}|{term}> tarok", "bora becomes leader in term 1."],
@@ -188,7 +190,7 @@ test("a node's id is not taken for the term when a line repeats it", async () =>
   const sample = new LogSample(3, []);
   for (const node of [0, 1, 2])
     sample.take("a.log", node, `S${node} ist jetzt Chef, hurra ${node}`);
-  const lines = await inSlices(learnedLines(sample));
+  const lines = await runStepsWithPauses(learnedLines(sample));
   assert.deepEqual(
     lines.map(({ says, line }) => [says, line.includes("{term}")]),
     [["leads", false]],
@@ -199,7 +201,7 @@ test("a clock without hours is neither a node nor a term", async () => {
   const sample = new LogSample(1, []);
   const lines = ["07:11 timeout, starting election", "07:13 Election won. Tally: 2"];
   for (const [at, line] of lines.entries()) sample.take("a.log", at, line);
-  const forms = (await inSlices(learnedLines(sample))).map(({ line }) => line);
+  const forms = (await runStepsWithPauses(learnedLines(sample))).map(({ line }) => line);
   assert.doesNotMatch(forms.join("\n"), /\{node\}|\{term\}/);
   assert.deepEqual(lineShapeOf("07:13 won").values, ["07:13"]);
 });

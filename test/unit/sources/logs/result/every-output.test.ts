@@ -3,13 +3,13 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import { resultOf } from "../../../../../src/cluster/index.ts";
 import { leadersJson } from "../../../../../src/hosts/cli/leaders/leaders-json.ts";
-import { runIn } from "../../../../../src/sources/files/logged-run.ts";
+import { buildLoggedRun } from "../../../../../src/sources/files/logged-run.ts";
 import { findInFolder } from "../../../../../src/sources/files/node/index.ts";
 import type { RunDoubt } from "../../../../../src/sources/logs/result/run-doubts.ts";
 import { leadersInLogs } from "../../../../../src/teaching/report/file-output.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { commandOn, vaultLogOf } from "../../../../support/vault-logs.ts";
-import { hovered } from "../../files/lab.ts";
+import { hoverText } from "../../files/lab.ts";
 import { a, b, c, describedWins, wins } from "../operations.ts";
 
 type Files = Readonly<Record<string, string | Buffer>>;
@@ -21,7 +21,7 @@ async function outputsOf(t: TestContext, files: Files) {
   const lab = (await findInFolder(folder)).toLab();
   const [file = ""] = Object.keys(files);
   const { answer, runs } = JSON.parse(leadersJson(lab.leaderAnalyses()));
-  const { logSummary } = resultOf(runIn(lab));
+  const { logSummary } = resultOf(buildLoggedRun(lab));
   const outline = JSON.stringify(lab.outline(file));
   const summaries = {
     text,
@@ -30,7 +30,7 @@ async function outputsOf(t: TestContext, files: Files) {
     picture: logSummary.answer.join("\n"),
     outline,
   };
-  return { summaries, run: runs[0], logSummary, hover: hovered(lab, file, 2), lab };
+  return { summaries, run: runs[0], logSummary, hover: hoverText(lab, file, 2), lab };
 }
 
 const linesOf = (...lines: readonly string[]) => `${lines.join("\n")}\n`;
@@ -102,7 +102,7 @@ test("of incomplete logs, no output has an exact count or a leader that still le
   });
   assert.doesNotMatch(summaries.text, /(?<!at least )2 leaderships|Elections: 2|leads at the end/);
   assert.deepEqual([run.mayLackLeaders, whoStillLeads(run)], [true, [false, null]]);
-  assert(lab.whatWasRead().mayLackLeaders);
+  assert(lab.readStatistics().mayLackLeaders);
   assert.equal(logSummary.ends?.at(-1)?.node, "n2");
 });
 

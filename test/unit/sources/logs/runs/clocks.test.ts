@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../../../src/cluster/index.ts";
-import { LabFolder, runIn } from "../../../../../src/sources/files/index.ts";
+import { buildLoggedRun, LabFolder } from "../../../../../src/sources/files/index.ts";
 import { clustersIn, leaderHistoryOf } from "../../../../../src/sources/logs/index.ts";
 import { a, b, c, consul, etcd, foundIn, logsOf } from "../operations.ts";
 
@@ -50,7 +50,7 @@ function happenings(files: Readonly<Record<string, readonly string[]>>): readonl
   const folder = new LabFolder();
   for (const [file, lines] of Object.entries(files))
     folder.set(file, `${lines.join("\n")}\n`, "labLog");
-  return resultOf(runIn(folder)).events.flatMap((event) => {
+  return resultOf(buildLoggedRun(folder)).events.flatMap((event) => {
     if (event.kind === "roleChanged") return [`${event.node} ${event.role} ${event.term}`];
     return event.kind === "voted" ? [`${event.node} votes ${event.candidate}`] : [];
   });

@@ -14,7 +14,7 @@ function read(...lines: readonly string[]) {
   return {
     leaders: leaderships.map(({ leader }) => leader),
     gaps: gaps.map(({ evidence }) => evidence.kind),
-    unused: folder.whatWasRead().ofNobody,
+    unused: folder.readStatistics().ofNobody,
   };
 }
 

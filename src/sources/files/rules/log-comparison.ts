@@ -2,7 +2,7 @@ import type { LogDocument } from "../documents/documents.ts";
 import { endIndexOf, entryOf } from "../documents/log-shape.ts";
 
 /** All logs, compared index by index. */
-export interface Comparison {
+export interface LogFilesComparison {
   /** Ordered by the names of the nodes. */
   readonly logs: readonly LogDocument[];
   /**
@@ -10,23 +10,23 @@ export interface Comparison {
    */
   readonly differences: readonly LogDifference[];
   /** Pairs of logs that differ at one entry and share a later one. Raft rules that out (§5.3). */
-  readonly reunions: readonly Reunion[];
+  readonly reconvergences: readonly LogReconvergence[];
 }
 
 export interface LogDifference {
   readonly index: number;
   /** The different entries at this index, the newest term first, each with the logs that hold it. */
-  readonly versions: readonly Version[];
+  readonly versions: readonly EntryVariant[];
 }
 
-export interface Version {
+export interface EntryVariant {
   readonly term: number;
   readonly hash: number;
   readonly logs: readonly LogDocument[];
 }
 
 /** Two logs hold an entry of the same index and term, though an earlier entry differs. */
-export interface Reunion {
+export interface LogReconvergence {
   readonly index: number;
   readonly term: number;
   readonly logs: readonly [LogDocument, LogDocument];
@@ -38,40 +38,42 @@ export interface Reunion {
  * Compares all logs, some thousand indexes in each step. The time grows with the number of logs times their
  * length: where all logs agree, an index needs one comparison of numbers for each log.
  */
-export function* compareLogs(documents: readonly LogDocument[]): Generator<void, Comparison> {
+export function* compareLogs(
+  documents: readonly LogDocument[],
+): Generator<void, LogFilesComparison> {
   const logs = documents
     .filter(({ shape }) => !shape.isPacked)
     .toSorted((one, other) => (one.node < other.node ? -1 : 1));
   const differences: LogDifference[] = [];
-  const reunions = new Reunions(logs);
+  const reconvergences = new ReconvergenceDetector(logs);
   let visits = 0;
-  for (const { from, to } of stretchesOf(logs)) {
+  for (const { from, to } of coveredRanges(logs)) {
     for (let index = from; index < to; index++) {
       visits += logs.length;
       if (!allAgree(logs, index)) {
         const versions = versionsAt(logs, index);
         differences.push({ index, versions });
-        reunions.checkIndex(index);
-        reunions.differ(versions);
+        reconvergences.checkIndex(index);
+        reconvergences.recordDivergence(versions);
         visits += logs.length * costOfDifference;
-      } else if (reunions.mayCome) {
-        reunions.checkIndex(index);
+      } else if (reconvergences.hasDivergedPairs) {
+        reconvergences.checkIndex(index);
         visits += logs.length * costOfCheck;
       }
-      if (visits > visitsInStep) {
+      if (visits > visitsPerStep) {
         visits = 0;
         yield;
       }
     }
   }
-  return { logs, differences, reunions: reunions.found };
+  return { logs, differences, reconvergences: reconvergences.found };
 }
 
-const visitsInStep = 100_000;
+const visitsPerStep = 100_000;
 const costOfDifference = 100;
 const costOfCheck = 10;
 
-interface Stretch {
+interface IndexRange {
   readonly from: number;
   /** The first index after the stretch. */
   readonly to: number;
@@ -81,20 +83,23 @@ interface Stretch {
  * The stretches cover each index at which a log has an entry, and each only once. They leave out indexes that
  * no log holds: the gap between two logs can be wide.
  */
-function stretchesOf(logs: readonly LogDocument[]): readonly Stretch[] {
-  const stretches: Stretch[] = [];
+function coveredRanges(logs: readonly LogDocument[]): readonly IndexRange[] {
+  const ranges: IndexRange[] = [];
   let reached = 0;
   const shapes = logs.map(({ shape }) => shape);
   for (const shape of shapes.toSorted((one, other) => one.firstIndex - other.firstIndex)) {
     const from = Math.max(reached, shape.firstIndex);
     reached = Math.max(from, endIndexOf(shape));
-    if (reached > from) stretches.push({ from, to: reached });
+    if (reached > from) ranges.push({ from, to: reached });
   }
-  return stretches;
+  return ranges;
 }
 
 /** The first index at which the two logs hold different entries, or at which one of them ends. */
-export function commonEnd({ shape: one }: LogDocument, { shape: other }: LogDocument): number {
+export function commonPrefixEnd(
+  { shape: one }: LogDocument,
+  { shape: other }: LogDocument,
+): number {
   const end = Math.min(endIndexOf(one), endIndexOf(other));
   let index = Math.max(one.firstIndex, other.firstIndex);
   for (; index < end; index++) {
@@ -118,7 +123,7 @@ function allAgree(logs: readonly LogDocument[], index: number): boolean {
   return true;
 }
 
-function versionsAt(logs: readonly LogDocument[], index: number): readonly Version[] {
+function versionsAt(logs: readonly LogDocument[], index: number): readonly EntryVariant[] {
   const versions: { term: number; hash: number; logs: LogDocument[] }[] = [];
   for (const log of logs) {
     const entry = entryOf(log.shape, index);
@@ -136,14 +141,14 @@ function versionsAt(logs: readonly LogDocument[], index: number): readonly Versi
  * Finds pairs of logs that share an entry after they differed. Two logs differ only where both hold an entry:
  * an entry that one of them lacks proves nothing.
  */
-class Reunions {
-  readonly found: Reunion[] = [];
+class ReconvergenceDetector {
+  readonly found: LogReconvergence[] = [];
   readonly #logs: readonly LogDocument[];
   readonly #numbers: ReadonlyMap<LogDocument, number>;
-  /** The stage of each pair of logs, a value of `pair`. `#slotOf` gives the pair's slot in this array. */
+  /** The stage of each pair of logs, a value of `pairStage`. `#slotOf` gives the pair's slot in this array. */
   readonly #pairs: Uint8Array;
   /** The number of pairs that have differed and are not reported yet. */
-  #parted = 0;
+  #divergedCount = 0;
 
   constructor(logs: readonly LogDocument[]) {
     this.#logs = logs;
@@ -151,18 +156,18 @@ class Reunions {
     this.#pairs = new Uint8Array(logs.length * logs.length);
   }
 
-  get mayCome(): boolean {
-    return this.#parted > 0;
+  get hasDivergedPairs(): boolean {
+    return this.#divergedCount > 0;
   }
 
   /** Records that these logs hold different entries at the same index. */
-  differ(versions: readonly Version[]): void {
+  recordDivergence(versions: readonly EntryVariant[]): void {
     const numbers = versions.map(({ logs }) => logs.map((log) => this.#numbers.get(log) ?? 0));
     for (const [at, one] of versions.entries()) {
       for (const [count, other] of versions.slice(at + 1).entries()) {
         // Two commands of the same term are reported as a problem of their own. What follows from them is not
         // reported again.
-        const stage = one.term === other.term ? pair.told : pair.parted;
+        const stage = one.term === other.term ? pairStage.told : pairStage.parted;
         for (const ours of numbers[at] ?? []) {
           for (const theirs of numbers[at + 1 + count] ?? []) this.#advance(ours, theirs, stage);
         }
@@ -178,8 +183,8 @@ class Reunions {
       if (term === undefined) continue;
       const first = firsts.find((each) => each.term === term);
       if (first === undefined) firsts.push({ number, term });
-      else if (this.#pairs[this.#slotOf(first.number, number)] === pair.parted) {
-        this.#advance(first.number, number, pair.told);
+      else if (this.#pairs[this.#slotOf(first.number, number)] === pairStage.parted) {
+        this.#advance(first.number, number, pairStage.told);
         this.#report(index, term, first.number, number);
       }
     }
@@ -188,7 +193,7 @@ class Reunions {
   #report(index: number, term: number, first: number, second: number): void {
     const [one, other] = [this.#logs[first], this.#logs[second]];
     if (one === undefined || other === undefined) return;
-    this.found.push({ index, term, logs: [one, other], differAt: commonEnd(one, other) });
+    this.found.push({ index, term, logs: [one, other], differAt: commonPrefixEnd(one, other) });
   }
 
   /** Moves a pair of logs to a later stage, and never back to an earlier one. */
@@ -197,8 +202,8 @@ class Reunions {
     const before = this.#pairs[slot] ?? 0;
     if (stage <= before) return;
     this.#pairs[slot] = stage;
-    if (before === pair.parted) this.#parted--;
-    if (stage === pair.parted) this.#parted++;
+    if (before === pairStage.parted) this.#divergedCount--;
+    if (stage === pairStage.parted) this.#divergedCount++;
   }
 
   #slotOf(one: number, other: number): number {
@@ -207,4 +212,4 @@ class Reunions {
 }
 
 /** The stages of a pair of logs: they have not differed yet, they have differed, the problem is reported. */
-const pair = { together: 0, parted: 1, told: 2 } as const;
+const pairStage = { together: 0, parted: 1, told: 2 } as const;

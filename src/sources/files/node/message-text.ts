@@ -4,7 +4,7 @@ import type { Problem } from "../../text/index.ts";
 // are written out, so that they have no effect.
 
 /** The message of a problem, with the section of the paper as text: a link would need the network. */
-export function messageOf({ text, section }: Pick<Problem, "text" | "section">): string {
+export function formatProblemMessage({ text, section }: Pick<Problem, "text" | "section">): string {
   return oneLine(section === "" ? text : `${text} (${formatPaperSection(section)})`, 4_000);
 }
 

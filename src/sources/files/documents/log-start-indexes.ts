@@ -4,7 +4,7 @@ import type { Document, LogDocument } from "./documents.ts";
 // does not show that. The node's output does: it names the file and the last entry before the file begins.
 
 /** For each log file that a node's output names: the last entry before the file begins. */
-export function beginsIn(documents: readonly Document[]): ReadonlyMap<string, number> {
+export function findLogStartIndexes(documents: readonly Document[]): ReadonlyMap<string, number> {
   const begins = new Map<string, number>();
   for (const document of documents) {
     if (document.kind !== "nodeOutput") continue;
@@ -16,11 +16,11 @@ export function beginsIn(documents: readonly Document[]): ReadonlyMap<string, nu
 /**
  * Moves the log so that it begins after the entry `after`. If its lines contain indexes, those count instead.
  */
-export function logMovedAfter(document: LogDocument, after: number): LogDocument {
+export function withLogStartAfter(document: LogDocument, after: number): LogDocument {
   const { shape } = document;
   const [first] = shape.entries;
-  const isSaid = first !== undefined && first.index !== null;
-  if (isSaid || shape.firstIndex === after + 1) return document;
+  const hasExplicitIndex = first !== undefined && first.index !== null;
+  if (hasExplicitIndex || shape.firstIndex === after + 1) return document;
   // Numbers beyond the safe integers are not exact: adding 1 could give the same number.
   if (!Number.isSafeInteger(after + shape.entries.length + 1)) return document;
   return { ...document, shape: { ...shape, firstIndex: after + 1 } };

@@ -3,7 +3,7 @@ import type { LogDocument } from "./documents.ts";
 import { boundsOf } from "../../text/index.ts";
 
 /** The entries of a `.log` file as a Raft log. */
-export function logIn(document: LogDocument): Log {
+export function toRaftLog(document: LogDocument): Log {
   const { firstIndex: index } = document.shape;
   const entries = entriesOf(document);
   const [first] = entries;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NodeOutput } from "../../../../../src/run/node-output/index.ts";
 import {
-  hovered,
+  hoverText,
   lab,
   log,
   members,
@@ -44,7 +44,7 @@ test("in whatever order the files come and change, and by what was said last", (
   assert.deepEqual(problemLabelsOfFolder(folder), []);
   folder.set(two.log, log("2:4 2:5 2:6"));
   assert.deepEqual(problemLabelsOfFolder(folder), []);
-  assert.match(hovered(folder, two.log, 2), /5/);
+  assert.match(hoverText(folder, two.log, 2), /5/);
   folder.delete("node2.log");
   assert.notDeepEqual(problemLabelsOfFolder(folder), []);
 });
@@ -68,10 +68,10 @@ test("nothing is known to be committed of a log that shares no entry with the on
     "cluster.json": members,
     "node2.log": knows,
   });
-  assert.doesNotMatch(hovered(folder, three.log, 2), /Committed, as /);
-  assert.match(hovered(folder, two.log, 2), /Committed, as /);
+  assert.doesNotMatch(hoverText(folder, three.log, 2), /Committed, as /);
+  assert.match(hoverText(folder, two.log, 2), /Committed, as /);
   folder.set(three.log, log("1:1 1:2 1:3 2:4"));
-  assert.match(hovered(folder, three.log, 2), /Committed, as /);
+  assert.match(hoverText(folder, three.log, 2), /Committed, as /);
 });
 
 test("the sentence is the one that the output of our nodes says", () => {
@@ -83,5 +83,5 @@ test("the sentence is the one that the output of our nodes says", () => {
   const folder = lab({ [one.log]: whole, [two.log]: log("2:4 2:5"), "node2.log": node2 });
   assert.deepEqual(problemLabelsOfFolder(folder), []);
   assert.deepEqual(problemLabels(folder.problems("node2.log")), []);
-  assert.match(hovered(folder, "node2.log", 1, 60), /first line of .* is entry 4/);
+  assert.match(hoverText(folder, "node2.log", 1, 60), /first line of .* is entry 4/);
 });

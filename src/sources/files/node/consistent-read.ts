@@ -9,7 +9,7 @@ const maxRounds = 10;
  * Calls `read`, which fills `texts` from the files `names`, and then reads those again that have changed meanwhile.
  * The nodes may be running, and a log from before an entry would contradict a state from after it.
  */
-export async function readAtOneMoment(
+export async function readFilesConsistently(
   folder: string,
   names: readonly string[],
   texts: Map<string, string>,

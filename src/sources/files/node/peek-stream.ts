@@ -1,6 +1,6 @@
 import { formatDetectionBytes } from "../../text/index.ts";
 
-export interface Peeked {
+export interface PeekedStream {
   /** The first bytes: at least `formatDetectionBytes`, if there are so many. */
   readonly start: Buffer;
   /** All pieces, from the first one on. An error of the source is thrown here, where it occurred. */
@@ -10,7 +10,7 @@ export interface Peeked {
 }
 
 /** Shows how a stream begins, which can be read only once. */
-export async function peeked(pieces: AsyncIterable<Uint8Array>): Promise<Peeked> {
+export async function peekStream(pieces: AsyncIterable<Uint8Array>): Promise<PeekedStream> {
   const source = pieces[Symbol.asyncIterator]();
   let start = Buffer.alloc(0);
   let next = source.next();

@@ -4,7 +4,7 @@ import { hashOfString } from "./log-line.ts";
 import type { Position, TextRange } from "../../text/index.ts";
 
 /** A file that should be one JSON object. Holds its members, or the reason why they cannot be read. */
-export type ObjectFile =
+export type JsonObjectFile =
   | {
       readonly kind: "object";
       readonly members: ReadonlyMap<Hash, ScannedMember>;
@@ -17,7 +17,7 @@ export type ObjectFile =
 const lengthLimit = 4 * 1024 * 1024;
 
 /** Never throws. */
-export function readObjectFile(text: string): ObjectFile {
+export function parseJsonObjectFile(text: string): JsonObjectFile {
   if (text.length > lengthLimit) return { kind: "long" };
   const from = text.charCodeAt(0) === 0xfeff ? 1 : 0;
   const start = from + text.slice(from).search(notBlank);
@@ -46,7 +46,10 @@ export interface StorageDocumentContent {
 }
 
 /** Undefined if the object has no valid term, or an invalid vote. */
-export function storageIn(text: string, file: ObjectFile): StorageDocumentContent | undefined {
+export function parseStorageContent(
+  text: string,
+  file: JsonObjectFile,
+): StorageDocumentContent | undefined {
   if (file.kind !== "object") return undefined;
   const [term, vote] = [file.members.get(termKey), file.members.get(voteKey)];
   if (term === undefined) return undefined;
@@ -54,8 +57,9 @@ export function storageIn(text: string, file: ObjectFile): StorageDocumentConten
   if (!/^\d{1,16}$/.test(digits) || !Number.isSafeInteger(Number(digits))) return undefined;
   const votedFor = vote === undefined ? null : voteIn(text, vote);
   if (votedFor === undefined) return undefined;
-  const termAt = rangeIn(text, term.valueStart, term.valueEnd);
-  const votedForAt = vote === undefined ? termAt : rangeIn(text, vote.valueStart, vote.valueEnd);
+  const termAt = rangeOfOffsets(text, term.valueStart, term.valueEnd);
+  const votedForAt =
+    vote === undefined ? termAt : rangeOfOffsets(text, vote.valueStart, vote.valueEnd);
   return { term: Number(digits), termAt, votedFor, votedForAt };
 }
 
@@ -67,11 +71,11 @@ function voteIn(text: string, { valueStart, valueEnd }: ScannedMember): string |
   if (valueEnd - valueStart > voteLimit) return undefined;
   const json = text.slice(valueStart, valueEnd);
   if (json === "null") return null;
-  return json.startsWith('"') ? stringIn(json) : undefined;
+  return json.startsWith('"') ? decodeJsonString(json) : undefined;
 }
 
 /** Decodes a JSON string. The caller has already checked that it is one. */
-export function stringIn(json: string): string {
+export function decodeJsonString(json: string): string {
   const value: unknown = JSON.parse(json);
   return typeof value === "string" ? value : "";
 }
@@ -96,7 +100,7 @@ export function offsetAt(text: string, { line, character }: Position): number {
   return Math.min(text.length, start + character);
 }
 
-export function rangeIn(text: string, start: number, end: number): TextRange {
+export function rangeOfOffsets(text: string, start: number, end: number): TextRange {
   return { start: positionAt(text, start), end: positionAt(text, end) };
 }
 

@@ -2,7 +2,9 @@ import { nodeLabels } from "./field-names.ts";
 import type { RowLabels } from "./row-content.ts";
 
 /** The node of each stream of an export; null where its labels do not show one. */
-export function streamWriters(labelsOfStreams: readonly RowLabels[]): readonly (string | null)[] {
+export function nodeNamesOfStreams(
+  labelsOfStreams: readonly RowLabels[],
+): readonly (string | null)[] {
   const streams = labelsOfStreams.map(withPodOfStream);
   const valuesOf = (label: string) => new Set(streams.flatMap((labels) => labels[label] ?? []));
   const differs = (label: string) => valuesOf(label).size > 1;

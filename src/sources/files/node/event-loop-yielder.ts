@@ -4,8 +4,8 @@ import { setImmediate } from "node:timers/promises";
 const sliceMillis = 10;
 
 /** Does all steps of a long piece of work, with pauses in which the process can do other work. */
-export async function inSlices<Result>(steps: Generator<void, Result>): Promise<Result> {
-  const slices = new Slices();
+export async function runStepsWithPauses<Result>(steps: Generator<void, Result>): Promise<Result> {
+  const slices = new EventLoopYielder();
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     await slices.rest();
@@ -16,7 +16,7 @@ export async function inSlices<Result>(steps: Generator<void, Result>): Promise<
  * Pauses long work, so that the process can do other work. Call `rest` after each step: it pauses only when
  * the work has gone on for `sliceMillis`.
  */
-export class Slices {
+export class EventLoopYielder {
   #began = performance.now();
 
   async rest(): Promise<void> {

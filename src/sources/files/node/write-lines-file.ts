@@ -1,9 +1,9 @@
 import { parseSettings } from "../../settings/index.ts";
-import type { SuggestedLine } from "./suggest-lines.ts";
-import { oneLine } from "./texts.ts";
+import type { SuggestedLineForm } from "./suggest-lines.ts";
+import { oneLine } from "./message-text.ts";
 
 /** The text of a new `raft-lines.json`. A comment above each line shows an example and its meaning. */
-export function newLinesFile(suggested: readonly SuggestedLine[]): string {
+export function newLinesFile(suggested: readonly SuggestedLineForm[]): string {
   const lines = suggested.length === 0 ? firstExample : entriesOf(suggested);
   return `{
   // How your program prints what its nodes do. The first matching line is used.
@@ -21,7 +21,10 @@ const firstExample = `    // Write a line of your log, with placeholders for the
     { "line": "peer {node} won the vote of term {term}", "says": "leads" }`;
 
 /** Adds the suggested lines at the end of the list `lines`. Returns null if the text has no such list. */
-export function addLines(text: string, suggested: readonly SuggestedLine[]): string | null {
+export function appendToLinesFile(
+  text: string,
+  suggested: readonly SuggestedLineForm[],
+): string | null {
   const { span, items } = parseSettings(text).root.member("lines");
   if (items === undefined) return null;
   const close = span.offset + span.length - 1;
@@ -39,7 +42,7 @@ export function addLines(text: string, suggested: readonly SuggestedLine[]): str
 }
 
 /** Lines that are not sure come last, as comments. */
-function entriesOf(suggested: readonly SuggestedLine[]): string {
+function entriesOf(suggested: readonly SuggestedLineForm[]): string {
   const sure = suggested.filter(({ isSure }) => isSure);
   const open = suggested.filter(({ isSure }) => !isSure);
   const entries = sure.map((each, at) => {
@@ -60,13 +63,13 @@ function entriesOf(suggested: readonly SuggestedLine[]): string {
   return entries.join("\n\n");
 }
 
-function notesOf({ origin, example, becomes, why = [] }: SuggestedLine): string {
+function notesOf({ origin, example, becomes, why = [] }: SuggestedLineForm): string {
   const notes = [`${origin}: ${example}`, `→ ${becomes}`, ...why.map((each) => `  ${each}`)];
   return notes.map((note) => `    // ${oneLine(note, 240)}`).join("\n");
 }
 
 /** JSON leaves two of Unicode's line ends as they are, and they would end a comment. */
-function entryOf({ line, says }: SuggestedLine): string {
+function entryOf({ line, says }: SuggestedLineForm): string {
   const text = JSON.stringify(line).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
   return `{ "line": ${text}, "says": "${says ?? "nothing"}" }`;
 }

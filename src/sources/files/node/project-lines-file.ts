@@ -1,13 +1,16 @@
 import { stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { findLines, isWithin, type FoundLines } from "./lines-file.ts";
+import { findLinesFile, isWithin, type FoundLinesFile } from "./lines-file.ts";
 
 /**
  * Finds the `raft-lines.json` for the logs of a folder: there or above, up to the top of the project.
  * `named` is the folder that the user has named, if `folder` lies below it.
  */
-export async function taughtLines(folder: string, named = folder): Promise<FoundLines | null> {
-  return findLines(folder, await projectOf(named));
+export async function findProjectLinesFile(
+  folder: string,
+  named = folder,
+): Promise<FoundLinesFile | null> {
+  return findLinesFile(folder, await projectOf(named));
 }
 
 /**

@@ -61,7 +61,7 @@ const holdForeignCode: Plugin = {
         texts[name.replaceAll(sep, "/")] = await readFile(join(folder, name), "utf8");
       }
       const contents = `const texts = ${JSON.stringify(texts)};
-        export const goFile = async (name) => texts[name];`;
+        export const readBundledGoFile = async (name) => texts[name];`;
       const watchFiles = Object.keys(texts).map((name) => join(folder, name));
       return { ...(await inPlaceOf(path, contents)), watchFiles };
     });
@@ -74,7 +74,7 @@ const holdForeignCode: Plugin = {
     setup.onLoad({ filter: /[/\\]lab[/\\]parser-code\.ts$/ }, ({ path }) => {
       const contents = `import runtime from "web-tree-sitter/web-tree-sitter.wasm";
         import grammar from "tree-sitter-go/tree-sitter-go.wasm";
-        export const parserCode = async () => ({ runtime, grammar });`;
+        export const loadParserWasm = async () => ({ runtime, grammar });`;
       return inPlaceOf(path, contents);
     });
     setup.onLoad({ filter: /\.wasm$/ }, async ({ path }) => {

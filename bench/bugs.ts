@@ -14,8 +14,8 @@ import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findGo, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
-import { labIn } from "../src/sources/go-tests/lab/lab.ts";
-import { keepingFolder } from "../src/sources/go-tests/virtual/index.ts";
+import { requireLab } from "../src/sources/go-tests/lab/lab.ts";
+import { patchCacheFolder } from "../src/sources/go-tests/virtual/index.ts";
 import { median } from "./median.ts";
 
 /** The seconds of each run; `Infinity` if it has shown no bug. */
@@ -43,7 +43,7 @@ const commands = new Map<"own" | "peer", string>([
 ]);
 if (values.peer !== undefined) commands.set("peer", resolve(values.peer));
 for (const command of commands.values()) await access(command);
-const labs = await Promise.all(positionals.map((folder) => labIn(folder)));
+const labs = await Promise.all(positionals.map((folder) => requireLab(folder)));
 const { path: go = "go", version } = (await findGo()) ?? {};
 const GOCACHE = execFileSync(go, ["env", "GOCACHE"], { encoding: "utf8" }).trim();
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
@@ -72,7 +72,7 @@ try {
 async function measure({ root, folder }: GoLab): Promise<Row> {
   const copy = join(await mkdtemp(join(scratch, "lab-")), "src");
   await cp(root, copy, { recursive: true, dereference: true });
-  const lab = await labIn(join(copy, relative(root, folder)));
+  const lab = await requireLab(join(copy, relative(root, folder)));
   await warmCache(lab);
   const row: Row = { folder, own: [], peer: [], floor: [] };
   for (let run = 0; run < times; run++) {
@@ -111,7 +111,7 @@ async function secondsToBuild(lab: GoLab): Promise<number> {
 
 async function secondsToBug(command: string, lab: GoLab): Promise<number> {
   await edit(lab);
-  await rm(await keepingFolder("checks", env), { recursive: true });
+  await rm(await patchCacheFolder("checks", env), { recursive: true });
   const args = ["record", lab.folder, "--check"];
   const begin = performance.now();
   // The command's guards end its programs and remove its folders.

@@ -9,7 +9,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
+import { findGoForLab, findLab, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
 import { goTest } from "../src/sources/go-tests/running/run-tests.ts";
@@ -36,7 +36,7 @@ const { values, positionals } = parseArgs({
 const run = values.run ?? refuse("name the tests: --run TestBasicAgree");
 if (!/^[1-9]\d{0,3}$/.test(values.rounds)) refuse("--rounds needs a whole number above 0");
 const lab = await labIn(positionals[0] ?? refuse("name the FOLDER that contains the tests"));
-const found = await goFor(lab);
+const found = await findGoForLab(lab);
 const go = found.kind === "found" ? found.go.path : refuse("there is no Go that builds this lab");
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
 const [timer, preload] = [join(scratch, "timer"), join(scratch, "preload.cjs")];

@@ -21,8 +21,8 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { addToGroup } from "../src/platform/index.ts";
-import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
-import { isUnsafeVerdict } from "../src/sources/go-tests/output/tester-output.ts";
+import { findGoForLab, findLab, type GoLab } from "../src/sources/go-tests/index.ts";
+import { isSafetyViolationVerdict } from "../src/sources/go-tests/output/tester-output.ts";
 import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
 import type * as Trying from "../src/sources/go-tests/search/try-seed.ts";
 import { median } from "./median.ts";
@@ -40,7 +40,7 @@ interface Mode {
   seconds: number;
 }
 
-type Outcome = Pick<Trying.TriedSeed, "hasFailed" | "isJudged">;
+type Outcome = Pick<Trying.SeedRunResult, "hasFailed" | "isJudged">;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -148,7 +148,7 @@ async function listFailures({ number, lab, own }: Solution): Promise<void> {
 async function built(named: string, number: number) {
   const lab: GoLab =
     (await findLab(resolve(named))) ?? refuse(`${named} contains no tests of the lab`);
-  const found = await goFor(lab);
+  const found = await findGoForLab(lab);
   const go = found.kind === "found" ? found.go.path : refuse(`no Go builds ${named}`);
   const options = { folder: lab.folder, run, go, environment };
   const buildWith = async (name: string, checkout: string) => {
@@ -184,9 +184,9 @@ function seedOf({ completeSeedOf, program }: Build, test: string, number: number
 }
 
 async function searchMode(build: Build, test: string, more = {}): Promise<Mode> {
-  const { name, seedTrier, lab, program, folder } = build;
+  const { name, createSeedRunner, lab, program, folder } = build;
   const searchEnvironment = { lab, program, folder, environment: { ...environment, ...more } };
-  const trySeed = await seedTrier(searchEnvironment, signal);
+  const trySeed = await createSeedRunner(searchEnvironment, signal);
   const attempt = async (number: number) =>
     (await trySeed(seedOf(build, test, number))) ?? refuse("a seed was stopped");
   return { name, attempt, outcomes: [], seconds: 0 };
@@ -206,7 +206,7 @@ function aloneMode(build: Build, test: string, more = {}): Mode {
     const onOutput = (text: string) => void (output = (output + text).slice(-10_000));
     const config = { environment: { ...environment, ...more }, onOutput };
     const ran = await runSeed(program, lab, seed, folder, config);
-    const counts = seed.faults === "own" || isUnsafeVerdict(output);
+    const counts = seed.faults === "own" || isSafetyViolationVerdict(output);
     return { hasFailed: ran.exitCode !== 0 && counts, isJudged: false };
   };
   return { name: "tester alone", attempt, outcomes: [], seconds: 0 };

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { before, test, type TestContext } from "node:test";
 import {
-  Builds,
+  BuildCache,
   findGo,
   recordTests,
   type RecordOptions,
@@ -66,15 +66,15 @@ async function labWith(t: TestContext, text: string) {
 }
 
 /** Runs tests, and returns what the user sees. Times are left out. */
-async function run(options: RecordOptions, builds?: Builds) {
+async function run(options: RecordOptions, builds?: BuildCache) {
   let output = "";
   const onOutput = (text: string) => void (output += text);
   const { exitCode, missing } = await recordTests({ ...options, onOutput }, builds);
   return { output: output.replaceAll(/\b\d+\.\d+s\b/g, "TIME"), exitCode, missing };
 }
 
-function newBuilds(t: TestContext): Builds {
-  const builds = new Builds();
+function newBuilds(t: TestContext): BuildCache {
+  const builds = new BuildCache();
   t.after(() => builds.close());
   return builds;
 }

@@ -11,12 +11,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test, type TestContext } from "node:test";
 import { pathToFileURL } from "node:url";
-import { ConsolePrints } from "../../src/sources/go-tests/debugging/console-prints.ts";
+import { DebugConsoleOutput } from "../../src/sources/go-tests/debugging/debug-console-output.ts";
 import { buildForDebugger } from "../../src/sources/go-tests/debugging/debug-program.ts";
-import { Inspection } from "../../src/sources/go-tests/debugging/inspection.ts";
-import { SeedTraveller } from "../../src/sources/go-tests/debugging/seed-traveller.ts";
+import { StopInspector } from "../../src/sources/go-tests/debugging/stop-inspector.ts";
+import { TimeTravelNavigator } from "../../src/sources/go-tests/debugging/time-travel-navigator.ts";
 import {
-  Builds,
+  BuildCache,
   findDelve,
   findGo,
   lastWriteRequest,
@@ -25,7 +25,7 @@ import {
   type DebugLaunch,
   type DebugLocation,
 } from "../../src/sources/go-tests/index.ts";
-import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { DebugDriver, recordedSeed, type ObservedStop } from "../support/debug-driver.ts";
 import { until } from "../support/until.ts";
@@ -34,7 +34,7 @@ import { serversLab } from "./servers-lab.ts";
 
 const layout = process.env["RAFT_LAB_LAYOUT"] ?? "module";
 const seed = { number: 1, faults: "own", test: "TestRestart2C" } as const;
-const builds = new Builds();
+const builds = new BuildCache();
 let [root, source, temporary, code] = ["", "", "", ""];
 let launch: Omit<DebugLaunch, "location">;
 let plain: Awaited<ReturnType<typeof recordedSeed>>;
@@ -261,9 +261,9 @@ test("the stop for an event is in its node and its handler, and goes on to a lin
     signal,
     () => {},
   );
-  const traveller = new SeedTraveller(
+  const traveller = new TimeTravelNavigator(
     built,
-    new ConsolePrints(
+    new DebugConsoleOutput(
       () => {},
       () => {},
     ),
@@ -290,7 +290,7 @@ test("the stop for an event is in its node and its handler, and goes on to a lin
       signal,
     );
     assert(result.kind === "stopped");
-    const stop = new Inspection(result.run, result.halt, built.program.statements);
+    const stop = new StopInspector(result.run, result.halt, built.program.statements);
     const thread = stop.threads.find(({ id }) => id === result.halt.thread.serial);
     const [top] = (await stop.stack(undefined, 0, 1)).stackFrames;
     assert.deepEqual(
@@ -401,7 +401,7 @@ test("a loop without statements can be paused, and if we are killed in it, nothi
 
 test("the debugger stops at the line of a mistake in a seed of our own short test", async (t) => {
   const environment = { RAFT_BREAK: "one-vote-per-term" };
-  const short = { ...launch, environment, seed: shortSeed(1, "N3vL2ww") };
+  const short = { ...launch, environment, seed: shortTestSeed(1, "N3vL2ww") };
   const { history, diagnoses } = await recordedSeed(short, builds);
   const [diagnosis = assert.fail("no diagnosis")] = diagnoses;
   const location = locationOfDiagnosis(history, diagnosis) ?? assert.fail("no place");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { getOrInsert } from "../../src/platform/index.ts";
 import type { Finding } from "../../src/rules/index.ts";
 import { isAboutSafety } from "../../src/rules/observed/index.ts";
-import { Builds, findGo, findLab } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, findLab } from "../../src/sources/go-tests/index.ts";
 import { RecordingReader } from "../../src/sources/go-tests/recording/recording-reader.ts";
 import { GobDecoder } from "../../src/sources/go-tests/records/gob.ts";
 import { RecordDecoder, type RawRecord } from "../../src/sources/go-tests/records/records.ts";
@@ -52,7 +52,7 @@ const maxRecords = 4000;
 export async function recordLabRuns(): Promise<{ right: LabRun[]; wrong: LabRun[] }> {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
   const lab = (await findLab(join(import.meta.dirname, "lab", "raft"))) ?? assert.fail("no lab");
-  const [builds, folder] = [new Builds(), await mkdtemp(join(tmpdir(), "raft-lab-disguises-"))];
+  const [builds, folder] = [new BuildCache(), await mkdtemp(join(tmpdir(), "raft-lab-disguises-"))];
   try {
     const build = await builds.virtualFor(lab, { folder: lab.folder, run: ".", go });
     assert(build.kind === "ready", JSON.stringify(build));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 const functions = `func (rf *Raft) insist(isSo bool) {
@@ -44,7 +44,7 @@ const givingUp = `func TestGivingUp(t *testing.T) {
 
 $&`;
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, root] = ["", ""];
 
 before(async () => {

@@ -3,11 +3,12 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { delveFits, findDelve } from "../../src/sources/go-tests/debugging/find-delve.ts";
+import { findDelve, isDelveCompatible } from "../../src/sources/go-tests/debugging/find-delve.ts";
 
 test("a Delve fits the versions of Go that it accepts itself", () => {
   const minors = [19, 20, 21, 22, 23, 24, 25, 26, 27];
-  const fitting = (delve: string) => minors.filter((go) => delveFits(delve, `1.${go}.3`)).join(" ");
+  const fitting = (delve: string) =>
+    minors.filter((go) => isDelveCompatible(delve, `1.${go}.3`)).join(" ");
   assert.deepEqual(
     ["1.8.3", "1.9.1", "1.20.2", "1.23.1", "1.25.0", "1.25.2", "1.26.0"].map(fitting),
     ["", "19", "19 20", "21 22 23", "21 22 23 24", "22 23 24 25", "24 25 26"],

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import {
-  Builds,
+  BuildCache,
   findGo,
   findLab,
   recordTests,
@@ -40,7 +40,7 @@ function optionsFor(run: string, rule: string): RecordOptions {
   return { folder: join(folder, "src", "raft1"), run, go, environment: { RAFT_BREAK: rule } };
 }
 
-function record(run: string, rule: string, builds?: Builds) {
+function record(run: string, rule: string, builds?: BuildCache) {
   const kinds = new Set<string>();
   const onEvent = ({ kind }: TraceEvent) => void kinds.add(kind);
   const recorded = recordTests({ ...optionsFor(run, rule), onEvent }, builds);
@@ -62,7 +62,7 @@ test("messages, crashes, saved and applied entries are recorded from all process
 });
 
 test("runs that share a build have servers of their own", async (t) => {
-  const builds = new Builds();
+  const builds = new BuildCache();
   t.after(() => builds.close());
   const runs = await Promise.all([1, 2].map(() => record("TestRestart2C", "", builds)));
   for (const { exitCode, findings, kinds } of runs) {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test, type TestContext } from "node:test";
 import { Run } from "../../src/run/index.ts";
 import {
-  Builds,
+  BuildCache,
   findDelve,
   findGo,
   locationOfMoment,
@@ -18,7 +18,7 @@ import type { TraceEvent } from "../../src/trace/index.ts";
 import { DebugDriver, recordedSeed } from "../support/debug-driver.ts";
 import { serversLab } from "./servers-lab.ts";
 
-const builds = new Builds();
+const builds = new BuildCache();
 const seed = { number: 1, faults: "own", test: "TestGroups5A" } as const;
 let root = "";
 let launch: Omit<DebugLaunch, "location">;

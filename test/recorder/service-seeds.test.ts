@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { changedLab } from "./changed-lab.ts";
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [root, go] = ["", ""];
 
 before(async () => {

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [root, go] = ["", ""];
 
 before(async () => {

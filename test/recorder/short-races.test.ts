@@ -3,24 +3,24 @@ import assert from "node:assert/strict";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
 import {
-  scriptIn,
+  parseFaultScript,
   scriptText,
   type FaultScript,
 } from "../../src/sources/go-tests/request/script.ts";
-import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
-import { roundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
+import { createRoundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
 import {
   exampleScriptsIn,
   exampleScriptsToRecord,
 } from "../../src/sources/go-tests/short/example-scripts.ts";
-import { sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
+import { formatRoundSteps } from "../../src/sources/go-tests/short/round-trace.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
-const builds = new Builds();
+const builds = new BuildCache();
 const scope = { hasCrashes: true, hasSnapshots: true };
 const [strict, lenient] = ["0 false true false", "0 false false false"];
 let [go, root] = ["", ""];
@@ -73,7 +73,7 @@ const variants = inRaft([
 before(async () => {
   go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
   root = await changedLab(variants, []);
-  const lab = await labIn(join(root, "raft"));
+  const lab = await requireLab(join(root, "raft"));
   const build = await builds.virtualFor(lab, { folder: lab.folder, go, run: "." });
   assert(build.kind === "ready");
   assert.deepEqual(build.program.short, { kind: "built", hasSnapshots: true });
@@ -92,7 +92,7 @@ async function lastRound(bug: string, scripts: readonly FaultScript[], contract 
     RAFTLAB_CONTRACT: contract,
     RAFT_BREAK: bug,
   };
-  const play = roundPlayer(
+  const play = createRoundPlayer(
     { ...playerEnvironment, program: { ...playerEnvironment.program, environment } },
     new AbortController().signal,
   );
@@ -101,11 +101,11 @@ async function lastRound(bug: string, scripts: readonly FaultScript[], contract 
 }
 
 function scriptOf(text: string): FaultScript {
-  return scriptIn(text) ?? assert.fail(text);
+  return parseFaultScript(text) ?? assert.fail(text);
 }
 
 function recorded({ number, script }: Round, bug: string) {
-  const seed = shortSeed(number, scriptText(script));
+  const seed = shortTestSeed(number, scriptText(script));
   return recordTests(
     { folder: playerEnvironment.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
     builds,
@@ -137,7 +137,7 @@ for (const [bug, kind, action] of [
 test("a correct Raft breaks no rule while a goroutine is paused, however long", async () => {
   for (const text of ["N3wB1S1p3500", "N3wS1F2P1wS1cHp3500", "N3E2wC4S3p3500"]) {
     const round = await lastRound("", [scriptOf(text)]);
-    assert.match(sentencesOf(round.trace).join(" "), /is paused .* goes on/);
+    assert.match(formatRoundSteps(round.trace).join(" "), /is paused .* goes on/);
     const { exitCode, findings } = await recorded(round, "");
     assert.deepEqual([round.trace.end, exitCode, findings], ["passed", 0, []]);
   }

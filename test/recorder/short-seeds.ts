@@ -11,18 +11,18 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { groupBy } from "../../src/platform/index.ts";
 import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptText } from "../../src/sources/go-tests/request/script.ts";
-import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { generateScript } from "../../src/sources/go-tests/short/generate-script.ts";
 import {
+  createRoundPlayer,
   maxRoundsPerProcess,
-  roundPlayer,
   type PlayedRound,
 } from "../../src/sources/go-tests/short/play-rounds.ts";
 import { exampleScriptsIn } from "../../src/sources/go-tests/short/example-scripts.ts";
-import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
+import { shrinkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
+import { formatRoundSteps } from "../../src/sources/go-tests/short/round-trace.ts";
 import { counterexampleLines, formatCounterexample } from "../../src/views/wording/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import type { PlantedResult } from "./planted/plant.ts";
@@ -41,7 +41,7 @@ if (values.planted === undefined) {
   for (const folder of positionals.length > 0
     ? positionals
     : [join(import.meta.dirname, "lab/raft")]) {
-    const failed = await withBuild(await labIn(resolve(folder)), go, printFailures);
+    const failed = await withBuild(await requireLab(resolve(folder)), go, printFailures);
     console.log(
       `${folder}: ${failed === undefined ? "not built" : `${failed} of ${seeds} seeds failed`}`,
     );
@@ -60,7 +60,7 @@ async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, un
       { length: Math.min(maxRoundsPerProcess, seeds - first) },
       (_, at) => first + at,
     );
-    const played = await roundPlayer(
+    const played = await createRoundPlayer(
       built,
       signal,
     )(numbers.map((number) => ({ number, script: generateScript(number, scopeOf(built)) })));
@@ -78,7 +78,12 @@ async function printFailures(built: BuiltSolution): Promise<number> {
   for await (const each of failuresOf(built)) failures.push(each);
   for (const [kind, [first, ...others]] of groupBy(failures, kindOf)) {
     const told = first?.violation
-      ? await shrunkRound(first, roundPlayer(built, signal), 8000, exampleScriptsIn(scopeOf(built)))
+      ? await shrinkRound(
+          first,
+          createRoundPlayer(built, signal),
+          8000,
+          exampleScriptsIn(scopeOf(built)),
+        )
       : first;
     const trace = told && (await counterexampleOf(told, built));
     console.log(`${others.length + 1} × ${kind}: ${trace ?? "it does not come again"}`);
@@ -90,10 +95,10 @@ async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promi
   const { number, trace } = round;
   const script = scriptText(round.script);
   const head = `${number}:${script}, ${trace.faults} faults, ${trace.requests} requests.`;
-  if (round.violation === "") return `${head} ${sentencesOf(trace).join(" ")}`;
+  if (round.violation === "") return `${head} ${formatRoundSteps(trace).join(" ")}`;
   const { lab, program, environment } = built;
   const { diagnoses } = await recordTests(
-    { folder: lab.folder, go, environment, run: "", seed: shortSeed(number, script) },
+    { folder: lab.folder, go, environment, run: "", seed: shortTestSeed(number, script) },
     {
       virtualFor: () => Promise.resolve({ kind: "ready", program, notices: [] }),
       programFor: () => Promise.resolve(undefined),

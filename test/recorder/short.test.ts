@@ -10,23 +10,26 @@ import {
   shortTestName,
   type LabCheckResult,
 } from "../../src/rules/lab-check/index.ts";
-import { Builds, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
-import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.ts";
-import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import { BuildCache, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
+import { parseFaultScript, scriptText } from "../../src/sources/go-tests/request/script.ts";
+import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
 import { withMistakeAndLogs } from "../../src/sources/go-tests/short/counterexample.ts";
-import { aimedScript, generateScript } from "../../src/sources/go-tests/short/generate-script.ts";
 import {
-  roundPlayer,
+  generateScript,
+  generateTargetedScript,
+} from "../../src/sources/go-tests/short/generate-script.ts";
+import {
+  createRoundPlayer,
   type PlayedRound,
   type Round,
 } from "../../src/sources/go-tests/short/play-rounds.ts";
-import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { readRoundTraces, sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
+import { shrinkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
+import { formatRoundSteps, readRoundTraces } from "../../src/sources/go-tests/short/round-trace.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
-const builds = new Builds();
+const builds = new BuildCache();
 const scope = { hasCrashes: true, hasSnapshots: true };
 const { signal } = new AbortController();
 let [go, root] = ["", ""];
@@ -60,7 +63,7 @@ before(async () => {
     [...variants, ["raft/config.go", "Start(command interface{})", "Start(command Command)"]],
     [],
   );
-  const lab = await labIn(join(root, "raft"));
+  const lab = await requireLab(join(root, "raft"));
   const build = await builds.virtualFor(lab, { folder: lab.folder, go, run: "." });
   assert(build.kind === "ready");
   assert.deepEqual(build.program.short, { kind: "built", hasSnapshots: true });
@@ -77,7 +80,7 @@ function playerWith(bug: string, contract?: string) {
     ...playerEnvironment.program.environment,
     ...(contract && { RAFTLAB_CONTRACT: contract }),
   };
-  return roundPlayer(
+  return createRoundPlayer(
     {
       ...playerEnvironment,
       program: { ...playerEnvironment.program, environment },
@@ -95,7 +98,7 @@ function drawnRounds(first: number): readonly Round[] {
 }
 
 function roundOf(text: string): Round {
-  return { number: 1, script: scriptIn(text) ?? assert.fail(text) };
+  return { number: 1, script: parseFaultScript(text) ?? assert.fail(text) };
 }
 
 /** One bug may do several kinds of violation. */
@@ -108,7 +111,7 @@ async function firstViolation(bug: string, kind = ""): Promise<PlayedRound> {
 }
 
 function recorded({ number, script }: Round, bug: string) {
-  const seed = shortSeed(number, scriptText(script));
+  const seed = shortTestSeed(number, scriptText(script));
   return recordTests(
     { folder: playerEnvironment.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
     builds,
@@ -141,7 +144,7 @@ for (const [bug, kind, rule] of [
     assert.equal(diagnosis?.harm?.kind, kind);
     // Only the recorded run has the last words of a panic.
     const ending = kind === "panic" ? [diagnosis.complaint] : [];
-    const violation = { kind, steps: [...sentencesOf(round.trace), ...ending] };
+    const violation = { kind, steps: [...formatRoundSteps(round.trace), ...ending] };
     const told = withMistakeAndLogs({ ...diagnosis, harm: violation }, round.trace, undefined);
     assert.deepEqual(diagnosis.harm.steps, told.harm?.steps);
     const rules = [diagnosis.cause?.check, diagnosis.earlier?.check];
@@ -161,13 +164,13 @@ test("a node crashes between two saves, and the trace names their lines", async 
 test("a leader is deposed between its requests to two nodes", async () => {
   const { violation, trace } = await firstViolation("sends-later");
   assert.equal(violation, "twoCommands");
-  assert.match(sentencesOf(trace).join(" "), /reach node \d just as it sends AppendEntries/);
+  assert.match(formatRoundSteps(trace).join(" "), /reach node \d just as it sends AppendEntries/);
 });
 
 test("the trace says if a node has forgotten its term", async () => {
   const traceOf = async (bug: string) => {
     const played = await playerWith(bug)([roundOf("N3wR1")]);
-    return played.flatMap(({ trace }) => sentencesOf(trace)).join(" ");
+    return played.flatMap(({ trace }) => formatRoundSteps(trace)).join(" ");
   };
   assert.match(await traceOf("term-survives-crash"), /is now in term 0, but it was in term \d/);
   assert.doesNotMatch(await traceOf(""), /is now in term/);
@@ -203,7 +206,7 @@ test("a call that does not return is no violation if the nodes share a lock", as
     RAFTLAB_SHARES_LOCKS: "true",
     RAFT_BREAK: "applies-under-the-lock",
   };
-  const play = roundPlayer(
+  const play = createRoundPlayer(
     { ...playerEnvironment, program: { ...playerEnvironment.program, environment } },
     signal,
   );
@@ -223,7 +226,7 @@ test("a process that is stopped keeps its finished rounds, and the cut one is no
   const folder = await mkdtemp(join(root, "rounds-"));
   const stop = new AbortController();
   const endless = roundOf(`N5w${"p99999".repeat(100)}`);
-  const playing = roundPlayer(
+  const playing = createRoundPlayer(
     { ...playerEnvironment, folder },
     stop.signal,
   )([roundOf("N3w"), endless]);
@@ -239,7 +242,7 @@ test("shrinking takes away the faults and commands that the violation does not n
   const play = playerWith("skips");
   const [found] = await play([roundOf("N5wS3aP1wS2aHp900S1aS1R31")]);
   assert(found?.violation === "outOfOrder" && found.trace.faults === 6);
-  const shrunk = (await shrunkRound(found, play, Infinity)) ?? assert.fail("no harm is left");
+  const shrunk = (await shrinkRound(found, play, Infinity)) ?? assert.fail("no harm is left");
   assert.deepEqual([shrunk.violation, shrunk.trace.faults], ["outOfOrder", 1]);
   assert(shrunk.script.length <= 6, scriptText(shrunk.script));
 });
@@ -253,7 +256,7 @@ test("faults that are aimed at a broken rule leave the run as it is until then, 
   const aimed = await play(
     Array.from({ length: 64 }, (_, at) => ({
       ...round,
-      script: aimedScript(round, moment, at, scope),
+      script: generateTargetedScript(round, moment, at, scope),
     })),
   );
   const until = ({ trace }: PlayedRound) =>

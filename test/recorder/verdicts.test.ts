@@ -12,15 +12,15 @@ import { promisify } from "node:util";
 import { labResultOf, type EndedRun } from "../../src/rules/lab-check/index.ts";
 import { Run } from "../../src/run/index.ts";
 import {
-  Builds,
+  BuildCache,
   endedRunIn,
   findGo,
-  recordTests,
+  parseSeed,
   recordingSource,
-  seedIn,
+  recordTests,
   virtualSource,
 } from "../../src/sources/go-tests/index.ts";
-import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { checkOf } from "../unit/rules/lab-check/checks.ts";
 
 /** For each wrong variant: its test, what the cause says, and one of its first two locations as `function: code`. */
@@ -180,7 +180,7 @@ function bugsOf(
   isEnough: (runs: readonly EndedRun[]) => boolean,
 ) {
   return inVariant(variant, async (lab) => {
-    const builds = new Builds();
+    const builds = new BuildCache();
     const runs: EndedRun[] = [];
     try {
       for (let number = 1; !isEnough(runs); number++) {
@@ -207,11 +207,11 @@ function bugsOf(
 
 function firstCauseOf(variant: string, script: string) {
   return inVariant(variant, async (lab) => {
-    const builds = new Builds();
+    const builds = new BuildCache();
     try {
       for (let number = 1; number <= 40; number++) {
         const { diagnoses } = await recordTests(
-          { ...lab, run: "", seed: shortSeed(number, script) },
+          { ...lab, run: "", seed: shortTestSeed(number, script) },
           builds,
         );
         if (diagnoses[0] !== undefined) return diagnoses[0].cause;
@@ -244,7 +244,7 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
   for (const [variant, [name, text, location]] of Object.entries(replayed)) {
     test(`seed 1 of ${variant} shows the line that did it, and no other`, async () => {
       const result = await inVariant(variant, (lab) => {
-        const aim = { kind: "seed", seed: seedIn("1") ?? assert.fail() } as const;
+        const aim = { kind: "seed", seed: parseSeed("1") ?? assert.fail() } as const;
         const source = virtualSource({ ...lab, run: `^${name}$`, aim, onMessage: () => {} });
         return new Run(source).start(new AbortController().signal);
       });
@@ -331,7 +331,7 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
         names: [election],
         repeat: null,
         keep: 1000,
-        seed: seedIn("1"),
+        seed: parseSeed("1"),
       };
       const run = new Run(recordingSource(task, () => {}));
       const begun: string[] = [];

@@ -2,15 +2,15 @@ import assert from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { Builds, findGo } from "../../src/sources/go-tests/index.ts";
-import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { BuildCache, findGo } from "../../src/sources/go-tests/index.ts";
+import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
 import { changedLab } from "./changed-lab.ts";
 
 async function copiedLab(t: TestContext) {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
-  const [root, builds] = [await changedLab([], []), new Builds()];
+  const [root, builds] = [await changedLab([], []), new BuildCache()];
   t.after(() => Promise.all([builds.close(), rm(root, { recursive: true, force: true })]));
-  const lab = await labIn(join(root, "raft"));
+  const lab = await requireLab(join(root, "raft"));
   const options = { folder: lab.folder, go, run: "." };
   return {
     lab,

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { changedLab } from "./changed-lab.ts";
 import { serversLab } from "./servers-lab.ts";
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, servers] = ["", ""];
 
 before(async () => {

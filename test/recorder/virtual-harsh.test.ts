@@ -4,7 +4,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import {
-  Builds,
+  BuildCache,
   findGo,
   recordTests,
   type RecordOptions,
@@ -39,7 +39,7 @@ const bugs: Readonly<Record<string, RegExp>> = {
 /** A change of the patch changes each run, so the tests search for their seeds. */
 const maxSeeds = 200;
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, root] = ["", ""];
 
 before(async () => {

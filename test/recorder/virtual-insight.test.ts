@@ -4,7 +4,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Run } from "../../src/run/index.ts";
-import { Builds, findGo, seedText } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, seedText } from "../../src/sources/go-tests/index.ts";
 import { oneRunSource } from "../../src/sources/go-tests/one-run-source.ts";
 import { openRun, runMetadataOf, saveRun } from "../../src/sources/saved/index.ts";
 import { recogniseVariables, variablesAfter, type Variables } from "../../src/trace/index.ts";
@@ -24,7 +24,7 @@ const seed = {
   test: "TestRestart2C",
 } as const;
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, root] = ["", ""];
 let seen: Awaited<ReturnType<typeof ran>>;
 

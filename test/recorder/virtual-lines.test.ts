@@ -4,7 +4,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { SourceLocation } from "../../src/rules/index.ts";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { RunnableSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { diagnosisIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
@@ -44,7 +44,7 @@ const changes = [...inCode, ["go.mod", "go 1.15", "go 1.18"]] as const;
 /** Our import has this name. */
 const refusesProbes = inRaft([["func (rf *Raft) wait() {", "var raftlabLines int\n\n$&"]]);
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, root, plain] = ["", "", ""];
 let seen: Awaited<ReturnType<typeof ran>>;
 

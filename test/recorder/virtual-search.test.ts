@@ -12,25 +12,25 @@ import { after, before, test } from "node:test";
 import { recordingText } from "../../src/hosts/cli/record/recording-report.ts";
 import { Run } from "../../src/run/index.ts";
 import {
-  Builds,
+  BuildCache,
   findGo,
-  isWrong,
+  hasFailureOrBrokenRule,
+  parseSeed,
   recordingSource,
   recordTests,
-  seedIn,
   seedText,
   virtualSource,
   type RecordingMessage,
-  type Search,
-  type TriedSeed,
+  type SeedRunResult,
+  type SeedSearchOptions,
   type VirtualOutcome,
   type VirtualRunMessage,
   type VirtualTask,
 } from "../../src/sources/go-tests/index.ts";
-import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
 import { runSeed } from "../../src/sources/go-tests/running/virtual-program.ts";
 import { RecordingBudget } from "../../src/sources/go-tests/search/recording-budget.ts";
-import { Turns } from "../../src/sources/go-tests/search/turns.ts";
+import { TestScheduler } from "../../src/sources/go-tests/search/test-scheduler.ts";
 import { openRun } from "../../src/sources/saved/index.ts";
 import { caseCount } from "../support/case-count.ts";
 import { changedLab, type Change } from "./changed-lab.ts";
@@ -70,7 +70,7 @@ func TestIdleAgain(t *testing.T) {
 $&`,
 ];
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, root, lab] = ["", "", ""];
 
 before(async () => {
@@ -87,13 +87,13 @@ after(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-function searchOf(seeds: number, more: Partial<Search> = {}): VirtualTask["aim"] {
+function searchOf(seeds: number, more: Partial<SeedSearchOptions> = {}): VirtualTask["aim"] {
   const search = { seeds, millis: Number.POSITIVE_INFINITY, first: 1, atOnce: 1, ...more };
   return { kind: "search", search };
 }
 
 function seedOf(text: string): VirtualTask["aim"] {
-  return { kind: "seed", seed: seedIn(text) ?? assert.fail(text) };
+  return { kind: "seed", seed: parseSeed(text) ?? assert.fail(text) };
 }
 
 async function ran(
@@ -130,7 +130,7 @@ for (const [bug, [name, rule = bug]] of Object.entries(bugs)) {
   test(`a search finds the bug ${bug}, and its seed gives the same run again`, async () => {
     const found = await ran(`^${name}$`, bug, searchOf(100));
     const { findings } = found.recorded;
-    assert(isWrong(found.recorded));
+    assert(hasFailureOrBrokenRule(found.recorded));
     assert(
       findings.some(({ code }) => code === rule),
       findings.map(({ code }) => code).join(),
@@ -167,7 +167,7 @@ test("the right Raft passes the seeds of each test, and the rules check them all
 
 test("the seventh and the eighth seed bring their variables to the rules", async () => {
   const tried: boolean[] = [];
-  const onTried = ({ hasVariables }: TriedSeed) => void tried.push(hasVariables);
+  const onTried = ({ hasVariables }: SeedRunResult) => void tried.push(hasVariables);
   const { virtual } = await ran("Initial", "", searchOf(8), { onTried });
   assert.deepEqual(tried, [false, false, false, false, false, false, true, true]);
   assert.equal(virtual.search?.withVariables, 2);
@@ -186,7 +186,7 @@ test("a seed that is not recorded counts as unread, unless it may have failed", 
 test("a harsh seed that is not recorded is read if it panics, but not if the tester only gives up", async (t) => {
   t.mock.method(RecordingBudget.prototype, "depthOf", () => "nothing");
   let name = "TestGivesUp";
-  t.mock.method(Turns.prototype, "neediest", () => ({ test: name, spent: 0, count: 1 }));
+  t.mock.method(TestScheduler.prototype, "neediest", () => ({ test: name, spent: 0, count: 1 }));
   assert.equal((await ran(name, "", searchOf(1))).virtual.search?.unread, 1);
   name = "TestSnapshot2D";
   const { recorded, virtual } = await ran(
@@ -194,11 +194,11 @@ test("a harsh seed that is not recorded is read if it panics, but not if the tes
     "reads-below-the-snapshot",
     searchOf(20, { first: 701 }),
   );
-  assert(isWrong(recorded) && virtual.seed?.faults === "harsh");
+  assert(hasFailureOrBrokenRule(recorded) && virtual.seed?.faults === "harsh");
 });
 
 test("a seed gives the same run with and without a recording", async () => {
-  const found = await labIn(lab);
+  const found = await requireLab(lab);
   const build = await builds.virtualFor(found, { folder: lab, go, run: "." });
   assert(build.kind === "ready");
   for (const faults of ["own", "harsh"] as const) {
@@ -233,9 +233,9 @@ test("a broken rule is a failure with a diagnosis, although the tester passes", 
 });
 
 test("under harsh faults, a tester that gives up has found no failure", async () => {
-  assert(isWrong((await ran("GivesUp", "", seedOf("1"))).recorded));
+  assert(hasFailureOrBrokenRule((await ran("GivesUp", "", seedOf("1"))).recorded));
   const { recorded, virtual } = await ran("GivesUp", "", seedOf("1h"));
-  assert.deepEqual([isWrong(recorded), recorded.diagnoses], [false, []]);
+  assert.deepEqual([hasFailureOrBrokenRule(recorded), recorded.diagnoses], [false, []]);
   assert.deepEqual(aboutOf(virtual), ["harsh", "firstRun", "seedPassed"]);
   assert.match(
     virtual.notices[0]?.text ?? "",
@@ -251,7 +251,7 @@ test("under harsh faults, a panic is a failure of the test", async () => {
       "reads-below-the-snapshot",
       seedOf(`${number}h`),
     );
-    if (!isWrong(recorded)) continue;
+    if (!hasFailureOrBrokenRule(recorded)) continue;
     assert.deepEqual([recorded.exitCode, recorded.tests[0]?.outcome], [1, "failed"]);
     return assert.deepEqual(aboutOf(virtual), ["harsh", "firstRun"]);
   }
@@ -261,7 +261,7 @@ test("after a fix, a seed says where its run differs, and that it proves nothing
   const found = await ran("Rejoin", "conflict-is-removed", searchOf(100, { first: 501 }));
   const seed = seedOf(textOf(found.virtual));
   const { recorded, virtual } = await ran(".", "", seed);
-  assert(!isWrong(recorded));
+  assert(!hasFailureOrBrokenRule(recorded));
   const [differs, passes] = virtual.notices.slice(-2).map(({ text }) => text);
   assert.match(differs ?? "", /first differs from the one that failed between [\d.]+ and [\d.]+ s/);
   assert.match(passes ?? "", /failed before, and passes now\. One passing seed proves nothing/);

@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
-import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { virtualGoFor } from "../../src/sources/go-tests/virtual/index.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
@@ -94,7 +94,7 @@ func TestWaitsForChannel(t *testing.T) {
 }
 `;
 
-const builds = new Builds();
+const builds = new BuildCache();
 let [go, root, printing] = ["", "", ""];
 
 before(async () => {

@@ -6,7 +6,7 @@ import {
   lastWriteRequest,
   recordTests,
   startDebugAdapter,
-  type Builds,
+  type BuildCache,
   type DapMessage,
   type DebugAdapter,
   type DebugLaunch,
@@ -57,7 +57,7 @@ interface Body extends DebugStop {
 /** Records a seed as the editor does before it can be debugged. */
 export async function recordedSeed(
   { folder, go, seed, environment = {} }: Omit<DebugLaunch, "delve" | "location">,
-  builds?: Builds,
+  builds?: BuildCache,
 ) {
   const history = new History();
   let [schedule, output] = ["", ""];

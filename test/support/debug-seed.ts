@@ -13,7 +13,7 @@ import {
   findDelve,
   findGo,
   locationOfDiagnosis,
-  seedIn,
+  parseSeed,
 } from "../../src/sources/go-tests/index.ts";
 import { DebugDriver, recordedSeed } from "./debug-driver.ts";
 
@@ -30,7 +30,7 @@ const moves: Readonly<Record<string, string>> = {
 };
 
 const [given = "", seedText = "", ...commands] = process.argv.slice(2);
-const [folder, parsed, go] = [resolve(given), seedIn(seedText), await findGo()];
+const [folder, parsed, go] = [resolve(given), parseSeed(seedText), await findGo()];
 if (parsed?.test == null) throw new Error("Give a folder, and a whole seed with its test.");
 if (go === undefined) throw new Error("Go is not found.");
 const delve = await findDelve(go);

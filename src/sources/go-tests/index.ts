@@ -3,7 +3,7 @@
 // 1. `lab/lab.ts` recognises MIT's lab, `instrument/overlay.ts` adds our recorder to copies of its files, and
 //    `running/` starts `go test` on them. `virtual/` simulates the clock, so that a seed repeats a run. There,
 //    `lines/` puts a probe before each statement of the student.
-// 2. `records/interpreter.ts` turns the recorder's bytes into facts: calls, replies, saved states.
+// 2. `records/record-interpreter.ts` turns the recorder's bytes into facts: calls, replies, saved states.
 //    `sources/translation` finds the paper's names for the student's fields, and writes the trace. `faults/` adds
 //    hangs, panics, races and the end of a failed test. `output/` reads why the tester failed the test.
 // 3. The detectors in `rules/observed` check the facts. They know no source code, so a finding has clues, such
@@ -12,9 +12,9 @@
 // 4. `diagnosis/witnessed-locations.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that
 //    did the jobs which the clues name (`clue-witnesses.ts`). Without lines, `diagnosis/source-locations.ts`
 //    may guess a function, or `diagnosis/replying-function-locations.ts` names the one that has answered.
-//    `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one form, whatever
+//    `diagnosis/mistake-finder.ts` adds guesses from the source alone. They read statements in one form, whatever
 //    their layout (`lab/student-function.ts`).
-// 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
+// 5. `diagnosis/diagnosis-builder.ts` makes one diagnosis for each failed test, from the finding that
 //    `rules/observed/first-cause.ts` chooses. `views/wording/format-diagnosis.ts` words it for every host.
 //
 // In a lab on top of Raft, `records/request-ledger.ts` follows each call of a client to its entries. If the tester
@@ -40,7 +40,7 @@
 
 export {
   checkLab,
-  checkMinutes,
+  defaultCheckMinutes,
   testsInSource,
   type CheckOutcome,
   type CheckProgressMessage,
@@ -50,34 +50,44 @@ export { testWorkerJob } from "./check/test-worker-job.ts";
 export { checkJob, CheckWorker } from "./check/check-worker.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
 export { loadSavedCheck, updateSavedCheck } from "./check/saved-check.ts";
-export { Builds } from "./running/builds.ts";
-export { closing, codeOnly, testFunctionPattern } from "./lab/go-source.ts";
-export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";
-export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
+export { BuildCache } from "./running/build-cache.ts";
+export {
+  blankCommentsAndStrings,
+  findClosingBracket,
+  testFunctionPattern,
+} from "./lab/go-source.ts";
+export {
+  findGo,
+  findGoForLab,
+  findGoInFolder,
+  type GoForLab,
+  type GoInstallation,
+} from "./lab/go.ts";
+export { findLab, findRecordingObstacle, type GoLab } from "./lab/lab.ts";
 export { labFoldersAt } from "./lab/lab-folders.ts";
 export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";
-export { isWrong } from "./request/recording.ts";
+export { hasFailureOrBrokenRule } from "./request/recording.ts";
 export { parseTestStatusLine, TestFailures, type TestStatusLine } from "./output/test-failures.ts";
 export type { RecordedTests, RecordOptions } from "./request/recording.ts";
 export {
   recordingSource,
   type RecordingMessage,
   type RecordingTask,
-  type Repeat,
+  type RepeatOptions,
   type TestsResult,
 } from "./recording-source.ts";
 export type {
   BuildProgress,
-  Search,
   SearchCount,
+  SeedSearchOptions,
   VirtualNotice,
   VirtualOutcome,
   VirtualRunMessage,
 } from "./request/search.ts";
-export { seedIn, seedText, type CompleteSeed, type Seed } from "./request/seed.ts";
+export { parseSeed, seedText, type CompleteSeed, type Seed } from "./request/seed.ts";
 export { searchJob } from "./search/search-job.ts";
-export type { TriedSeed } from "./search/try-seed.ts";
+export type { SeedRunResult } from "./search/try-seed.ts";
 export { virtualSource, type VirtualTask } from "./virtual-source.ts";
 export {
   locationOfDiagnosis,
@@ -93,7 +103,7 @@ export {
   type DebugLaunch,
   type DebugStop,
   type LastWriteArguments,
-  type SeedDifference,
+  type SeedDivergenceReason,
 } from "./debugging/debug-protocol.ts";
 export { startDebugAdapter } from "./debugging/debug-adapter.ts";
 export { findDelve, type FoundDelve } from "./debugging/find-delve.ts";

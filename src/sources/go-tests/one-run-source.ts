@@ -2,7 +2,7 @@ import { observedEventKinds } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { RunSink, RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Builds } from "./running/builds.ts";
+import type { BuildCache } from "./running/build-cache.ts";
 import { recordTests } from "./recording/record-tests.ts";
 import type { RecordedTests, RecordOptions } from "./request/recording.ts";
 import { seedText, type CompleteSeed } from "./request/seed.ts";
@@ -16,13 +16,13 @@ type OneRunOptions = Omit<RecordOptions, "onEvent" | "onFinding" | "rest" | "sig
 /** One run of the tests. `builds` lets tests that run again and again start sooner. */
 export function oneRunSource(
   { names, ...options }: OneRunOptions,
-  builds?: Builds,
+  builds?: BuildCache,
 ): RunSource<RecordedTests> {
   return {
     description: recordingDescription(options.group),
     bringsFindings: true,
     async feed(into, signal) {
-      const input = new DescribingInput(into, names, options.seed);
+      const input = new DescriptionUpdatingInput(into, names, options.seed);
       const listeners = {
         onEvent: (event: TraceEvent) => input.take(event),
         onFinding: (finding: Finding) => into.note(finding),
@@ -46,7 +46,7 @@ export function recordingDescription(group: string | undefined): RunSource["desc
 }
 
 /** Passes events on, and keeps the name of the test and the tester's complaint in the description. */
-export class DescribingInput {
+export class DescriptionUpdatingInput {
   readonly #into: RunSink;
   readonly #seed: { readonly seed?: string };
   readonly #names: readonly string[] | undefined;

@@ -2,11 +2,15 @@ import { exportedFinding, type Diagnosis, type ExportedFinding } from "../../rul
 import { NewestEvents } from "../../run/history/index.ts";
 import { feedEvents, type RunSink, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { Builds } from "./running/builds.ts";
-import { DescribingInput, oneRunSource, recordingDescription } from "./one-run-source.ts";
+import { BuildCache } from "./running/build-cache.ts";
+import { DescriptionUpdatingInput, oneRunSource, recordingDescription } from "./one-run-source.ts";
 import { recordTests } from "./recording/record-tests.ts";
-import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
-import type { Search, VirtualOutcome, VirtualRunMessage } from "./request/search.ts";
+import {
+  hasFailureOrBrokenRule,
+  type RecordedTests,
+  type RecordOptions,
+} from "./request/recording.ts";
+import type { SeedSearchOptions, VirtualOutcome, VirtualRunMessage } from "./request/search.ts";
 import type { Seed } from "./request/seed.ts";
 import { realTimeWorkerCount } from "./search/worker-count.ts";
 import { virtualSource, type VirtualTask } from "./virtual-source.ts";
@@ -18,17 +22,17 @@ export interface RecordingTask extends Pick<
   /** The names of the tests that `run` matches, in their order. The run has one of them as its title. */
   readonly names: readonly string[];
   /** Null to run the tests once. */
-  readonly repeat: Repeat | null;
+  readonly repeat: RepeatOptions | null;
   /** About how many events of a repeated run are held until it is known whether the run has failed. */
   readonly keep: number;
   /** Searches for a failure in virtual time, and records the seed that fails. `repeat` must be null. */
-  readonly search?: Search | undefined;
+  readonly search?: SeedSearchOptions | undefined;
   /** Records this seed in virtual time. If it names no test, `run` must match only one. */
   readonly seed?: Seed | undefined;
 }
 
 /** The tests run again until they fail, until they ran `times` times, or until `millis` have passed. */
-export interface Repeat {
+export interface RepeatOptions {
   readonly times: number;
   readonly millis: number;
   /** How many runs go on at the same time. */
@@ -133,7 +137,7 @@ interface Round {
 /** Repeats the tests. Only a failed run is fed, so the events of each run are held until it ends. */
 async function untilFailure(
   options: RecordOptions & { readonly signal: AbortSignal },
-  { times, millis, atOnce, keep, names }: Repeat & Pick<RecordingTask, "keep" | "names">,
+  { times, millis, atOnce, keep, names }: RepeatOptions & Pick<RecordingTask, "keep" | "names">,
   onMessage: MessageListener,
   into: RunSink,
 ): Promise<TestsResult | undefined> {
@@ -142,14 +146,14 @@ async function untilFailure(
   const end = performance.now() + millis;
   let [begun, passed] = [0, 0];
   const ended: { last?: Round } = {};
-  const builds = new Builds();
+  const builds = new BuildCache();
   const runOnAndOn = async (): Promise<void> => {
     while (!signal.aborted && begun < times && performance.now() < end) {
       const round = await recordRound(++begun, { ...options, signal }, keep, builds);
       // Another run has failed, or the user has stopped the recording.
       if (round === undefined) return;
       ended.last = round;
-      if (isWrong(round.result)) return failing.abort();
+      if (hasFailureOrBrokenRule(round.result)) return failing.abort();
       onMessage({ kind: "passed", runs: ++passed });
     }
   };
@@ -160,7 +164,7 @@ async function untilFailure(
   }
   if (ended.last === undefined || options.signal.aborted) return undefined;
   const { run, result, output } = ended.last;
-  if (!isWrong(result)) return toTestsResult(result, passed);
+  if (!hasFailureOrBrokenRule(result)) return toTestsResult(result, passed);
   onMessage({ kind: "output", text: output });
   await feedRound(ended.last, names, into, options.signal);
   return toTestsResult(result, run);
@@ -171,7 +175,7 @@ async function recordRound(
   run: number,
   options: RecordOptions & { readonly signal: AbortSignal },
   keep: number,
-  builds: Builds,
+  builds: BuildCache,
 ): Promise<Round | undefined> {
   const events = new NewestEvents(keep);
   const date = Date.now();
@@ -197,7 +201,7 @@ async function feedRound(
   signal: AbortSignal,
 ): Promise<void> {
   const { events, ...beginning } = round.events.excerpt([]);
-  const input = new DescribingInput(into, names);
+  const input = new DescriptionUpdatingInput(into, names);
   input.name(round.test);
   into.describe({ date: round.date });
   into.begin(beginning);

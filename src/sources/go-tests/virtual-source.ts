@@ -1,26 +1,26 @@
 import { shortTestName } from "../../rules/lab-check/index.ts";
 import { isHeartbeatExcess } from "../../rules/observed/index.ts";
 import type { RunSink, RunSource } from "../../run/index.ts";
-import { Builds } from "./running/builds.ts";
+import { BuildCache } from "./running/build-cache.ts";
 import { goEnvironment } from "./running/go-environment.ts";
-import { labIn } from "./lab/lab.ts";
+import { requireLab } from "./lab/lab.ts";
 import { oneRunSource, recordingDescription } from "./one-run-source.ts";
 import { loadSeedRun, saveSeedRun } from "./search/past-runs.ts";
 import {
   hasBrokenRule,
-  isWrong,
+  hasFailureOrBrokenRule,
   type RecordedTests,
   type RecordOptions,
 } from "./request/recording.ts";
 import { replayNotice } from "./search/replay-notice.ts";
 import type {
-  Search,
   SearchCount,
+  SeedSearchOptions,
   VirtualNotice,
   VirtualOutcome,
   VirtualRunMessage,
 } from "./request/search.ts";
-import type { TriedSeed } from "./search/try-seed.ts";
+import type { SeedRunResult } from "./search/try-seed.ts";
 import {
   randomSeedNumber,
   searchSeeds,
@@ -31,16 +31,16 @@ import type { CompleteSeed, Seed } from "./request/seed.ts";
 import { SeedTally } from "./search/tally.ts";
 import {
   brokenRuleNotice,
-  countedNotice,
+  busyLoopNotice,
   harshNotice,
-  lostFailureNotice,
   memoryNotice,
-  neverWaitsNotice,
+  messageCountNotice,
   nothingFoundNotice,
   otherGoNotice,
   realTimeNotice,
   seedPassedNotice,
   shortTestNotice,
+  unreproducedFailureNotice,
 } from "./search/virtual-notices.ts";
 import { completeSeedOf, testsMatching } from "./running/virtual-program.ts";
 import { memoryTestsAmong } from "./virtual/index.ts";
@@ -50,13 +50,13 @@ export interface VirtualTask extends Pick<
   "environment" | "folder" | "go" | "group" | "isRace" | "onOutput" | "run"
 > {
   readonly aim:
-    | { readonly kind: "search"; readonly search: Search }
+    | { readonly kind: "search"; readonly search: SeedSearchOptions }
     | { readonly kind: "seed"; readonly seed: Seed }
     /** Each test runs with one new seed. The first test that fails is recorded; so is an only test. */
-    | ({ readonly kind: "once" } & Pick<Search, "atOnce" | "thread">);
+    | ({ readonly kind: "once" } & Pick<SeedSearchOptions, "atOnce" | "thread">);
   readonly onMessage: (message: VirtualRunMessage) => void;
   /** Gets each seed that has run without being kept. */
-  readonly onTried?: (tried: TriedSeed) => void;
+  readonly onTried?: (tried: SeedRunResult) => void;
 }
 
 export type VirtualResult =
@@ -78,12 +78,12 @@ export type VirtualResult =
   | { readonly kind: "whichTest"; readonly tests: readonly string[] };
 
 /** Tests in virtual time. Only one seed is fed: the one that was asked for, or one that has failed. */
-export function virtualSource(task: VirtualTask, builds?: Builds): RunSource<VirtualResult> {
+export function virtualSource(task: VirtualTask, builds?: BuildCache): RunSource<VirtualResult> {
   return {
     description: recordingDescription(task.group),
     bringsFindings: true,
     async feed(into, signal) {
-      const own = builds ?? new Builds();
+      const own = builds ?? new BuildCache();
       try {
         return await new VirtualRun(task, own, into, signal).run();
       } finally {
@@ -99,13 +99,13 @@ const progressIntervalMillis = 250;
 class VirtualRun {
   readonly #task: VirtualTask;
   readonly #options: RecordOptions & { readonly signal: AbortSignal };
-  readonly #builds: Builds;
+  readonly #builds: BuildCache;
   readonly #into: RunSink;
   readonly #notices: VirtualNotice[] = [];
   #seed: CompleteSeed | null = null;
   #count: SearchCount | null = null;
 
-  constructor(task: VirtualTask, builds: Builds, into: RunSink, signal: AbortSignal) {
+  constructor(task: VirtualTask, builds: BuildCache, into: RunSink, signal: AbortSignal) {
     const { aim, onMessage, onTried: _, ...options } = task;
     const seed = aim.kind === "seed" ? aim.seed : undefined;
     [this.#task, this.#builds, this.#into] = [task, builds, into];
@@ -119,7 +119,7 @@ class VirtualRun {
 
   async run(): Promise<VirtualResult> {
     const { folder, isRace = false, signal } = this.#options;
-    const lab = await labIn(folder);
+    const lab = await requireLab(folder);
     const { environment } = await goEnvironment(this.#options);
     const build = await this.#builds.virtualFor(lab, { ...this.#options, environment });
     if (signal.aborted) return this.#ran(new SeedTally([]).passed);
@@ -174,9 +174,9 @@ class VirtualRun {
       this.#task.onMessage({ kind: "searching", count, perSecond });
       return count;
     };
-    const failures: TriedSeed[] = [];
+    const failures: SeedRunResult[] = [];
     const loops = new Map<string, { readonly text: string; readonly seed: CompleteSeed }>();
-    const onTried = (tried: TriedSeed): void => {
+    const onTried = (tried: SeedRunResult): void => {
       if (tried.endlessLoop === null) tally.add(tried);
       else loops.set(tried.seed.test, { text: tried.endlessLoop, seed: tried.seed });
       if (tried.hasFailed) failures.push(tried);
@@ -199,7 +199,7 @@ class VirtualRun {
       const tests = searchEnvironment.tests.filter((test) => loops.has(test));
       if (failure === undefined && !signal.aborted)
         return this.#realTimeFor(tests, loop.text, loop.seed);
-      this.#notify(neverWaitsNotice(loop.text, tests, false, loop.seed));
+      this.#notify(busyLoopNotice(loop.text, tests, false, loop.seed));
     }
     if (failure === undefined) {
       this.#notify(nothingFoundNotice(this.#count, searchEnvironment.tests, tally.hinted));
@@ -210,7 +210,7 @@ class VirtualRun {
   }
 
   /** Records a seed, and compares the run with `found` of the search, or else with the seed's last run. */
-  async #replay(seed: CompleteSeed, found?: TriedSeed): Promise<VirtualResult> {
+  async #replay(seed: CompleteSeed, found?: SeedRunResult): Promise<VirtualResult> {
     const { signal, ...options } = this.#options;
     const before = found ?? (await loadSeedRun(options.folder, seed));
     this.#seed = seed;
@@ -230,7 +230,7 @@ class VirtualRun {
       recorded = await record({});
     }
     if (signal.aborted) return this.#ran(recorded);
-    const now = { schedule, hasFailed: isWrong(recorded) };
+    const now = { schedule, hasFailed: hasFailureOrBrokenRule(recorded) };
     // A seed that passes after a change is still compared with its failure.
     if (now.hasFailed || before?.hasFailed !== true) await saveSeedRun(options.folder, seed, now);
     const isAskedFor = this.#task.aim.kind === "seed";
@@ -239,10 +239,10 @@ class VirtualRun {
     if (seed.script !== undefined) this.#notify(shortTestNotice);
     else if (seed.faults === "harsh") this.#notify(harshNotice(hasGivenUp));
     if (now.hasFailed && recorded.exitCode === 0) this.#notify(brokenRuleNotice);
-    const counted = countedNotice(recorded.diagnoses[0]?.complaint ?? "");
+    const counted = messageCountNotice(recorded.diagnoses[0]?.complaint ?? "");
     if (counted !== undefined && !isHeartbeatExcess(recorded.diagnoses[0]?.cause ?? null))
       this.#notify(counted);
-    if (found !== undefined && !now.hasFailed) this.#notify(lostFailureNotice);
+    if (found !== undefined && !now.hasFailed) this.#notify(unreproducedFailureNotice);
     else if (found !== undefined || isAskedFor) this.#notify(replayNotice(before, now));
     if (found === undefined && !now.hasFailed)
       this.#notify(seedPassedNotice(before?.hasFailed === true));
@@ -266,7 +266,7 @@ class VirtualRun {
 
   /** A loop that waits for a deadline without sleeping never ends in virtual time, but it does in real time. */
   #realTimeFor(tests: readonly string[], loop: string, seed: CompleteSeed): VirtualResult {
-    const notice = neverWaitsNotice(loop, tests, true, seed);
+    const notice = busyLoopNotice(loop, tests, true, seed);
     this.#notify(notice);
     this.#into.describe({ diagnoses: [], verdict: { outcome: null }, remarks: [notice.text] });
     return this.#realTime(true, `^(${tests.join("|")})$`);

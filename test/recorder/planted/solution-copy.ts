@@ -8,7 +8,7 @@ import {
 } from "../../../src/sources/go-tests/check/test-worker-job.ts";
 import type { TestWorkerRequest } from "../../../src/sources/go-tests/check/check-plan.ts";
 import { digestOfLab } from "../../../src/sources/go-tests/index.ts";
-import { labIn, type GoLab } from "../../../src/sources/go-tests/lab/lab.ts";
+import { requireLab, type GoLab } from "../../../src/sources/go-tests/lab/lab.ts";
 import {
   buildVirtual,
   runSeed,
@@ -30,12 +30,12 @@ export async function withCopyOf(
   folder: string,
   work: (lab: GoLab) => Promise<void>,
 ): Promise<void> {
-  const original = await labIn(folder);
+  const original = await requireLab(folder);
   const root = await mkdtemp(join(tmpdir(), "planted-"));
   try {
     // A write through a copied link would change the original.
     await cp(original.root, root, { recursive: true, dereference: true });
-    await work(await labIn(join(root, relative(original.root, original.folder))));
+    await work(await requireLab(join(root, relative(original.root, original.folder))));
   } finally {
     await rm(root, { recursive: true, force: true });
   }

@@ -1,6 +1,6 @@
 import {
-  checkMinutes,
-  seedIn,
+  defaultCheckMinutes,
+  parseSeed,
   type CheckTask,
   type Seed,
 } from "../../../sources/go-tests/index.ts";
@@ -60,7 +60,7 @@ export function readCheckArguments(parsed: ParsedRecordArguments): LabCheckArgum
   if (isReal && (values.race || values.virtual || values.minutes !== undefined)) {
     throw new UsageError("--real-time runs each test once, without --race, --virtual or --minutes");
   }
-  const minutes = Number(values.minutes ?? checkMinutes);
+  const minutes = Number(values.minutes ?? defaultCheckMinutes);
   if (!Number.isFinite(minutes) || minutes <= 0) {
     throw new UsageError("--minutes needs a number above 0, such as 0.5 or 60");
   }
@@ -108,7 +108,7 @@ export function readRecordArguments(parsed: ParsedRecordArguments): RecordArgume
   if (values.verbose) throw new UsageError("--verbose needs --check");
   const { virtual: isVirtual, "until-failure": limit } = values;
   if (values.seed !== undefined && !isVirtual) throw new UsageError("--seed needs --virtual");
-  const seed = values.seed === undefined ? undefined : seedIn(values.seed);
+  const seed = values.seed === undefined ? undefined : parseSeed(values.seed);
   if (values.seed !== undefined && seed === undefined) {
     throw new UsageError(
       `--seed needs a number, or a seed such as 4711-k3f9-Figure8Unreliable3C, not ${values.seed}`,

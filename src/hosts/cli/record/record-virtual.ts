@@ -3,12 +3,12 @@ import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
-  isWrong,
+  hasFailureOrBrokenRule,
   seedText,
   virtualSource,
   type RecordedTests,
   type Seed,
-  type TriedSeed,
+  type SeedRunResult,
   type VirtualOutcome,
   type VirtualRunMessage,
   type VirtualTask,
@@ -52,7 +52,7 @@ export async function recordInVirtualTime(
     (isJson ? terminal.err : terminal.out)(text);
   };
   const aim = aimOf(options, terminal);
-  const seeds: TriedSeed[] = [];
+  const seeds: SeedRunResult[] = [];
   const source = virtualSource({
     folder: resolve(folder),
     run,
@@ -104,7 +104,7 @@ function aimOf(
 function messagePrinter(
   progress: ProgressLine,
   write: (text: string) => void,
-  once: readonly TriedSeed[],
+  once: readonly SeedRunResult[],
 ) {
   let searched = "";
   return (message: VirtualRunMessage): void => {
@@ -141,7 +141,7 @@ function whichText(seed: Seed | undefined, tests: readonly string[]): string {
     : `a seed runs one test, but ${tests.length} are chosen. Name one: --run '^${tests[0]}$'`;
 }
 
-function virtualJson({ seed, search, notices }: VirtualOutcome, seeds: readonly TriedSeed[]) {
+function virtualJson({ seed, search, notices }: VirtualOutcome, seeds: readonly SeedRunResult[]) {
   return {
     seed: seed && seedText(seed),
     search,
@@ -156,5 +156,5 @@ function virtualJson({ seed, search, notices }: VirtualOutcome, seeds: readonly 
 /** A seed that has failed in the search is a failure, even if it passes when it is recorded. */
 function exitCodeOf(recorded: RecordedTests, { seed, search }: VirtualOutcome): number | null {
   if (recorded.exitCode === null) return null;
-  return isWrong(recorded) || (seed !== null && search !== null) ? 1 : 0;
+  return hasFailureOrBrokenRule(recorded) || (seed !== null && search !== null) ? 1 : 0;
 }

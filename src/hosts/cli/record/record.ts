@@ -4,12 +4,12 @@ import { errorName } from "../../../cluster/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
-  Builds,
+  BuildCache,
+  findGoForLab,
   findLab,
-  goFor,
-  isWrong,
+  findRecordingObstacle,
+  hasFailureOrBrokenRule,
   labFoldersAt,
-  obstacleIn,
   oneRunSource,
 } from "../../../sources/go-tests/index.ts";
 import {
@@ -129,7 +129,7 @@ async function record(options: RecordArguments, terminal: Terminal): Promise<num
       : recordingText(result, chapters) + summaryText(result, null, virtual?.notes),
   );
   // With --virtual a broken rule is a failure, also where the tests had to run in real time.
-  const isBroken = options.isVirtual && result.exitCode === 0 && isWrong(result);
+  const isBroken = options.isVirtual && result.exitCode === 0 && hasFailureOrBrokenRule(result);
   return finish(recording, isBroken ? 1 : result.exitCode);
 }
 
@@ -139,7 +139,7 @@ async function goIn({ folder, group }: Pick<RecordArguments, "folder" | "group">
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);
     if (unread !== undefined) throw new UsageError(formatReadError(folder, unread));
-    const cause = await obstacleIn(folder);
+    const cause = await findRecordingObstacle(folder);
     if (cause !== undefined)
       throw new UsageError(`the tests in ${folder} cannot be recorded: ${cause}`);
     throw new UsageError(
@@ -149,7 +149,7 @@ async function goIn({ folder, group }: Pick<RecordArguments, "folder" | "group">
   if (group !== undefined && lab.groups.length === 0) {
     throw new UsageError("--group is for a sharded lab, but these tests have only one group");
   }
-  const found = await goFor(lab);
+  const found = await findGoForLab(lab);
   switch (found.kind) {
     case "found":
       return found.go.path;
@@ -176,7 +176,7 @@ async function recordUntilFailure(
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<Recording | undefined> {
-  const builds = options.times === 1 ? undefined : new Builds();
+  const builds = options.times === 1 ? undefined : new BuildCache();
   try {
     return await recordRuns(options, go, terminal, signal, builds);
   } finally {
@@ -189,7 +189,7 @@ async function recordRuns(
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
-  builds: Builds | undefined,
+  builds: BuildCache | undefined,
 ): Promise<Recording | undefined> {
   const { folder, run, isRace, group, times } = options;
   const write = options.isJson ? terminal.err : terminal.out;
@@ -207,8 +207,8 @@ async function recordRuns(
     // If the user stops a run before its first test, the run before it is the last one.
     if (signal.aborted && result.tests.length === 0) break;
     last = recording;
-    if (isWrong(result) || round === times) write(output);
-    if (isWrong(result)) break;
+    if (hasFailureOrBrokenRule(result) || round === times) write(output);
+    if (hasFailureOrBrokenRule(result)) break;
     if (times > 1) terminal.err(`run ${round} of ${times} passed\n`);
   }
   return last;

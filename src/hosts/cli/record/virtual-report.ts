@@ -1,10 +1,10 @@
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
-  isWrong,
+  hasFailureOrBrokenRule,
   seedText,
   type BuildProgress,
   type RecordedTests,
-  type TriedSeed,
+  type SeedRunResult,
   type VirtualNotice,
   type VirtualOutcome,
 } from "../../../sources/go-tests/index.ts";
@@ -25,7 +25,7 @@ export function buildProgressLine({ step, fraction }: BuildProgress): string {
 }
 
 /** One of several tests that run once. */
-export function seedResultLine({ seed, hasFailed, endlessLoop, isJudged }: TriedSeed): string {
+export function seedResultLine({ seed, hasFailed, endlessLoop, isJudged }: SeedRunResult): string {
   if (endlessLoop !== null) return `stuck   ${seed.test}, seed ${seedText(seed)}\n`;
   const note = hasFailed || isJudged ? "" : " (only the tester checked it to the end)";
   return `${hasFailed ? "FAILED" : "passed"}  ${seed.test}, seed ${seedText(seed)}${note}\n`;
@@ -58,7 +58,7 @@ function nextSteps(
     return search === null ? [] : ["To run them in real time:", command("--run", run, ...race)];
   }
   const again = ["To run this seed again:", command("--virtual", "--seed", seedText(seed))];
-  if (isWrong(recorded)) return again;
+  if (hasFailureOrBrokenRule(recorded)) return again;
   if (seed.script !== undefined) return ["To search:", command("--check")];
   const test = ["--run", `^${seed.test}$`, ...race];
   return ["To search:", command(...test, "--virtual", "--until-failure", offeredSeeds)];

@@ -2,7 +2,7 @@ import { l10n, Uri } from "vscode";
 import type { Run } from "../../../run/index.ts";
 import {
   digestOfLab,
-  seedIn,
+  parseSeed,
   type DebugLocation,
   type Seed,
 } from "../../../sources/go-tests/index.ts";
@@ -74,7 +74,7 @@ export class DebugCommands {
     const tools = await prepareLabForDebugging(lab);
     if ("refused" in tools) return tools;
     const failing = this.#seeds.of(lab.uri.toString(), name);
-    const seed = mode.seed ?? (failing && seedIn(failing.seed)) ?? firstSeed;
+    const seed = mode.seed ?? (failing && parseSeed(failing.seed)) ?? firstSeed;
     const before = this.#runs.newest;
     const recorded = await record({ ...mode, seed, isRace: seed.isRace });
     const run = this.#runs.newest;

@@ -1,6 +1,6 @@
 import { EventEmitter, type Memento } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
-import { seedIn, seedText, type CompleteSeed } from "../../../sources/go-tests/index.ts";
+import { parseSeed, seedText, type CompleteSeed } from "../../../sources/go-tests/index.ts";
 
 /** All that `raftLab.runSeedAgain` needs to make a run again. It is that command's argument. */
 export interface LabSeed {
@@ -68,7 +68,7 @@ export class FailingSeeds {
 /** After an update of Go, a seed runs with another mark. It is still the seed that the user has asked for. */
 function isSameSeed(one: string, other: string): boolean {
   const [first, second] = [one, other].map((text) => {
-    const seed = seedIn(text);
+    const seed = parseSeed(text);
     return seed && seedText({ ...seed, identity: "" });
   });
   return first === second;
@@ -77,6 +77,6 @@ function isSameSeed(one: string, other: string): boolean {
 function decoded(raw: unknown): LabSeed | undefined {
   const { folder, test, seed, group } = argumentFields(raw);
   if (typeof folder !== "string" || typeof test !== "string") return undefined;
-  if (typeof seed !== "string" || seedIn(seed) === undefined) return undefined;
+  if (typeof seed !== "string" || parseSeed(seed) === undefined) return undefined;
   return { folder, test, seed, ...(typeof group === "string" && { group }) };
 }

@@ -1,5 +1,5 @@
 import { ConfigurationTarget, env, l10n, window, workspace } from "vscode";
-import { goIn, type Go } from "../../../sources/go-tests/index.ts";
+import { findGoInFolder, type GoInstallation } from "../../../sources/go-tests/index.ts";
 import type { GoChosen } from "../ui/api.ts";
 import { notify, refuse, type NotificationButton, type Refused } from "../ui/notifications.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
@@ -24,7 +24,7 @@ export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> 
     })) ?? [];
   if (chosen === undefined) return undefined;
   const folder = chosen.fsPath;
-  const go = await goIn(folder);
+  const go = await findGoInFolder(folder);
   if (go === undefined) {
     return refuse(
       l10n.t(
@@ -41,10 +41,10 @@ export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> 
 }
 
 /** The Go in the folder that the user has chosen; undefined if they have chosen none. */
-export async function findConfiguredGo(): Promise<Go | Refused | undefined> {
+export async function findConfiguredGo(): Promise<GoInstallation | Refused | undefined> {
   const folder: unknown = workspace.getConfiguration().get(setting);
   if (typeof folder !== "string" || folder === "") return undefined;
-  const go = await goIn(folder);
+  const go = await findGoInFolder(folder);
   if (go !== undefined) return go;
   // Another Go would give every seed another run, so we do not take one unasked.
   return refuse(

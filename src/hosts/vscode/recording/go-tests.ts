@@ -1,4 +1,4 @@
-import { codeOnly, testFunctionPattern } from "../../../sources/go-tests/index.ts";
+import { blankCommentsAndStrings, testFunctionPattern } from "../../../sources/go-tests/index.ts";
 
 /** A function in a Go file, with the location of its name. Lines and characters count from 0. */
 export interface GoFunctionName {
@@ -19,7 +19,7 @@ export function packageLineIn(text: string): number {
 
 /** The first method with this name, of any type; undefined if the file has none. */
 export function findGoMethod(text: string, name: string): GoFunctionName | undefined {
-  for (const [line, code] of codeOnly(text).split("\n").entries()) {
+  for (const [line, code] of blankCommentsAndStrings(text).split("\n").entries()) {
     if (!/^func[ \t]*\(/.test(code)) continue;
     // The name follows the receiver, as in `(rf *Raft) RequestVote`.
     const from = code.indexOf(")") + 1;
@@ -31,7 +31,7 @@ export function findGoMethod(text: string, name: string): GoFunctionName | undef
 
 function functionsIn(text: string, pattern: RegExp): readonly GoFunctionName[] {
   const found: GoFunctionName[] = [];
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   let [line, lineStart] = [0, 0];
   for (const { 0: head, 1: name = "", index } of code.matchAll(pattern)) {
     for (let end = code.indexOf("\n", lineStart); end !== -1 && end < index; line++) {

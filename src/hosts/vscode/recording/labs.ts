@@ -1,5 +1,5 @@
 import { FileType, l10n, Uri, workspace, type TextDocument } from "vscode";
-import { findLab, obstacleIn, type GoLab } from "../../../sources/go-tests/index.ts";
+import { findLab, findRecordingObstacle, type GoLab } from "../../../sources/go-tests/index.ts";
 
 /** A student's Raft, with the tests of the lab. */
 export interface StudentLab extends GoLab {
@@ -36,7 +36,7 @@ export async function explainUnrecordableLabs(
   folders: readonly Uri[],
 ): Promise<string | undefined> {
   for (const folder of folders.length > 0 ? folders : openFolders()) {
-    const cause = await obstacleIn(folder.fsPath);
+    const cause = await findRecordingObstacle(folder.fsPath);
     if (cause === undefined) continue;
     const name = workspace.asRelativePath(folder);
     return l10n.t("The tests in {0} cannot be recorded: {1}.", name, cause);

@@ -1,5 +1,5 @@
 import { l10n, type Command } from "vscode";
-import { checkMinutes } from "../../../sources/go-tests/index.ts";
+import { defaultCheckMinutes } from "../../../sources/go-tests/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import type { CheckedLab } from "./check/checked-lab.ts";
 import type { FailingSeeds, LabSeed } from "./failing-seeds.ts";
@@ -38,7 +38,7 @@ function commandsForLab(
     title: l10n.t("Check My Lab"),
     tooltip: l10n.t(
       "Runs all tests in virtual time, seed after seed, for up to {0} minutes, and shows which parts pass and which bugs remain",
-      checkMinutes,
+      defaultCheckMinutes,
     ),
     arguments: [{ folder }],
   };

@@ -3,8 +3,8 @@ import { argumentFields } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
   findDelve,
+  findGoForLab,
   findLab,
-  goFor,
   type DebugLaunch,
   type GoForLab,
 } from "../../../sources/go-tests/index.ts";
@@ -26,7 +26,7 @@ export async function prepareLabForTests(
   const lab = { ...known, ...(await findLab(known.folder)) };
   const chosen = await findConfiguredGo();
   if (chosen !== undefined && "refused" in chosen) return chosen;
-  const found = await goFor(lab, chosen?.path ?? namedTool(lab.uri, "go", "goroot"));
+  const found = await findGoForLab(lab, chosen?.path ?? namedTool(lab.uri, "go", "goroot"));
   if (found.kind !== "found") return refuseFor(found, lab);
   if (!(await areSaved(lab))) {
     return refuse(l10n.t("A file of the lab could not be saved. Save it, then try again."));

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import { pickOrType } from "../ui/ask.ts";
-import { realTimeWorkerCount, type Repeat } from "../../../sources/go-tests/index.ts";
+import { realTimeWorkerCount, type RepeatOptions } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 const millisPerMinute = 60_000;
@@ -9,7 +9,7 @@ const maxMinutes = 24 * 60;
 const maxTimes = 100_000;
 
 /** Asks the user how often or how long to repeat a test. Returns undefined if the user cancels. */
-export async function promptForRepeat(): Promise<Repeat | Refused | undefined> {
+export async function promptForRepeat(): Promise<RepeatOptions | Refused | undefined> {
   const items = [
     ...[20, 100, 500].map((times) => timesItem(times)),
     ...[10, 60].map((minutes) => minutesItem(minutes)),
@@ -28,7 +28,7 @@ export async function promptForRepeat(): Promise<Repeat | Refused | undefined> {
 }
 
 /** Reads `{ times, minutes, atOnce }` from a command's arguments; undefined if they are not valid. */
-export function parseRepeatOptions(raw: unknown): Repeat | undefined {
+export function parseRepeatOptions(raw: unknown): RepeatOptions | undefined {
   const { times, minutes, atOnce } = argumentFields(raw);
   if (times === undefined && minutes === undefined) return undefined;
   const isGood =
@@ -50,7 +50,7 @@ function isWithin(value: unknown, max: number): boolean {
 interface RepeatItem {
   readonly label: string;
   /** Null if the text is neither a number of runs nor a time. */
-  readonly repeat: Repeat | null;
+  readonly repeat: RepeatOptions | null;
 }
 
 /** Reads the text that a user types, such as `200` or `30 min`. */

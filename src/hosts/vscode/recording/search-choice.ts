@@ -1,18 +1,18 @@
 import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
-import { seedIn, type Search, type Seed } from "../../../sources/go-tests/index.ts";
+import { parseSeed, type Seed, type SeedSearchOptions } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 /** A search asks no question. It ends after this time, unless a seed fails or the user stops it. */
 export const defaultSearchMinutes = 5;
 
-export const defaultSearchOptions: Search = {
+export const defaultSearchOptions: SeedSearchOptions = {
   seeds: Infinity,
   millis: defaultSearchMinutes * 60_000,
 };
 
 /** Reads `{ seeds, minutes }` from a command's arguments. */
-export function parseSearchOptions(raw: unknown): Search | Refused {
+export function parseSearchOptions(raw: unknown): SeedSearchOptions | Refused {
   const { seeds, minutes } = argumentFields(raw);
   if (seeds === undefined && minutes === undefined) return defaultSearchOptions;
   if (!isLimit(seeds) || !isLimit(minutes)) {
@@ -29,6 +29,6 @@ function isLimit(value: unknown): value is number | undefined {
 export function parseSeedArgument(raw: unknown): Seed | Refused {
   const { seed } = argumentFields(raw);
   const read =
-    typeof seed === "string" || typeof seed === "number" ? seedIn(String(seed)) : undefined;
+    typeof seed === "string" || typeof seed === "number" ? parseSeed(String(seed)) : undefined;
   return read ?? refuse(l10n.t("A seed is a number, or a text such as 4711-k3f9-Rejoin3B."));
 }

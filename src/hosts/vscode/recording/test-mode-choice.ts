@@ -1,7 +1,12 @@
 import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
-import type { GoLab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
+import type {
+  GoLab,
+  RepeatOptions,
+  Seed,
+  SeedSearchOptions,
+} from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { parseRepeatOptions, promptForRepeat } from "./repeat-choice.ts";
 import { defaultSearchOptions, parseSearchOptions } from "./search-choice.ts";
@@ -9,9 +14,9 @@ import { defaultSearchOptions, parseSearchOptions } from "./search-choice.ts";
 /** How to run a test: with or without the race detector; once, repeatedly, or in virtual time. */
 export interface TestMode {
   readonly isRace: boolean;
-  readonly repeat: Repeat | null;
+  readonly repeat: RepeatOptions | null;
   /** Searches for a failure in virtual time. */
-  readonly search?: Search;
+  readonly search?: SeedSearchOptions;
   /** Runs this seed in virtual time. */
   readonly seed?: Seed;
   /** Records one seed, and then debugs it. By default that is the test's failing seed. */

@@ -1,4 +1,4 @@
-import { closing, codeOnly } from "../../go-tests/index.ts";
+import { blankCommentsAndStrings, findClosingBracket } from "../../go-tests/index.ts";
 import { readTemplate } from "../../logs/index.ts";
 
 /** A call in a Go program that prints a line. */
@@ -18,7 +18,7 @@ const notPrinting = /\b(?:Sprint|Fprint|Errorf)/;
 
 /** Finds the calls in a Go file that print a line, with the pieces of that line. */
 export function parseGoPrintCalls(text: string): readonly GoPrintCall[] {
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   const prints: GoPrintCall[] = [];
   let [line, counted] = [0, 0];
   const found = [...code.matchAll(calls)].slice(0, maxCalls);
@@ -43,7 +43,7 @@ const maxCalls = 2_000;
 const maxCallLength = 2_000;
 
 function argumentsIn(text: string, code: string, open: number): readonly string[] {
-  const close = closing(code.slice(0, open + maxCallLength), open);
+  const close = findClosingBracket(code.slice(0, open + maxCallLength), open);
   const given: string[] = [];
   let [start, depth] = [open + 1, 0];
   for (let at = open + 1; at <= close; at++) {

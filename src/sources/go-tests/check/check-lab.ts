@@ -14,12 +14,12 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
-import { codeOnly, testFunctionPattern } from "../lab/go-source.ts";
-import { isPlainInRealTime, labIn } from "../lab/lab.ts";
+import { blankCommentsAndStrings, testFunctionPattern } from "../lab/go-source.ts";
+import { isUnrecordedInRealTime, requireLab } from "../lab/lab.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
-import { Builds } from "../running/builds.ts";
+import { BuildCache } from "../running/build-cache.ts";
 import { goEnvironment } from "../running/go-environment.ts";
 import { testsMatching, type VirtualBuild } from "../running/virtual-program.ts";
 import { randomSeedNumber } from "../search/search-seeds.ts";
@@ -29,7 +29,7 @@ import { CheckPlan } from "./check-plan.ts";
 import { CheckRun } from "./check-run.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { SharedCheck } from "./shared-check.ts";
-import { decideFit } from "./short-fit.ts";
+import { checkShortTestCompatibility } from "./short-test-compatibility.ts";
 import { unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
@@ -64,7 +64,7 @@ export type CheckOutcome =
   | { readonly kind: "stopped" };
 
 /** A check asks no question. It ends after this time, unless the user stops it. */
-export const checkMinutes = 5;
+export const defaultCheckMinutes = 5;
 
 type Link = Pick<ThreadChannel<CheckProgressMessage>, "send" | "signal">;
 
@@ -72,13 +72,13 @@ type Link = Pick<ThreadChannel<CheckProgressMessage>, "send" | "signal">;
 export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcome> {
   const { signal } = link;
   const { isReplayOnly = false, millis, thread } = task;
-  const lab = await labIn(task.folder);
+  const lab = await requireLab(task.folder);
   const digest = await digestOfLab(lab);
   const given = { folder: lab.folder, go: task.go, run: ".", isRace: task.way === "race", signal };
   const { environment } = await goEnvironment({ ...given, environment: task.environment ?? {} });
   const onBuilding = (progress: BuildProgress) => link.send({ kind: "building", ...progress });
   const options = { ...given, environment, onBuilding };
-  const builds = new Builds();
+  const builds = new BuildCache();
   const folder = await makeTemporaryFolder("search");
   try {
     const build = task.way === "real" ? undefined : await builds.virtualFor(lab, options);
@@ -93,7 +93,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
     const ofMemory = program === null ? [] : await memoryTestsAmong(tests, lab);
     const notes = [
       ...(ofMemory.length > 0 ? [memoryNotice(ofMemory).text] : []),
-      ...(program === null && isPlainInRealTime(lab) ? [plainNote] : []),
+      ...(program === null && isUnrecordedInRealTime(lab) ? [plainNote] : []),
       ...(build?.kind === "unavailable" ? [realTimeNotice(build.why).text] : []),
       ...(build?.kind === "ready"
         ? [...build.notices.map(({ text }) => text), ...build.program.missing]
@@ -131,7 +131,8 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
       modes: isRealTime || isReplayOnly ? [] : modes,
     });
     const hasShortTests =
-      (await decideFit(shared, checkEnvironment, signal)) && isChosen(shortTestName);
+      (await checkShortTestCompatibility(shared, checkEnvironment, signal)) &&
+      isChosen(shortTestName);
     const run = new CheckRun({
       checkEnvironment,
       shared,
@@ -165,7 +166,7 @@ async function buildErrorsOf(
 
 /** The names of the tests in a folder, without a build. */
 export async function testsInSource(folder: string): Promise<readonly string[]> {
-  const code = codeOnly((await readPackage(folder)).tests);
+  const code = blankCommentsAndStrings((await readPackage(folder)).tests);
   return Array.from(code.matchAll(testFunctionPattern), ([, name = ""]) => name);
 }
 

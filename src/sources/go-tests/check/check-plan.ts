@@ -6,8 +6,8 @@ import {
   type LabCheck,
   type RunMode,
 } from "../../../rules/lab-check/index.ts";
-import { seedIn } from "../request/seed.ts";
-import { Turns } from "../search/turns.ts";
+import { parseSeed } from "../request/seed.ts";
+import { TestScheduler } from "../search/test-scheduler.ts";
 
 /** One run that a worker must make. */
 export interface TestWorkerRequest {
@@ -51,7 +51,7 @@ export class CheckPlan {
   readonly #hasHarshFaults: boolean;
   #first: Planned[];
   /** A test that cannot run in virtual time is taken out. */
-  readonly #turns: Turns;
+  readonly #turns: TestScheduler;
   #number: number;
   readonly #isReplayOnly: boolean;
 
@@ -67,7 +67,7 @@ export class CheckPlan {
     const past = unresolvedPastBugs(check);
     const seeds = past.flatMap(({ failure: { test, way: ofSeed, seed } }): readonly Planned[] => {
       const fits = tests.includes(test) && (ofSeed === "harsh" ? "own" : ofSeed) === mode;
-      const read = fits && !isRealTime && seed !== null ? seedIn(seed) : undefined;
+      const read = fits && !isRealTime && seed !== null ? parseSeed(seed) : undefined;
       return read === undefined ? [] : [{ test, way: ofSeed, number: read.number }];
     });
     const isTried = (test: string) =>
@@ -80,7 +80,7 @@ export class CheckPlan {
     const round = isRealTime && untried.length === 0 ? all : untried;
     const distinct = new Map(seeds.map((each) => [JSON.stringify(each), each]));
     this.#first = [...distinct.values(), ...round.map((test) => ({ test, way: mode, isRealTime }))];
-    this.#turns = new Turns(isRealTime ? [] : tests);
+    this.#turns = new TestScheduler(isRealTime ? [] : tests);
   }
 
   /** Whether a test still waits for its first run. */
@@ -92,7 +92,7 @@ export class CheckPlan {
   next(check: LabCheck): TestWorkerRequest | undefined {
     const planned =
       this.#first.shift() ??
-      (this.#isReplayOnly ? this.#nextReplay(check) : this.#mostTelling(check));
+      (this.#isReplayOnly ? this.#nextReplay(check) : this.#mostInformative(check));
     if (planned === undefined) return undefined;
     const { test, way, isRealTime = false, number = this.#number++ } = planned;
     this.#turns.begin(test);
@@ -122,7 +122,7 @@ export class CheckPlan {
     return open.find(({ test }) => test === turn?.test);
   }
 
-  #mostTelling(check: LabCheck): Planned | undefined {
+  #mostInformative(check: LabCheck): Planned | undefined {
     const suspects = unresolvedPastBugs(check).flatMap(({ tests }) => tests);
     const turn = this.#turns.neediest((test) => {
       if (hasEnoughFailures(test, this.#mode, check)) return 0;

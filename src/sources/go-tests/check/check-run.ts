@@ -9,7 +9,7 @@ import { testWorkerJob, type CheckEnvironment, type TestWorkerMessage } from "./
 import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { Dispatcher, WorkerConnection } from "./dispatcher.ts";
 import type { SharedCheck } from "./shared-check.ts";
-import { shortRunner } from "./short-runner.ts";
+import { createShortTestRunner } from "./short-test-runner.ts";
 import { ShortTests } from "./short-tests.ts";
 
 interface CheckConfig {
@@ -38,7 +38,7 @@ const shortShare = { inFirstRound: 0.5, later: 2 };
 
 /**
  * Runs a check after its build: first the replays, then the short tests, and then the course's tests beside them.
- * A worker stands for one core. The short tests have little to read, so they need no worker thread.
+ * A worker stands for one core. The short tests have little to read, so they need no thread of their own.
  */
 export class CheckRun {
   readonly #config: CheckConfig;
@@ -61,7 +61,9 @@ export class CheckRun {
     this.#workers = program === null ? realTimeWorkerCount() : defaultWorkerCount();
     this.#shortBudget = this.#workers * Math.min(headStartMillis, millis / 4);
     if (program === null || shortTests === "none") return;
-    const runner = shortRunner({ ...checkEnvironment, program }, signal, () => this.#over.abort());
+    const runner = createShortTestRunner({ ...checkEnvironment, program }, signal, () =>
+      this.#over.abort(),
+    );
     const onUpdate = () => this.#showProgress();
     this.#short = new ShortTests({
       shared,

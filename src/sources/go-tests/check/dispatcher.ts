@@ -7,7 +7,7 @@ import {
   type RunMode,
   type UndiagnosedSeed,
 } from "../../../rules/lab-check/index.ts";
-import { seedIn } from "../request/seed.ts";
+import { parseSeed } from "../request/seed.ts";
 import type { TestWorkerMessage, TestWorkerOutcome } from "./test-worker-job.ts";
 import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { SharedCheck } from "./shared-check.ts";
@@ -126,7 +126,7 @@ export class Dispatcher {
     worker.failed = this.#unread.shift();
     if (worker.failed === undefined) return undefined;
     const { test, way, seed } = worker.failed;
-    return { test, way, isRealTime: false, number: seedIn(seed)?.number ?? 0, known: [] };
+    return { test, way, isRealTime: false, number: parseSeed(seed)?.number ?? 0, known: [] };
   }
 
   #requestToDecide(): TestWorkerRequest | undefined {

@@ -6,7 +6,7 @@ import {
   type Coverage,
 } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
-import { countedNotice } from "../search/virtual-notices.ts";
+import { messageCountNotice } from "../search/virtual-notices.ts";
 
 /**
  * What a recording says about one of its tests; undefined if the test has not come to a result. `diagnoses` has
@@ -65,5 +65,5 @@ function mayBeInnocent({ complaint, cause, earlier }: Diagnosis, coverage: Cover
   const isOrderRight = coverage.judged.includes("applied-in-order") && cause === null;
   const isLateApplier =
     complaint.includes("apply out of order") && isOrderRight && coverage.exercised.restarts > 0;
-  return isLateApplier || countedNotice(complaint) !== undefined;
+  return isLateApplier || messageCountNotice(complaint) !== undefined;
 }

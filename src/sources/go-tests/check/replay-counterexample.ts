@@ -9,7 +9,12 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
 import type { PlayedRound, Round } from "../short/play-rounds.ts";
-import { provenRunOf, roundOfSeed, shortRunOf, type ShortRunner } from "./short-runner.ts";
+import {
+  confirmShortTestRun,
+  roundOfSeed,
+  shortTestRunOf,
+  type ShortTestRunner,
+} from "./short-test-runner.ts";
 
 export interface ReplayResult extends Omit<CounterexampleReplay, "counterexample"> {
   readonly runs: readonly ShortTestRun[];
@@ -24,7 +29,7 @@ const maxOtherFailures = 4;
 /** Replays a counterexample with changed code on this many cores, until it has a verdict. */
 export async function replayCounterexample(
   replay: CounterexampleReplay,
-  runner: ShortRunner,
+  runner: ShortTestRunner,
   cores: number,
 ): Promise<ReplayResult> {
   const { counterexample } = replay;
@@ -65,12 +70,12 @@ export async function replayCounterexample(
 async function diagnosedRunOf(
   round: PlayedRound,
   brokenRule: string | undefined,
-  runner: ShortRunner,
+  runner: ShortTestRunner,
 ): Promise<ShortTestRun & { readonly isDiagnosed?: true }> {
   const run =
     brokenRule === undefined
-      ? await provenRunOf(round, runner)
-      : shortRunOf(round, runner.identity, brokenRule);
+      ? await confirmShortTestRun(round, runner)
+      : shortTestRunOf(round, runner.identity, brokenRule);
   if (run.kind !== "failed") return run;
   const found = await runner.diagnose(roundOfSeed(run.seed) ?? round);
   if (found === undefined || found.diagnosis.harm?.kind !== run.counterexample.diagnosis.harm?.kind)
@@ -97,7 +102,7 @@ const baselineLimits = { failed: 10, runs: 400, millis: 4000 };
 export async function measureBaseline(
   counterexample: Counterexample,
   symptom: string,
-  runner: ShortRunner,
+  runner: ShortTestRunner,
 ): Promise<FailureRate> {
   const deadline = performance.now() + baselineLimits.millis;
   let [failed, runs] = [0, 0];
@@ -123,7 +128,7 @@ const roundsPerProcess = 24;
  */
 async function* runsOfScripts(
   { seed, originalSeed, diagnosis }: Counterexample,
-  runner: ShortRunner,
+  runner: ShortTestRunner,
   cores: number,
   skipped: number,
 ): AsyncGenerator<{ readonly round: PlayedRound; readonly brokenRule?: string }, void> {

@@ -3,7 +3,7 @@ import { readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { isNotFoundError, withFileLock, writeAtomically } from "../../../platform/node/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
-import { keepingFolder } from "../virtual/index.ts";
+import { patchCacheFolder } from "../virtual/index.ts";
 import { decodeCheck, isNewerCheck } from "./check-schema.ts";
 
 /** The last check of the lab in this folder; undefined if there is none, or if it cannot be read. */
@@ -15,7 +15,7 @@ export async function loadSavedCheck(folder: string): Promise<LabCheck | undefin
   }
 }
 
-export type CheckKeeping =
+export type SaveCheckResult =
   | { readonly kind: "kept"; readonly check: LabCheck }
   /** `declined`: the change has answered undefined. `newer`: a newer Raft Lab has written the file. */
   | { readonly kind: "declined" | "newer" | "unwritable" };
@@ -24,10 +24,10 @@ export type CheckKeeping =
 export async function updateSavedCheck(
   folder: string,
   change: (saved: LabCheck | undefined) => LabCheck | undefined,
-): Promise<CheckKeeping> {
+): Promise<SaveCheckResult> {
   try {
     const path = await pathFor(folder);
-    return await withFileLock(path, async (): Promise<CheckKeeping> => {
+    return await withFileLock(path, async (): Promise<SaveCheckResult> => {
       const json = await jsonAt(path);
       if (isNewerCheck(json)) return { kind: "newer" };
       const saved = decodeCheck(json);
@@ -55,5 +55,5 @@ async function pathFor(folder: string): Promise<string> {
   const name = createHash("sha256")
     .update(await realpath(folder))
     .digest("hex");
-  return join(await keepingFolder("checks", process.env), `${name.slice(0, 32)}.json`);
+  return join(await patchCacheFolder("checks", process.env), `${name.slice(0, 32)}.json`);
 }

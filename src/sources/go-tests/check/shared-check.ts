@@ -1,5 +1,5 @@
 import { failuresToReplay, withNotes, type LabCheck } from "../../../rules/lab-check/index.ts";
-import { loadSavedCheck, updateSavedCheck, type CheckKeeping } from "./saved-check.ts";
+import { loadSavedCheck, updateSavedCheck, type SaveCheckResult } from "./saved-check.ts";
 
 type Change = (check: LabCheck) => LabCheck;
 
@@ -7,7 +7,7 @@ type Change = (check: LabCheck) => LabCheck;
 export class SharedCheck {
   readonly #folder: string;
   #check: LabCheck;
-  readonly #unkept: Change[] = [];
+  readonly #unsaved: Change[] = [];
 
   /** Goes on with the saved check if that is of the same code. Otherwise `empty` replaces it, and takes over its failures to replay. */
   static async open(folder: string, empty: LabCheck): Promise<SharedCheck> {
@@ -15,8 +15,9 @@ export class SharedCheck {
       if (saved === undefined) return empty;
       return saved.digest === empty.digest ? saved : { ...empty, ...failuresToReplay(saved) };
     };
-    const keeping = await updateSavedCheck(folder, after);
-    const check = keeping.kind === "kept" ? keeping.check : after(await loadSavedCheck(folder));
+    const saveResult = await updateSavedCheck(folder, after);
+    const check =
+      saveResult.kind === "kept" ? saveResult.check : after(await loadSavedCheck(folder));
     return new SharedCheck(folder, check);
   }
 
@@ -31,12 +32,12 @@ export class SharedCheck {
 
   change(change: Change): void {
     this.#check = change(this.#check);
-    this.#unkept.push(change);
+    this.#unsaved.push(change);
   }
 
   /** Writes the changes, and takes those of other checks. Two calls must not overlap. */
   async save(): Promise<void> {
-    if (this.#unkept.length > 0) await this.#exchange();
+    if (this.#unsaved.length > 0) await this.#exchange();
   }
 
   /** Keeps the check for the last time. The result has a note if that has failed. */
@@ -45,17 +46,17 @@ export class SharedCheck {
     return kind === "kept" ? this.#check : withNotes(this.#check, [notSavedNotes[kind]]);
   }
 
-  async #exchange(): Promise<CheckKeeping> {
-    const [own, changes] = [this.#check, [...this.#unkept]];
-    const keeping = await updateSavedCheck(this.#folder, (saved) => {
+  async #exchange(): Promise<SaveCheckResult> {
+    const [own, changes] = [this.#check, [...this.#unsaved]];
+    const saveResult = await updateSavedCheck(this.#folder, (saved) => {
       if (saved === undefined) return own;
       return saved.digest === own.digest ? changed(saved, changes) : undefined;
     });
-    if (keeping.kind === "kept") {
-      this.#unkept.splice(0, changes.length);
-      this.#check = changed(keeping.check, this.#unkept);
+    if (saveResult.kind === "kept") {
+      this.#unsaved.splice(0, changes.length);
+      this.#check = changed(saveResult.check, this.#unsaved);
     }
-    return keeping;
+    return saveResult;
   }
 }
 

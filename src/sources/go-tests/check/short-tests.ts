@@ -13,24 +13,24 @@ import {
   type ShortTestRun,
 } from "../../../rules/lab-check/index.ts";
 import { seedText } from "../request/seed.ts";
-import { aimedScript, generateScript } from "../short/generate-script.ts";
+import { generateScript, generateTargetedScript } from "../short/generate-script.ts";
 import { maxRoundsPerProcess, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { exampleScriptsIn, exampleScriptsToRecord } from "../short/example-scripts.ts";
-import { shrunkRound } from "../short/shrink-round.ts";
+import { shrinkRound } from "../short/shrink-round.ts";
 import { measureBaseline, replayCounterexample } from "./replay-counterexample.ts";
 import type { SharedCheck } from "./shared-check.ts";
 import {
-  provenRunOf,
+  confirmShortTestRun,
   reproduce,
   roundOfSeed,
   seedOfRound,
-  shortRunOf,
-  type ShortRunner,
-} from "./short-runner.ts";
+  shortTestRunOf,
+  type ShortTestRunner,
+} from "./short-test-runner.ts";
 
 interface ShortContext {
   readonly shared: Pick<SharedCheck, "change" | "check">;
-  readonly runner: ShortRunner;
+  readonly runner: ShortTestRunner;
   /** The number of the first new seed. */
   readonly firstNumber: number;
   /** Aborts when the check is stopped. */
@@ -164,7 +164,7 @@ export class ShortTests {
       ...check,
       unjudged: unjudged.reduce(withUncheckedRules, check.unjudged),
     }));
-    const run = shortRunOf(round, runner.identity, symptom);
+    const run = shortTestRunOf(round, runner.identity, symptom);
     if (run.kind !== "failed" || this.#isKnown(run.symptom)) return this.#record([run]);
     const found = await runner.diagnose(round);
     this.#record([
@@ -181,7 +181,7 @@ export class ShortTests {
     for (let batch = 0; batch < aimedBatches; batch++) {
       const aimed = this.#batch((number) => ({
         number: round.number,
-        script: aimedScript(round, moment, number, scope),
+        script: generateTargetedScript(round, moment, number, scope),
       }));
       const played = await runner.play(aimed, signal);
       await this.#recordRounds(played);
@@ -197,7 +197,7 @@ export class ShortTests {
     if (found === undefined) return { ...seen, stage: "shrunk" };
     const examples = exampleScriptsIn(shortTestScopeOf(shared.check));
     const shrunk =
-      (await shrunkRound(found, (rounds) => runner.play(rounds), shrinkTimeoutMillis, examples)) ??
+      (await shrinkRound(found, (rounds) => runner.play(rounds), shrinkTimeoutMillis, examples)) ??
       found;
     const diagnosed = await runner.diagnose(shrunk);
     if (diagnosed?.diagnosis.harm === undefined) return { ...seen, stage: "shrunk" };
@@ -211,7 +211,7 @@ export class ShortTests {
 
   async #recordRounds(rounds: readonly PlayedRound[]): Promise<void> {
     this.#record(
-      await Promise.all(rounds.map((round) => provenRunOf(round, this.#context.runner))),
+      await Promise.all(rounds.map((round) => confirmShortTestRun(round, this.#context.runner))),
     );
   }
 

@@ -12,7 +12,7 @@ import { TesterOutput } from "../output/tester-output.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import { seedText, type CompleteSeed } from "../request/seed.ts";
 import { completeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
-import { seedTrier, type SeedEnvironment } from "../search/try-seed.ts";
+import { createSeedRunner, type SeedEnvironment } from "../search/try-seed.ts";
 import type { TestWorkerRequest } from "./check-plan.ts";
 import { endedRunIn, uncheckedRulesIn } from "./ended-runs.ts";
 
@@ -54,7 +54,7 @@ export async function testWorkerJob(
   link: WorkerLink,
 ): Promise<void> {
   const { signal } = link;
-  const obey = await obeyerOf(checkEnvironment, link);
+  const handleRequest = await createRequestHandler(checkEnvironment, link);
   let give = (_request: TestWorkerRequest | null): void => {};
   link.onRequest((request) => give(request));
   signal.addEventListener("abort", () => give(null));
@@ -65,13 +65,13 @@ export async function testWorkerJob(
     const request = await coming;
     if (request === null) return;
     const begin = performance.now();
-    const end = await obey(request);
+    const end = await handleRequest(request);
     message = { ...end, test: request.test, millis: performance.now() - begin };
   }
   link.send(message);
 }
 
-async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
+async function createRequestHandler(checkEnvironment: CheckEnvironment, link: WorkerLink) {
   const { signal } = link;
   const { lab, go, program, environment, digest } = checkEnvironment;
   const options = { folder: lab.folder, go, environment, signal, largestRecording };
@@ -101,7 +101,7 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
   };
 
   if (program === null) return inRealTime;
-  const trySeed = await seedTrier({ ...checkEnvironment, program }, signal);
+  const trySeed = await createSeedRunner({ ...checkEnvironment, program }, signal);
   const sayFailed = (seed: CompleteSeed, mode: RunMode) =>
     link.send({ kind: "failed", failed: { test: seed.test, way: mode, seed: seedText(seed) } });
 

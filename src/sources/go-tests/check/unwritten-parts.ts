@@ -14,7 +14,7 @@ export async function unwrittenPartsOf(
 }
 
 /** The letters of the unwritten parts of a Raft, even if no test has them in its name. */
-export async function unwrittenLettersOf(lab: GoLab): Promise<readonly string[]> {
+export async function unwrittenPartLetters(lab: GoLab): Promise<readonly string[]> {
   return idleFunctionsIn(await readStudentCode([lab.raftFolder], lab.folder)).map(
     ({ letter }) => letter,
   );

@@ -5,7 +5,7 @@ import type { DebugProgram } from "./debug-program.ts";
 import type { DebuggedRun } from "./debugged-run.ts";
 import type { Halt } from "./debuggee-protocol.ts";
 
-export interface WantedBreakpoint {
+export interface RequestedBreakpoint {
   readonly line: number;
   readonly condition?: string | undefined;
   readonly logMessage?: string | undefined;
@@ -32,7 +32,7 @@ export class StudentBreakpoints {
   }
 
   /** Replaces those of a file, and responds as DAP does. A line without a statement stands for the next one. */
-  async set(path: string, wanted: readonly WantedBreakpoint[]): Promise<readonly object[]> {
+  async set(path: string, wanted: readonly RequestedBreakpoint[]): Promise<readonly object[]> {
     const real = (each: string) => realpath(each).catch(() => each);
     const file = relative(await real(this.#built.lab.folder), await real(path)).replaceAll(
       sep,

@@ -14,11 +14,11 @@ import type {
   DebugLaunch,
   TerminatedEventBody,
 } from "./debug-protocol.ts";
-import type { DebugStop, SeedDifference } from "./debug-protocol.ts";
-import { ConsolePrints } from "./console-prints.ts";
-import { Inspection } from "./inspection.ts";
+import type { DebugStop, SeedDivergenceReason } from "./debug-protocol.ts";
+import { DebugConsoleOutput } from "./debug-console-output.ts";
+import { StopInspector } from "./stop-inspector.ts";
 import { digestOfLab } from "./lab-digest.ts";
-import { SeedTraveller, type MoveResult } from "./seed-traveller.ts";
+import { TimeTravelNavigator, type MoveResult } from "./time-travel-navigator.ts";
 
 /** Starts a session that debugs a seed. It parses Go, so it must not run on the extension host's thread. */
 export function startDebugAdapter(
@@ -52,7 +52,7 @@ const breakpointsSchema = v.object({
   ),
 });
 
-const differenceTexts: Readonly<Record<SeedDifference, string>> = {
+const differenceTexts: Readonly<Record<SeedDivergenceReason, string>> = {
   valueSet: "You have set a value, so this is no longer the same run. Going back undoes that.",
   codeEdited:
     "Your code was edited, so this is no longer the same run. Run the seed again, and debug that run.",
@@ -66,20 +66,20 @@ const goingBack = "Running the seed again";
 class SeedSession implements DebugAdapter {
   readonly #launch: DebugLaunch;
   readonly #client: DebugClient;
-  readonly #prints: ConsolePrints;
+  readonly #prints: DebugConsoleOutput;
   #folder: { readonly path: string; readonly release: () => void } | undefined;
-  #built: { readonly program: DebugProgram; readonly traveller: SeedTraveller } | undefined;
+  #built: { readonly program: DebugProgram; readonly navigator: TimeTravelNavigator } | undefined;
   /** Undefined while the program runs forwards. */
-  #stop: Inspection | undefined;
-  #threads: Inspection["threads"] = [];
+  #stop: StopInspector | undefined;
+  #threads: StopInspector["threads"] = [];
   #work: { readonly cancel: AbortController; readonly done: Promise<unknown> } | undefined;
   #closing: Promise<void> | undefined;
-  #difference: SeedDifference | null = null;
+  #difference: SeedDivergenceReason | null = null;
   #isAstray = false;
 
   constructor(launch: DebugLaunch, client: DebugClient) {
     [this.#launch, this.#client] = [launch, client];
-    this.#prints = new ConsolePrints(
+    this.#prints = new DebugConsoleOutput(
       (output) => client.event("output", { category: "stdout", output }),
       (sentence) => client.print(sentence),
     );
@@ -95,9 +95,9 @@ class SeedSession implements DebugAdapter {
 
   async #close(): Promise<void> {
     this.#work?.cancel.abort();
-    await this.#built?.traveller.keepOnly();
+    await this.#built?.navigator.keepOnly();
     await this.#work?.done.catch(() => {});
-    await this.#built?.traveller.keepOnly();
+    await this.#built?.navigator.keepOnly();
     this.#prints.flush();
     if (this.#folder === undefined) return;
     await rm(this.#folder.path, { recursive: true, force: true, maxRetries: 3 });
@@ -115,13 +115,13 @@ class SeedSession implements DebugAdapter {
         return this.#client.event("initialized");
       case "setBreakpoints": {
         const { source, breakpoints } = read(breakpointsSchema);
-        return { breakpoints: await this.#traveller.setBreakpoints(source.path, breakpoints) };
+        return { breakpoints: await this.#navigator.setBreakpoints(source.path, breakpoints) };
       }
       case "setExceptionBreakpoints":
         return undefined;
       case "configurationDone": {
-        const traveller = this.#traveller;
-        const begin = (signal: AbortSignal) => traveller.begin(this.#launch.location, signal);
+        const navigator = this.#navigator;
+        const begin = (signal: AbortSignal) => navigator.begin(this.#launch.location, signal);
         return this.#move("Running the seed to that moment", respond, begin);
       }
       case "continue":
@@ -131,26 +131,26 @@ class SeedSession implements DebugAdapter {
         const [from, { threadId }] = [this.#stopped, read(threadSchema)];
         return this.#move(undefined, respond, (signal) => {
           this.#stop = undefined;
-          if (command === "continue") return this.#traveller.continue(from, signal);
-          return this.#traveller.step(from, from.thread(threadId), command, signal);
+          if (command === "continue") return this.#navigator.continue(from, signal);
+          return this.#navigator.step(from, from.thread(threadId), command, signal);
         });
       }
       case "stepBack": {
         const [from, { threadId }] = [this.#stopped, read(threadSchema)];
         return this.#move(goingBack, respond, (signal) => {
-          return this.#traveller.stepBack(from, from.thread(threadId), signal);
+          return this.#navigator.stepBack(from, from.thread(threadId), signal);
         });
       }
       case "reverseContinue": {
         const from = this.#stopped;
         return this.#move(goingBack, respond, (signal) =>
-          this.#traveller.reverseContinue(from, signal),
+          this.#navigator.reverseContinue(from, signal),
         );
       }
       case lastWriteRequest:
         return this.#goToLastWrite(read(expressionSchema));
       case "pause":
-        if (!this.#traveller.pause() && this.#stop !== undefined) this.#work?.cancel.abort();
+        if (!this.#navigator.pause() && this.#stop !== undefined) this.#work?.cancel.abort();
         return undefined;
       case "cancel":
         // A client also cancels requests whose responses it no longer needs.
@@ -200,7 +200,7 @@ class SeedSession implements DebugAdapter {
    * Undefined if a move has left the stop. VS Code asks for the variables a moment after a stop, even if the
    * user has stepped on since, and it would show an error in their place.
    */
-  async #whileStopped<Body>(ask: (stop: Inspection) => Promise<Body>) {
+  async #whileStopped<Body>(ask: (stop: StopInspector) => Promise<Body>) {
     const stop = this.#stop;
     if (stop === undefined) return undefined;
     try {
@@ -211,12 +211,12 @@ class SeedSession implements DebugAdapter {
     }
   }
 
-  get #traveller(): SeedTraveller {
+  get #navigator(): TimeTravelNavigator {
     if (this.#built === undefined) throw new Error("The test is not built yet.");
-    return this.#built.traveller;
+    return this.#built.navigator;
   }
 
-  get #stopped(): Inspection {
+  get #stopped(): StopInspector {
     if (this.#stop === undefined) throw new Error("The test is not stopped.");
     return this.#stop;
   }
@@ -228,7 +228,7 @@ class SeedSession implements DebugAdapter {
     const program = await buildForDebugger(this.#launch, path, signal, ({ step, fraction }) => {
       if (step !== "tests") this.#client.progress(fraction);
     });
-    this.#built = { program, traveller: new SeedTraveller(program, this.#prints) };
+    this.#built = { program, navigator: new TimeTravelNavigator(program, this.#prints) };
   }
 
   /** Does work that can be cancelled. With a title, the client sees its progress if it takes long. */
@@ -281,7 +281,7 @@ class SeedSession implements DebugAdapter {
     const from = this.#stopped;
     const result = await this.#alone("Looking for the last write", async (signal) => {
       const field = await from.fieldOf(expression, frameId);
-      return this.#tidily(this.#traveller.lastWrite(from, field, signal));
+      return this.#tidily(this.#navigator.lastWrite(from, field, signal));
     }).catch((error: unknown) => {
       if (!(error instanceof WorkCancelled)) throw error;
     });
@@ -297,7 +297,7 @@ class SeedSession implements DebugAdapter {
       kept = () => (result.kind === "stopped" ? result.run : undefined);
       return result;
     } finally {
-      await this.#traveller.keepOnly(kept());
+      await this.#navigator.keepOnly(kept());
     }
   }
 
@@ -309,7 +309,7 @@ class SeedSession implements DebugAdapter {
       } satisfies TerminatedEventBody);
     }
     const { run, halt, reason, note, warning, isAstray = false } = result;
-    const stop = new Inspection(run, halt, this.#built?.program.program.statements ?? []);
+    const stop = new StopInspector(run, halt, this.#built?.program.program.statements ?? []);
     this.#isAstray ||= isAstray;
     const stopEvent = await this.#stopEventOf(stop);
     [this.#stop, this.#threads] = [stop, stop.threads];
@@ -321,7 +321,7 @@ class SeedSession implements DebugAdapter {
     this.#client.event("stopped", { reason, threadId, allThreadsStopped: true, text: note });
   }
 
-  async #stopEventOf({ run, halt }: Inspection): Promise<DebugStop> {
+  async #stopEventOf({ run, halt }: StopInspector): Promise<DebugStop> {
     const difference = run.alteredAt === undefined ? await this.#lastingDifference() : "valueSet";
     if (difference !== this.#difference) {
       this.#client.print(difference ? differenceTexts[difference] : "This is the same run again.");
@@ -332,7 +332,7 @@ class SeedSession implements DebugAdapter {
     return { statement, node: group === "" ? node : null, difference };
   }
 
-  async #lastingDifference(): Promise<SeedDifference | null> {
+  async #lastingDifference(): Promise<SeedDivergenceReason | null> {
     if (this.#built === undefined) return null;
     const { lab, program, digest } = this.#built.program;
     const { seed, digest: recorded = digest } = this.#launch;

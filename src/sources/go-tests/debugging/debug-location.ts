@@ -34,10 +34,10 @@ type StepLocation =
       readonly kind: "last";
       readonly node: number | null;
       readonly until: number | null;
-      readonly work: NodeWork;
+      readonly work: NodeActivityFilter;
     };
 
-export type NodeWork =
+export type NodeActivityFilter =
   | { readonly kind: "step" }
   | { readonly kind: "apply" }
   | { readonly kind: "handler"; readonly method: string }
@@ -96,7 +96,8 @@ export function locationOfDiagnosis(past: Past, diagnosis: Diagnosis): DebugLoca
   const { cause, seq, service } = diagnosis;
   if (service?.answer !== undefined && cause?.check === "answers-are-linearizable") {
     const { file, line, precision } = service.answer.place;
-    const work: NodeWork = precision === "exact" ? { kind: "line", file, line } : { kind: "step" };
+    const work: NodeActivityFilter =
+      precision === "exact" ? { kind: "line", file, line } : { kind: "step" };
     return { kind: "last", node: null, until: service.answer.statement, work };
   }
   const [location] = cause?.places ?? [];
@@ -125,7 +126,7 @@ function stepOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugLocation {
   if (own !== undefined) return own;
   // A panic comes after the last event. After a stall, the tester's shutdown is of no interest.
   const until = isOfStack ? null : lastMessageBefore(past, seq);
-  const work: NodeWork = location
+  const work: NodeActivityFilter = location
     ? { kind: "line", file: location.file, line: location.line }
     : { kind: "step" };
   return { kind: "last", node, until, work };
@@ -166,7 +167,7 @@ function locationOfArrival(past: Past, id: MessageId, node: number, after: numbe
 }
 
 /** Since 2026 another goroutine sends the reply of a handler. The tester notes what is applied. */
-function workOf(event: NodeEvent): NodeWork {
+function workOf(event: NodeEvent): NodeActivityFilter {
   if (event.kind === "sent" && isReply(event) && event.original !== undefined) {
     return { kind: "handler", method: event.original.method };
   }

@@ -1,12 +1,12 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import * as v from "valibot";
-import { labIn, type GoLab } from "../lab/lab.ts";
+import { requireLab, type GoLab } from "../lab/lab.ts";
 import { probedFoldersOf } from "../lines/probed-code.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { goEnvironment } from "../running/go-environment.ts";
 import { buildVirtual, runSeed, type VirtualProgram } from "../running/virtual-program.ts";
-import { goFile } from "../virtual/index.ts";
+import { readBundledGoFile } from "../virtual/index.ts";
 import type { DebugLaunch } from "./debug-protocol.ts";
 import { digestOfLab } from "./lab-digest.ts";
 import type { ScanRequest } from "./debuggee-protocol.ts";
@@ -29,7 +29,7 @@ export async function buildForDebugger(
   signal: AbortSignal,
   onBuilding: (progress: BuildProgress) => void,
 ): Promise<DebugProgram> {
-  const lab = await labIn(launch.folder);
+  const lab = await requireLab(launch.folder);
   const digest = await digestOfLab(lab);
   const { go, seed, environment: own = {} } = launch;
   const options = { folder: lab.folder, run: "", go, signal, onBuilding };
@@ -37,7 +37,7 @@ export async function buildForDebugger(
   const replaced: Record<string, string> = {};
   for (const name of ["stops.go", "watchpoint.go"]) {
     replaced[join(lab.root, "labrpc", `raftlab-${name}`)] = join(folder, name);
-    await writeFile(join(folder, name), await goFile(`debugging/${name}`));
+    await writeFile(join(folder, name), await readBundledGoFile(`debugging/${name}`));
   }
   const isRace = seed.isRace === true;
   const added = { flags: await flagsFor(lab), replaced };
@@ -84,7 +84,7 @@ export async function prepareRun({ folder: parent, lab, launch }: DebugProgram, 
 }
 
 /** Runs the seed without Delve, and returns the last thing that it finds and that is wanted. */
-export async function scout<Found>(
+export async function scanRunWithoutDelve<Found>(
   built: DebugProgram,
   request: ScanRequest,
   schema: v.GenericSchema<Found>,

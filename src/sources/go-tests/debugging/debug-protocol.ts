@@ -75,8 +75,8 @@ export interface DebugStop {
   /** Counted from 0; null if the goroutine works for no node of the group that the panel shows. */
   readonly node: number | null;
   /** Null while this is the run that was recorded. The Debug Console says so, too. */
-  readonly difference: SeedDifference | null;
+  readonly difference: SeedDivergenceReason | null;
 }
 
 /** `otherGo`: the seed was made with another Go, system or patch. `otherRun`: the first stop was not found. */
-export type SeedDifference = "valueSet" | "codeEdited" | "otherGo" | "otherRun";
+export type SeedDivergenceReason = "valueSet" | "codeEdited" | "otherGo" | "otherRun";

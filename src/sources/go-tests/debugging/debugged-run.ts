@@ -1,11 +1,11 @@
 import { appendFile, open, readFile, rm, type FileHandle } from "node:fs/promises";
 import * as v from "valibot";
 import { killGroupIdOnExit } from "../../../platform/node/index.ts";
-import { startOfSeed } from "../running/virtual-program.ts";
-import type { ConsolePrints } from "./console-prints.ts";
+import { seedLaunchOptions } from "../running/virtual-program.ts";
+import type { DebugConsoleOutput } from "./debug-console-output.ts";
 import { lastReportIn, prepareRun, type DebugProgram } from "./debug-program.ts";
 import { Delve } from "./delve.ts";
-import { greetingSchema, haltSchema, type Halt, type StopRequest } from "./debuggee-protocol.ts";
+import { haltSchema, handshakeSchema, type Halt, type StopRequest } from "./debuggee-protocol.ts";
 import { studentFramesIn, type StudentFrame } from "./student-frames.ts";
 
 export type RunOutcome =
@@ -54,7 +54,7 @@ export class DebuggedRun {
   }
 
   /** Starts the program, which then waits before its first statement. */
-  async start(prints: ConsolePrints): Promise<void> {
+  async start(prints: DebugConsoleOutput): Promise<void> {
     const starting = this.#startDelve(prints);
     this.#starting = starting.catch(() => {});
     const parameters = await starting;
@@ -70,16 +70,16 @@ export class DebuggedRun {
     const launch = { mode: "exec", program: program.path, args: parameters, cwd: lab.folder };
     await this.delve.request("launch", launch);
     await this.delve.resume("configurationDone");
-    const greeting = await this.#report(greetingSchema);
+    const greeting = await this.#report(handshakeSchema);
     if (greeting === undefined) throw new Error("The test did not start under Delve.");
     if (this.#closing !== undefined) return;
     this.#process = { id: greeting.process, release: killGroupIdOnExit(greeting.process) };
   }
 
-  async #startDelve(prints: ConsolePrints): Promise<readonly string[]> {
+  async #startDelve(prints: DebugConsoleOutput): Promise<readonly string[]> {
     const { launch, lab, program } = this.#built;
     const { folder, requests, reports, environment } = await prepareRun(this.#built, {});
-    const start = await startOfSeed(program, launch.seed, folder);
+    const start = await seedLaunchOptions(program, launch.seed, folder);
     this.#files = { folder, requests, schedule: start.schedule };
     this.#reports = await open(reports);
     this.#delve = await Delve.start({

@@ -28,7 +28,7 @@ export interface StatementPattern {
 }
 
 /** The depth of Step Into. */
-export const anyDepth = 2 ** 30;
+export const stepIntoDepth = 2 ** 30;
 
 const threadSchema = v.object({
   /** The same in each run of a seed, unlike Go's own number `goroutine`. */
@@ -59,7 +59,7 @@ export const haltSchema = v.object({
   hits: v.optional(v.array(v.number()), []),
 });
 
-export const greetingSchema = v.object({ process: v.pipe(v.number(), v.minValue(2)) });
+export const handshakeSchema = v.object({ process: v.pipe(v.number(), v.minValue(2)) });
 
 export const foundStatementSchema = v.object({ statement: v.number(), step: v.number() });
 

@@ -1,6 +1,6 @@
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
-import type { Go } from "../lab/go.ts";
+import type { GoInstallation } from "../lab/go.ts";
 import { runProcess } from "../lab/run-process.ts";
 
 export type FoundDelve =
@@ -9,14 +9,14 @@ export type FoundDelve =
   | { readonly kind: "missing" | "unfit"; readonly text: string; readonly command: string };
 
 /** Finds a `dlv` that fits this Go. It tries `hint` first, then PATH, GOBIN and GOPATH/bin. */
-export async function findDelve(go: Go, hint?: string): Promise<FoundDelve> {
+export async function findDelve(go: GoInstallation, hint?: string): Promise<FoundDelve> {
   let unfit: string | undefined;
   for (const path of new Set(await candidates(go, hint))) {
     const version = /^Version: (\d{1,3}\.\d{1,3}\.\d{1,3})/m.exec(
       await outputOf(path, "version"),
     )?.[1];
     if (version === undefined) continue;
-    if (delveFits(version, go.version)) return { kind: "found", path, version };
+    if (isDelveCompatible(version, go.version)) return { kind: "found", path, version };
     unfit ??= version;
   }
   // Delve 1.20 is the last one that was made for Go 1.19.
@@ -30,7 +30,7 @@ export async function findDelve(go: Go, hint?: string): Promise<FoundDelve> {
 }
 
 /** Each Delve refuses all but a few versions of Go. Since 1.20, it has the number of the newest of them. */
-export function delveFits(delve: string, go: string): boolean {
+export function isDelveCompatible(delve: string, go: string): boolean {
   const own = minorOf(delve);
   const newest = delve === "1.25.0" ? 24 : own === 9 ? 19 : own;
   const oldest = own <= 22 ? 19 : own === 24 || own === 25 ? newest - 3 : own - 2;
@@ -41,7 +41,7 @@ function minorOf(version: string): number {
   return Number(version.split(".")[1]);
 }
 
-async function candidates(go: Go, hint = ""): Promise<readonly string[]> {
+async function candidates(go: GoInstallation, hint = ""): Promise<readonly string[]> {
   // These two may also be stored in Go's own settings.
   const goBin = await outputOf(go.path, "env", "GOBIN");
   const goPath = await outputOf(go.path, "env", "GOPATH");

@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
-import type { DebugLocation, NodeWork } from "./debug-location.ts";
-import { scout, type DebugProgram } from "./debug-program.ts";
+import type { DebugLocation, NodeActivityFilter } from "./debug-location.ts";
+import { scanRunWithoutDelve, type DebugProgram } from "./debug-program.ts";
 import {
   foundStatementSchema,
   type Halt,
@@ -76,7 +76,7 @@ export async function findTargetLineStatement(
   }
   const steps = [statement, shown.laterStep ?? statement];
   const request = { last: { node, sites }, end: Math.max(...steps) + maxStatementsPerStep };
-  const found = await scout(built, request, foundStatementSchema, signal, (each) => {
+  const found = await scanRunWithoutDelve(built, request, foundStatementSchema, signal, (each) => {
     return each.statement < statement ? shown.isAssignment : steps.includes(each.step);
   });
   return found ?? staying(`that ${what} does not run${who} in the step that shows the mistake`);
@@ -97,12 +97,12 @@ export async function lastStatementOf(
   const pattern = patternOf(work, built.program.statements);
   if ((pattern.sites ?? pattern.entries)?.length === 0) return undefined;
   const request = { last: { node, ...pattern }, end: until === null ? null : until + 1 };
-  const found = await scout(built, request, foundStatementSchema, signal);
+  const found = await scanRunWithoutDelve(built, request, foundStatementSchema, signal);
   return work.kind === "line" ? found?.statement : found?.step;
 }
 
 function patternOf(
-  work: NodeWork,
+  work: NodeActivityFilter,
   statements: readonly ProbedStatement[],
 ): Omit<StatementPattern, "node"> {
   const sitesOf = (isWanted: (statement: ProbedStatement) => boolean) =>

@@ -1,20 +1,29 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { BookRuleId, Clue, Finding } from "../../../rules/index.ts";
 import { idOf } from "../../translation/index.ts";
-import { anyMatches, changesVariable, goStatementsIn, withCalled } from "../lab/statements.ts";
+import {
+  anyMatches,
+  changesVariable,
+  goStatementsIn,
+  withCalleeStatements,
+} from "../lab/statements.ts";
 import { isHandler, type StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
-import { closestApproach } from "./closest-approach.ts";
+import { findDivergingBranch } from "./find-diverging-branch.ts";
 import {
   growthOfLog,
-  isOfLeader,
+  isWriteByLeader,
   isWriteOf,
-  termAfter,
-  type LinesThatRan,
-} from "./lines-that-ran.ts";
-import { NodeTrail } from "./node-trail.ts";
+  termAfterWrite,
+  type ExecutedLines,
+} from "./executed-lines.ts";
+import { NodeExecutionHistory } from "./node-execution-history.ts";
 import { panicOrigins } from "./panic-origins.ts";
-import { replyReader, requestBuilder, requestSender } from "./request-witnesses.ts";
+import {
+  findReplyCheckWitness,
+  findRequestBuildWitness,
+  findRequestSendWitness,
+} from "./request-witnesses.ts";
 import { witnessOfWrite, type Witness } from "./witnesses.ts";
 
 type Found = readonly (Witness | undefined)[];
@@ -25,60 +34,67 @@ type Found = readonly (Witness | undefined)[];
  */
 export function clueWitnesses(
   finding: Finding,
-  lines: LinesThatRan,
+  lines: ExecutedLines,
   code: StudentCode,
 ): readonly Witness[] {
   const { rule, clues = [], at, method = "", movedFrom } = finding;
   const node = finding.node === undefined ? lines.panickedNode : idOf(finding.node);
   if (node === undefined || rule === null || movedFrom !== undefined || !lines.areKnown) return [];
-  const trail = new NodeTrail(node, at, lines, code);
-  if (finding.panic !== undefined) return panicOrigins(finding, trail);
+  const history = new NodeExecutionHistory(node, at, lines, code);
+  if (finding.panic !== undefined) return panicOrigins(finding, history);
   if (finding.node === undefined) return [];
-  const found = ofRules[rule]?.(trail, method) ?? clues.flatMap((clue) => ofClue(clue, trail));
+  const found = ofRules[rule]?.(history, method) ?? clues.flatMap((clue) => ofClue(clue, history));
   return found.filter((each) => each !== undefined);
 }
 
 /** These rules are about the same job in each of their findings. */
-const ofRules: Partial<Record<BookRuleId, (trail: NodeTrail, method: string) => Found>> = {
-  "timeout-starts-election": (trail) => [closestApproach(trail, calling(/vote/i))],
-  "votes-are-asked-at-once": (trail, method) => [requestSender(trail, method)],
+const ofRules: Partial<
+  Record<BookRuleId, (history: NodeExecutionHistory, method: string) => Found>
+> = {
+  "timeout-starts-election": (history) => [findDivergingBranch(history, calling(/vote/i))],
+  "votes-are-asked-at-once": (history, method) => [findRequestSendWitness(history, method)],
   "majority-makes-leader": unusedVotes,
-  "messages-are-few": (trail, method) => [requestSender(trail, method)],
-  "newer-term-is-adopted": (trail, method) =>
-    trail.at.node === trail.node
-      ? [handlerEnd(trail, method), lastWriteIn(trail, method)]
-      : [requestSender(trail, method)],
-  "save-keeps-snapshot": (trail) => [trail.lastSave()],
-  "snapshot-is-newer": (trail) => applyingSends(trail),
-  "received-snapshot-is-applied": (trail) => applyingSends(trail),
+  "messages-are-few": (history, method) => [findRequestSendWitness(history, method)],
+  "newer-term-is-adopted": (history, method) =>
+    history.at.node === history.node
+      ? [handlerEnd(history, method), lastWriteIn(history, method)]
+      : [findRequestSendWitness(history, method)],
+  "save-keeps-snapshot": (history) => [history.lastSave()],
+  "snapshot-is-newer": (history) => applyingSends(history),
+  "received-snapshot-is-applied": (history) => applyingSends(history),
 };
 
-function ofClue(clue: Clue, trail: NodeTrail): Found {
+function ofClue(clue: Clue, history: NodeExecutionHistory): Found {
   switch (clue.kind) {
     case "handler":
-      if (clue.log === "cut") return [lastCut(trail)];
-      if (clue.log === "set") return [logSetBy(trail, clue.method)];
-      return [handlerEnd(trail, clue.method)];
+      if (clue.log === "cut") return [lastCut(history)];
+      if (clue.log === "set") return [logSetBy(history, clue.method)];
+      return [handlerEnd(history, clue.method)];
     case "caller": {
-      const [built, sent] = [requestBuilder(trail, clue.method), requestSender(trail, clue.method)];
-      return [built ?? sent, ...(clue.variables ?? []).map((each) => trail.lastWrite(each))];
+      const [built, sent] = [
+        findRequestBuildWitness(history, clue.method),
+        findRequestSendWitness(history, clue.method),
+      ];
+      return [built ?? sent, ...(clue.variables ?? []).map((each) => history.lastWrite(each))];
     }
     case "reply":
-      return [replyReader(trail, clue.method) ?? requestSender(trail, clue.method)];
+      return [
+        findReplyCheckWitness(history, clue.method) ?? findRequestSendWitness(history, clue.method),
+      ];
     case "commit":
-      return [leadersCount(trail), trail.lastWrite("matchIndex")];
+      return [leadersCount(history), history.lastWrite("matchIndex")];
     case "apply":
-      return trail.at.kind === "sent" ? missingApply(trail) : applyingSends(trail);
+      return history.at.kind === "sent" ? missingApply(history) : applyingSends(history);
     case "save":
-      return [saveBeforeCrash(trail)];
+      return [saveBeforeCrash(history)];
     case "trim":
-      return lastTrim(trail);
+      return lastTrim(history);
     case "restart": {
-      const site = trail.onlySite(({ calls }) => calls.includes("Decode"));
+      const site = history.onlySite(({ calls }) => calls.includes("Decode"));
       return [site === undefined ? undefined : { kind: "readState", sites: [site] }];
     }
     case "start":
-      return [lastWriteIn(trail, trail.code.start?.name)];
+      return [lastWriteIn(history, history.code.start?.name)];
     case "line":
     case "write":
       return [];
@@ -92,27 +108,30 @@ function calling(method: RegExp): (statement: GoStatement) => boolean {
 }
 
 /** Where the handler has ended that sent the reply of the event. Otherwise, its last write on this node. */
-function handlerEnd(trail: NodeTrail, method: string): Witness | undefined {
-  const site = trail.lines.handlingOf(trail.at)?.lastSite;
-  const isOfMethod = site !== undefined && trail.lines.statements[site]?.function === method;
-  return isOfMethod ? { kind: "returned", site } : lastWriteIn(trail, method);
+function handlerEnd(history: NodeExecutionHistory, method: string): Witness | undefined {
+  const site = history.lines.handlingOf(history.at)?.lastSite;
+  const isOfMethod = site !== undefined && history.lines.statements[site]?.function === method;
+  return isOfMethod ? { kind: "returned", site } : lastWriteIn(history, method);
 }
 
-function lastWriteIn({ writes, lines }: NodeTrail, name: string | undefined): Witness | undefined {
+function lastWriteIn(
+  { writes, lines }: NodeExecutionHistory,
+  name: string | undefined,
+): Witness | undefined {
   const isInside = (site: number) => lines.statements[site]?.function === name;
   return witnessOfWrite(writes.findLast(({ sites }) => sites.some(isInside)));
 }
 
-function lastCut({ writes }: NodeTrail): Witness | undefined {
+function lastCut({ writes }: NodeExecutionHistory): Witness | undefined {
   return witnessOfWrite(writes.findLast((each) => growthOfLog(each) < 0));
 }
 
 /** No write is recorded if a log is as long as before, but the statements of the handler are. */
-function logSetBy(trail: NodeTrail, method: string): Witness | undefined {
-  const { lines, code, node, at } = trail;
+function logSetBy(history: NodeExecutionHistory, method: string): Witness | undefined {
+  const { lines, code, node, at } = history;
   const setters = goStatementsIn(code)
     .filter((each) => changesVariable(each, "rf.log"))
-    .map((each) => trail.siteOf(each));
+    .map((each) => history.siteOf(each));
   const site = (lines.livesOf(node, at.seq).at(-1)?.handlings ?? [])
     .filter(({ lastSite, seq }) => seq <= at.seq && lines.statements[lastSite]?.function === method)
     .flatMap(({ sites }) => sites)
@@ -121,34 +140,34 @@ function logSetBy(trail: NodeTrail, method: string): Witness | undefined {
 }
 
 /** A candidate with a majority has either not taken the lead, or has sent nothing as the leader. */
-function unusedVotes(trail: NodeTrail, method: string): Found {
-  const { lines, node, at } = trail;
+function unusedVotes(history: NodeExecutionHistory, method: string): Found {
+  const { lines, node, at } = history;
   const lead = lines.writesOf(node, at.seq).find((each) => {
-    const isOfTerm = at.kind === "sent" && termAfter(each) === at.message.term;
-    return isOfTerm && isOfLeader(each) === true && isWriteOf("role", each);
+    const isOfTerm = at.kind === "sent" && termAfterWrite(each) === at.message.term;
+    return isOfTerm && isWriteByLeader(each) === true && isWriteOf("role", each);
   });
   if (lead !== undefined) {
     // Entries and heartbeats may have calls of their own.
     const sends = calling(/append/i);
-    const hasSent = (each: GoStatement) => sends(each) && trail.ranSiteOf(each) !== undefined;
+    const hasSent = (each: GoStatement) => sends(each) && history.ranSiteOf(each) !== undefined;
     const isUnused = (each: GoStatement) => sends(each) && !each.owner.statements.some(hasSent);
-    return [closestApproach(trail, isUnused), witnessOfWrite(lead)];
+    return [findDivergingBranch(history, isUnused), witnessOfWrite(lead)];
   }
   const takesLead = ({ target, value }: GoStatement) =>
     target.startsWith("rf.") &&
     value.includes("leader") &&
     !target.includes("leader") &&
     !value.includes(".");
-  const turn = closestApproach(trail, takesLead);
-  return [turn, replyReader(trail, method) ?? requestSender(trail, method)];
+  const turn = findDivergingBranch(history, takesLead);
+  return [turn, findReplyCheckWitness(history, method) ?? findRequestSendWitness(history, method)];
 }
 
 /** Where the leader's count of matchIndex has ended, or what it has committed last. */
-function leadersCount(trail: NodeTrail): Witness | undefined {
-  const { code } = trail;
+function leadersCount(history: NodeExecutionHistory): Witness | undefined {
+  const { code } = history;
   const raises = (statement: GoStatement) => changesVariable(statement, "commit");
   const counts = ({ statements }: StudentFunction) =>
-    anyMatches(withCalled(statements, code), /match\w{0,3}ind/);
+    anyMatches(withCalleeStatements(statements, code), /match\w{0,3}ind/);
   const isSetter = (called: StudentFunction) => called.statements.some(raises) && !counts(called);
   const commits = (statement: GoStatement) => {
     const { owner } = statement;
@@ -159,28 +178,28 @@ function leadersCount(trail: NodeTrail): Witness | undefined {
       counts(owner)
     );
   };
-  const own = trail.writes.findLast((each) => {
-    return isWriteOf("commitIndex", each) && isOfLeader(each) !== false;
+  const own = history.writes.findLast((each) => {
+    return isWriteOf("commitIndex", each) && isWriteByLeader(each) !== false;
   });
-  return closestApproach(trail, commits) ?? witnessOfWrite(own);
+  return findDivergingBranch(history, commits) ?? witnessOfWrite(own);
 }
 
 /** Either the loop that applies is wrong, or the code that has raised commitIndex does not wake it. */
-function missingApply(trail: NodeTrail): Found {
+function missingApply(history: NodeExecutionHistory): Found {
   const applies = (statement: GoStatement) =>
     statement.words.includes("<-") &&
     statement.owner.code.includes("Command") &&
-    trail.lines.statements[trail.siteOf(statement) ?? -1]?.kind === "apply";
+    history.lines.statements[history.siteOf(statement) ?? -1]?.kind === "apply";
   // The last send may still be blocked, so it is only said to be reached.
-  const send = trail.acts.findLast(({ act }) => act === "applied");
+  const send = history.acts.findLast(({ act }) => act === "applied");
   return [
-    closestApproach(trail, applies) ?? (send && { kind: "reached", sites: send.sites }),
-    trail.lastWrite("commitIndex"),
+    findDivergingBranch(history, applies) ?? (send && { kind: "reached", sites: send.sites }),
+    history.lastWrite("commitIndex"),
   ];
 }
 
-function applyingSends(trail: NodeTrail): Found {
-  const { lines, at } = trail;
+function applyingSends(history: NodeExecutionHistory): Found {
+  const { lines, at } = history;
   const sends = lines.sendsOf(at);
   if (sends.length > 0) return sends.map(({ sites }) => ({ kind: "applied", sites }));
   // A send in a `select` is not recorded, so it is known only if there is no other one.
@@ -190,14 +209,14 @@ function applyingSends(trail: NodeTrail): Found {
   return sites.length === 1 ? [{ kind: "applied", sites }] : [];
 }
 
-function saveBeforeCrash({ lines, node, at }: NodeTrail): Witness | undefined {
+function saveBeforeCrash({ lines, node, at }: NodeExecutionHistory): Witness | undefined {
   const earlier = lines.livesOf(node, at.seq).slice(0, -1);
   const save = earlier.flatMap(({ acts }) => acts).findLast(({ act }) => act === "saved");
   return save && { kind: "saved", sites: save.sites };
 }
 
 /** The save that came with the node's last cut of its log, in any life; the cut itself if none did. */
-function lastTrim({ lines, node, at }: NodeTrail): Found {
+function lastTrim({ lines, node, at }: NodeExecutionHistory): Found {
   const lives = lines.livesOf(node, at.seq);
   const cut = lives
     .flatMap(({ writes }) => writes)

@@ -1,20 +1,20 @@
 import { mentionsMethod } from "./handlers.ts";
 import {
   declarationLineOf,
-  ofNoLeader,
-  ofStuckEntry,
-  ofWrongEntry,
-  type Mistake,
-} from "./mistake.ts";
+  noLeaderSymptoms,
+  stuckEntrySymptoms,
+  wrongEntrySymptoms,
+  type MistakePattern,
+} from "./mistake-pattern.ts";
 import {
   anyMatches,
+  goStatementsIn,
   isInBlockOf,
   restOfBlock,
   statementsAfter,
   statementsBefore,
-  goStatementsIn,
   statementsInside,
-  withCalled,
+  withCalleeStatements,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { GoStatement } from "../lab/student-function.ts";
@@ -27,10 +27,15 @@ const isOwnTerm = /^rf\.(?:current|cur)?term$/;
 const stepsDown = /follow|state|role|status|leader\b|<-/;
 
 /** Mistakes in terms, votes and elections. */
-export const electionMistakes: readonly Mistake[] = [
+export const electionMistakes: readonly MistakePattern[] = [
   {
     rule: "newer-term-is-adopted",
-    symptoms: [...ofNoLeader, "refusal-has-reason", "heartbeat-resets-timer", "leaderChanges"],
+    symptoms: [
+      ...noLeaderSymptoms,
+      "refusal-has-reason",
+      "heartbeat-resets-timer",
+      "leaderChanges",
+    ],
     text: "is empty, so it answers every call with zeros",
     find: (code) =>
       code.functions
@@ -49,7 +54,12 @@ export const electionMistakes: readonly Mistake[] = [
   },
   {
     rule: "up-to-date-log-gets-vote",
-    symptoms: [...ofNoLeader, ...ofWrongEntry, "vote-for-up-to-date-log", "refusal-has-reason"],
+    symptoms: [
+      ...noLeaderSymptoms,
+      ...wrongEntrySymptoms,
+      "vote-for-up-to-date-log",
+      "refusal-has-reason",
+    ],
     text: "compares the lengths of the logs even if their last terms differ. The length may count only if the last terms are equal",
     find: (code) =>
       goStatementsIn(code).filter((each) => {
@@ -88,8 +98,8 @@ export const electionMistakes: readonly Mistake[] = [
   {
     rule: "vote-for-up-to-date-log",
     symptoms: [
-      ...ofNoLeader,
-      ...ofWrongEntry,
+      ...noLeaderSymptoms,
+      ...wrongEntrySymptoms,
       "wrongCandidacy",
       "up-to-date-log-gets-vote",
       "refusal-has-reason",
@@ -102,7 +112,12 @@ export const electionMistakes: readonly Mistake[] = [
   },
   {
     rule: "request-describes-own-log",
-    symptoms: [...ofStuckEntry, ...ofWrongEntry, "badIndex", "previous-entry-is-checked"],
+    symptoms: [
+      ...stuckEntrySymptoms,
+      ...wrongEntrySymptoms,
+      "badIndex",
+      "previous-entry-is-checked",
+    ],
     text: "seems to use the wrong variable: the term of an entry is neither its index nor currentTerm",
     find: (code) =>
       goStatementsIn(code).filter(
@@ -118,7 +133,7 @@ function waitsAfter(method: RegExp, code: StudentCode): readonly GoStatement[] {
     if (group === undefined) return false;
     if (holdsUpNobody(each, code)) return false;
     const before = statementsBefore(each);
-    const sending = withCalled(before, code);
+    const sending = withCalleeStatements(before, code);
     // A call with a time limit returns soon.
     if (anyMatches(sending, /^case<-.{0,60}(?:time|done\(\))/)) return false;
     return (
@@ -132,7 +147,7 @@ function waitsAfter(method: RegExp, code: StudentCode): readonly GoStatement[] {
 function holdsUpNobody(wait: GoStatement, code: StudentCode): boolean {
   const [head] = wait.heads;
   if (head?.node.type === "go_statement") {
-    return !anyMatches(withCalled(restOfBlock(wait), code), /commit/);
+    return !anyMatches(withCalleeStatements(restOfBlock(wait), code), /commit/);
   }
   const calls = code.callsOf(wait.owner);
   const isLast = head === undefined && statementsAfter(wait).length === 0;
@@ -150,7 +165,7 @@ function adoptionsWithout(pattern: RegExp, code: StudentCode): readonly GoStatem
     const always = each.owner.statements
       .filter((other) => isInBlockOf(other, each))
       .filter(({ words }) => !/^(?:if|else)\b/.test(words));
-    return !anyMatches(withCalled([...statementsInside(head), ...always], code), pattern);
+    return !anyMatches(withCalleeStatements([...statementsInside(head), ...always], code), pattern);
   });
 }
 

@@ -1,54 +1,58 @@
 import type { Finding } from "../../../rules/index.ts";
 import { isPanicOnIndex } from "../../../rules/observed/index.ts";
 import { structsIn } from "../lab/go-declarations.ts";
-import { childAs } from "../lab/go-syntax.ts";
+import { childByField } from "../lab/go-syntax.ts";
 import { changesVariable, goStatementsIn, statementsBefore } from "../lab/statements.ts";
 import { isHandler } from "../lab/student-code.ts";
-import { plainCode, type GoStatement } from "../lab/student-function.ts";
-import { isLogVariable } from "./lines-that-ran.ts";
-import type { NodeTrail } from "./node-trail.ts";
-import { requestBuilder } from "./request-witnesses.ts";
+import { normalizeNames, type GoStatement } from "../lab/student-function.ts";
+import { isLogVariable } from "./executed-lines.ts";
+import type { NodeExecutionHistory } from "./node-execution-history.ts";
+import { findRequestBuildWitness } from "./request-witnesses.ts";
 import { resolveLineClue } from "./source-locations.ts";
 import { witnessOfWrite, type Witness } from "./witnesses.ts";
 
 /** Where the values come from that a panic has used. The line that panics is often right. */
-export function panicOrigins(finding: Finding, trail: NodeTrail): readonly Witness[] {
+export function panicOrigins(finding: Finding, history: NodeExecutionHistory): readonly Witness[] {
   const { clues = [], panic = "" } = finding;
   const stack = clues.flatMap((clue) => {
     if (clue.kind !== "line" || clue.isGuess === true) return [];
-    const { file, line } = resolveLineClue(clue, trail.code);
-    const { statements = [] } = trail.code.functionAt(file, line) ?? {};
+    const { file, line } = resolveLineClue(clue, history.code);
+    const { statements = [] } = history.code.functionAt(file, line) ?? {};
     return statements.filter(({ lines }) => lines.includes(line));
   });
-  const unset = /\bnil\b|with length 0/.test(panic) ? unsetField(stack, trail) : undefined;
+  const unset = /\bnil\b|with length 0/.test(panic) ? unsetField(stack, history) : undefined;
   if (unset !== undefined) return [unset];
-  return isPanicOnIndex(finding) ? indexOrigins(stack, trail) : [];
+  return isPanicOnIndex(finding) ? indexOrigins(stack, history) : [];
 }
 
 /** A pointer, slice or map of the node that the statements use, although no statement that sets it has run. */
-function unsetField(stack: readonly GoStatement[], trail: NodeTrail): Witness | undefined {
-  const { code } = trail;
+function unsetField(
+  stack: readonly GoStatement[],
+  history: NodeExecutionHistory,
+): Witness | undefined {
+  const { code } = history;
   const isUsed = (word: string) =>
     stack.some(({ words }) => words.includes(`rf.${word}.`) || words.includes(`rf.${word}[`));
   const field = code.roots
     .flatMap(structsIn)
     .flatMap(({ name, fields }) => (name === stack.at(-1)?.owner.type ? fields : []))
     .filter(({ parent }) =>
-      /^(?:pointer|slice|map)_type$/.test(childAs(parent, "type")?.type ?? ""),
+      /^(?:pointer|slice|map)_type$/.test(childByField(parent, "type")?.type ?? ""),
     )
     .map(({ text }) => text)
-    .filter((name) => isUsed(plainCode(name)))
+    .filter((name) => isUsed(normalizeNames(name)))
     .find(
-      (name) => !goStatementsIn(code).some((each) => maySet(each, name) && !isSkipped(each, trail)),
+      (name) =>
+        !goStatementsIn(code).some((each) => maySet(each, name) && !isSkipped(each, history)),
     );
   const first = code.make?.statements[0];
-  const site = first && trail.ranSiteOf(first);
+  const site = first && history.ranSiteOf(first);
   return field === undefined || site === undefined
     ? undefined
     : { kind: "leftUnset", name: field, site };
 }
 
-function isSkipped({ owner, line }: GoStatement, { lines }: NodeTrail): boolean {
+function isSkipped({ owner, line }: GoStatement, { lines }: NodeExecutionHistory): boolean {
   return lines.isSkipped({ file: owner.file, line: line.number });
 }
 
@@ -61,21 +65,24 @@ function maySet({ code }: GoStatement, field: string): boolean {
 }
 
 /** The request that a handler has read, and the last writes of the node's indexes and log, newest first. */
-function indexOrigins(stack: readonly GoStatement[], trail: NodeTrail): readonly Witness[] {
+function indexOrigins(
+  stack: readonly GoStatement[],
+  history: NodeExecutionHistory,
+): readonly Witness[] {
   const names = new Set(withDefinitions(stack).flatMap(namesReadBy));
   // A write is recorded at the next Unlock. So the last recorded one is stale if the function has written since.
-  const earlier = stack.flatMap(statementsBefore).filter((each) => !isSkipped(each, trail));
+  const earlier = stack.flatMap(statementsBefore).filter((each) => !isSkipped(each, history));
   const isUsed = (word: string) =>
     names.has(word) && !earlier.some((each) => changesVariable(each, word));
-  const lastWrites = new Map(trail.writes.map((write) => [write.name, write]));
+  const lastWrites = new Map(history.writes.map((write) => [write.name, write]));
   const writes = [...lastWrites.values()]
-    .filter(({ name }) => isUsed(plainCode(name.slice(name.lastIndexOf(".") + 1))))
+    .filter(({ name }) => isUsed(normalizeNames(name.slice(name.lastIndexOf(".") + 1))))
     .filter(({ name, text }) => isLogVariable(name, text) || /^\[?-?\d/.test(text))
     .filter(({ name }) => !/term$/i.test(name))
     .toSorted((one, other) => other.statement - one.statement);
   const handler = stack.map(({ owner }) => owner).find(isHandler);
-  const readsRequest = handler && names.has(plainCode(handler.parameters[0]?.name ?? ""));
-  const request = readsRequest ? requestBuilder(trail, handler.name) : undefined;
+  const readsRequest = handler && names.has(normalizeNames(handler.parameters[0]?.name ?? ""));
+  const request = readsRequest ? findRequestBuildWitness(history, handler.name) : undefined;
   return [request, ...writes.map(witnessOfWrite)].filter((each) => each !== undefined);
 }
 
@@ -93,5 +100,5 @@ function withDefinitions(statements: readonly GoStatement[]): readonly GoStateme
 
 function namesReadBy({ code, target }: GoStatement): readonly string[] {
   const read = target === "" || target.includes("[") ? code : code.slice(code.search(/[:=]/));
-  return read.match(/\w+/g)?.map(plainCode) ?? [];
+  return read.match(/\w+/g)?.map(normalizeNames) ?? [];
 }

@@ -1,13 +1,13 @@
-import { ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
+import { stuckEntrySymptoms, wrongEntrySymptoms, type MistakePattern } from "./mistake-pattern.ts";
 import {
   anyMatches,
   changesVariable,
+  goStatementsIn,
   isInBlockOf,
   statementsAfter,
   statementsBefore,
-  goStatementsIn,
   statementsInside,
-  withCalled,
+  withCalleeStatements,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { GoStatement } from "../lab/student-function.ts";
@@ -17,10 +17,10 @@ const endOfLog = /^(?:len\(rf\.log\)-1|[\w.]{0,30}last(?:log)?index\w{0,6}\(&?[\
 const checksPrevious = /[=!]=\w{1,20}\.prevlogterm|\.prevlogterm[=!]=|,\w{1,20}\.prevlogterm\)/;
 
 /** Mistakes in sending, storing, committing and applying entries. */
-export const replicationMistakes: readonly Mistake[] = [
+export const replicationMistakes: readonly MistakePattern[] = [
   {
     rule: "started-entry-is-sent",
-    symptoms: [...ofStuckEntry, "highIndex", "log-is-what-was-accepted"],
+    symptoms: [...stuckEntrySymptoms, "highIndex", "log-is-what-was-accepted"],
     text: "copies into a slice of length 0, which copies nothing",
     find: (code) =>
       goStatementsIn(code).filter((each) => {
@@ -35,7 +35,7 @@ export const replicationMistakes: readonly Mistake[] = [
   },
   {
     rule: "follower-commits-what-matches",
-    symptoms: [...ofWrongEntry, "previous-entry-is-checked", "highIndex"],
+    symptoms: [...wrongEntrySymptoms, "previous-entry-is-checked", "highIndex"],
     text: "raises commitIndex before it has checked PrevLogTerm. A heartbeat needs this check, too",
     find: (code) =>
       goStatementsIn(code).filter((each) => {
@@ -48,7 +48,7 @@ export const replicationMistakes: readonly Mistake[] = [
         // An entry of the leader's own term shows that the logs match up to it.
         if (anyMatches(each.heads, /\]\.term==|\)==\w{1,20}\.(?:current)?term\b/)) return false;
         const checks = each.owner.statements.filter((other) => {
-          return anyMatches(withCalled([other], code), checksPrevious);
+          return anyMatches(withCalleeStatements([other], code), checksPrevious);
         });
         const isSkipped = (check: GoStatement) =>
           statementsAfter(each).includes(check) ||
@@ -59,7 +59,7 @@ export const replicationMistakes: readonly Mistake[] = [
   {
     rule: "previous-entry-is-checked",
     symptoms: [
-      ...ofWrongEntry,
+      ...wrongEntrySymptoms,
       "badIndex",
       "old-terms-are-refused",
       "follower-commits-what-matches",
@@ -89,7 +89,12 @@ export const replicationMistakes: readonly Mistake[] = [
   },
   {
     rule: "quorum-holds-committed",
-    symptoms: [...ofWrongEntry, "highIndex", "started-entry-is-sent", "only-success-is-counted"],
+    symptoms: [
+      ...wrongEntrySymptoms,
+      "highIndex",
+      "started-entry-is-sent",
+      "only-success-is-counted",
+    ],
     needs: ["success"],
     text: "takes the follower's progress from the log or from nextIndex as they are when the reply arrives. They may have changed since: it must use PrevLogIndex and the entries of the request",
     find: (code) =>
@@ -154,7 +159,7 @@ export const replicationMistakes: readonly Mistake[] = [
   },
   {
     rule: "late-request-keeps-log",
-    symptoms: [...ofWrongEntry, "highIndex"],
+    symptoms: [...wrongEntrySymptoms, "highIndex"],
     text: "cuts the log after PrevLogIndex even if no entry conflicts, so a late request removes newer entries",
     find: (code) =>
       goStatementsIn(code).filter((each) => {
@@ -162,7 +167,7 @@ export const replicationMistakes: readonly Mistake[] = [
         if (each.target !== "rf.log" || !cuts.test(each.value)) return false;
         // An earlier return may have dealt with the requests that bring nothing new.
         const newEntriesCheckPattern = /entry\.term\b|\.entries\[|prevlogindex\+len\(/;
-        const tests = withCalled(statementsBefore(each), code).filter(({ words }) =>
+        const tests = withCalleeStatements(statementsBefore(each), code).filter(({ words }) =>
           words.endsWith("{"),
         );
         if (anyMatches(tests, newEntriesCheckPattern)) return false;

@@ -6,10 +6,10 @@ import {
   noCoverage,
   type Coverage,
 } from "../../../rules/observed/index.ts";
-import type { Diagnoses } from "./diagnoses.ts";
+import type { DiagnosisBuilder } from "./diagnosis-builder.ts";
 import type { RecordedTests } from "../request/recording.ts";
 import type { RunnableSeed, Seed } from "../request/seed.ts";
-import { isUnsafeVerdict, type TesterOutput } from "../output/tester-output.ts";
+import { isSafetyViolationVerdict, type TesterOutput } from "../output/tester-output.ts";
 
 /**
  * The result of a seed in a search. A broken rule gets a diagnosis even if the tester has passed the
@@ -19,14 +19,14 @@ export function verdictOnSeed(
   { test, faults }: RunnableSeed,
   all: RecordedTests,
   output: TesterOutput,
-  diagnoses: Diagnoses,
+  diagnoses: DiagnosisBuilder,
   violation?: Violation,
 ): RecordedTests {
   const recorded = { ...all, coverage: reportedCoverage(all.coverage, faults) };
   const { exitCode, findings } = recorded;
   if (exitCode === null) return recorded;
   if (violation !== undefined) return { ...recorded, diagnoses: diagnoses.ofViolation(violation) };
-  const isOnlyLate = hasGivenUp(test, faults, output) && !findings.some(isFaultOfProgram);
+  const isOnlyLate = hasTesterGivenUp(test, faults, output) && !findings.some(isFaultOfProgram);
   if (exitCode !== 0 && !isOnlyLate) return recorded;
   const tests = recorded.tests.map((each) => {
     return each.outcome === "failed" ? ({ ...each, outcome: "unfinished" } as const) : each;
@@ -56,7 +56,11 @@ export function reportedCoverage(coverage: Coverage, faults: Seed["faults"]): Co
 }
 
 /** Whether a test has failed only because harsh faults have kept it from making progress. */
-export function hasGivenUp(test: string, faults: Seed["faults"], output: TesterOutput): boolean {
+export function hasTesterGivenUp(
+  test: string,
+  faults: Seed["faults"],
+  output: TesterOutput,
+): boolean {
   const words = [output.verdictOf(test) ?? "", output.exitOutput];
-  return faults === "harsh" && !words.some((each) => isUnsafeVerdict(each));
+  return faults === "harsh" && !words.some((each) => isSafetyViolationVerdict(each));
 }

@@ -26,8 +26,8 @@ import {
 } from "../../../rules/service/index.ts";
 import type { StackSource } from "../faults/stack-source.ts";
 import type { StudentCode } from "../lab/student-code.ts";
-import { goroutinesIn } from "../output/goroutines.ts";
-import { serviceComplaintIn } from "../output/service-complaint.ts";
+import { parseGoroutines } from "../output/goroutines.ts";
+import { parseServiceComplaint } from "../output/service-complaint.ts";
 import type { RequestLedger } from "../records/request-ledger.ts";
 import { functionLocation, resolveLineClue } from "./source-locations.ts";
 
@@ -103,7 +103,7 @@ function comesFirst(
 const tooMany = "The test had too many calls, so Raft Lab has not followed them to the end.";
 
 function explanationOf(text: string, history: ServiceHistory): ServiceExplanation | undefined {
-  const complaint = serviceComplaintIn(text);
+  const complaint = parseServiceComplaint(text);
   if (complaint?.kind === "minority") return explainMinorityResponse(history, complaint.method);
   if (complaint?.kind === "wait") return explainWaitingCall(history, complaint.isAfterShutdown);
   return complaint && explainWrongResponse(history);
@@ -111,7 +111,7 @@ function explanationOf(text: string, history: ServiceHistory): ServiceExplanatio
 
 /** The tester of rsm checks each response as it comes, so its complaint is about the last one. */
 function lastRequestIn(complaint: string, history: ServiceHistory | undefined) {
-  if (history === undefined || serviceComplaintIn(complaint)?.kind !== "value") return [];
+  if (history === undefined || parseServiceComplaint(complaint)?.kind !== "value") return [];
   const last = history.requests.findLast((each) => hasReturned(each, history));
   return last?.method === "Submit" ? [last] : [];
 }
@@ -189,7 +189,7 @@ function locationsOf({ job, exit, goroutine }: ServiceExplanation, evidence: Ser
     .toSorted((one, other) => Number(one.file.includes("/")) - Number(other.file.includes("/")));
   const doer = job && own.find(({ code }) => jobMarks[job].test(code));
   const { frames = [] } =
-    (goroutine && goroutinesIn(ledger.stacks).find(({ id }) => id === goroutine)) || {};
+    (goroutine && parseGoroutines(ledger.stacks).find(({ id }) => id === goroutine)) || {};
   const [wait] = stackSource.own(frames).filter((frame) => !stackSource.isWrapper(frame));
   // The line that has passed a wrong value on is innocent if the value was made elsewhere.
   if (doer) return [functionLocation(doer)];

@@ -1,23 +1,23 @@
 import { restartFlawIn } from "../faults/restart-flaws.ts";
 import {
   declarationLineOf,
-  ofStuckEntry,
-  ofWrongEntry,
-  type Mistake,
-  type OwnedLine,
+  stuckEntrySymptoms,
+  wrongEntrySymptoms,
+  type LineInFunction,
+  type MistakePattern,
   type Symptom,
-} from "./mistake.ts";
+} from "./mistake-pattern.ts";
 import {
   anyMatches,
   changesVariable,
+  goStatementsIn,
   isInGoroutine,
   statementsAfter,
   statementsBefore,
-  goStatementsIn,
-  withCalled,
+  withCalleeStatements,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
-import { plainCode, type GoStatement, type StudentFunction } from "../lab/student-function.ts";
+import { normalizeNames, type GoStatement, type StudentFunction } from "../lab/student-function.ts";
 
 const ofLostVote: readonly Symptom[] = [
   "terms-never-go-back",
@@ -25,7 +25,7 @@ const ofLostVote: readonly Symptom[] = [
   "vote-is-saved",
 ];
 const ofLostLog: readonly Symptom[] = [
-  ...ofWrongEntry,
+  ...wrongEntrySymptoms,
   "entries-are-saved",
   "log-survives-restart",
 ];
@@ -33,7 +33,7 @@ const ofOldEntry: readonly Symptom[] = ["lowIndex", "applyOrder", "applied-in-or
 
 /** The finding about a panic names this mistake by itself. */
 const ofLostOffset: readonly Symptom[] = [
-  ...ofStuckEntry,
+  ...stuckEntrySymptoms,
   ...ofLostLog,
   "applyOrder",
   "request-describes-own-log",
@@ -42,7 +42,7 @@ const ofLostOffset: readonly Symptom[] = [
 ];
 
 /** Mistakes in saving the state, and in snapshots. */
-export const stateMistakes: readonly Mistake[] = [
+export const stateMistakes: readonly MistakePattern[] = [
   {
     rule: "log-survives-restart",
     symptoms: [...ofLostVote, ...ofLostLog, "noAgreement"],
@@ -94,8 +94,8 @@ export const stateMistakes: readonly Mistake[] = [
   {
     rule: "request-describes-own-log",
     symptoms: [
-      ...ofStuckEntry,
-      ...ofWrongEntry,
+      ...stuckEntrySymptoms,
+      ...wrongEntrySymptoms,
       ...ofOldEntry,
       "badIndex",
       "wrongIndex",
@@ -119,7 +119,7 @@ export const stateMistakes: readonly Mistake[] = [
     find(code) {
       // A program that ignores snapshots has all its entries from the first one on.
       if (code.named("Snapshot").some(({ statements }) => statements.length === 0)) return [];
-      const starting = withCalled(code.make?.statements.filter(isInline) ?? [], code);
+      const starting = withCalleeStatements(code.make?.statements.filter(isInline) ?? [], code);
       if (starting.some(raisesLastApplied) || catchesUp(code)) return [];
       const inMake = starting.filter(({ owner }) => owner === code.make);
       const zero = inMake.filter(({ target }) => target.endsWith("lastapplied"));
@@ -132,7 +132,7 @@ export const stateMistakes: readonly Mistake[] = [
     needs: ["snapshot"],
     text: "installs a snapshot without checking that it is newer than what the node has",
     find(code) {
-      const isChecked = withCalled(installers(code), code).some(({ words }) => {
+      const isChecked = withCalleeStatements(installers(code), code).some(({ words }) => {
         const compares = /[<>](?!-)/.test(words) && !words.startsWith("for");
         return compares && /include|snap/.test(words) && !/len(?:gth)?\(|lastlog/.test(words);
       });
@@ -164,7 +164,7 @@ function readsState({ make }: StudentCode): GoStatement | undefined {
 }
 
 /** The location in Make, if each save passes a field as the snapshot, and nothing fills that field at a restart. */
-function unreadSnapshot(code: StudentCode): readonly OwnedLine[] {
+function unreadSnapshot(code: StudentCode): readonly LineInFunction[] {
   const all = goStatementsIn(code);
   const passed = all
     .filter(({ calls }) => calls.includes("Save") || calls.includes("SaveStateAndSnapshot"))
@@ -219,7 +219,7 @@ function catchesUp(code: StudentCode): boolean {
       const [names = "", call = ""] = words.split(":=");
       return names.split(",").includes(value) && /^rf\.\w+\(/.test(call);
     });
-    return isReturned || owner.parameters.some(({ name }) => plainCode(name) === value);
+    return isReturned || owner.parameters.some(({ name }) => normalizeNames(name) === value);
   });
   return (
     hasSetter ||
@@ -240,7 +240,8 @@ function unsaved(field: RegExp, code: StudentCode): readonly GoStatement[] {
   // If nobody calls persist, that is the very mistake.
   if (!code.declared.some((each) => each.code.includes(".Encode("))) return [];
   const node = code.functions.find(({ name }) => name === "GetState")?.type ?? "Raft";
-  const savesIn = (lines: readonly GoStatement[]) => anyMatches(withCalled(lines, code), saves);
+  const savesIn = (lines: readonly GoStatement[]) =>
+    anyMatches(withCalleeStatements(lines, code), saves);
   const isSavedAbove = (owner: StudentFunction, depth: number): boolean =>
     code.callsOf(owner).some((call) => {
       const {
@@ -282,11 +283,11 @@ function mixesPositions(words: string): boolean {
 const maxMixed = 4;
 
 function withoutOffset(code: StudentCode): readonly GoStatement[] {
-  const trims = withCalled(named(/^Snapshot$/, code), code).some(
+  const trims = withCalleeStatements(named(/^Snapshot$/, code), code).some(
     ({ target }) => target === "rf.log",
   );
   // Some programs keep positions in nextIndex, and shift them at each snapshot.
-  const shiftsPositions = withCalled(named(/^Snapshot$/, code), code).some(
+  const shiftsPositions = withCalleeStatements(named(/^Snapshot$/, code), code).some(
     ({ words, target, value }) => {
       const isLowered = words.includes("]-=") || value.startsWith(`${target}-`);
       return words.startsWith("rf.nextindex[") && isLowered;

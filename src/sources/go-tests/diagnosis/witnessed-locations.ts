@@ -2,14 +2,14 @@ import type { Finding, SourceLocation, SupportingLine } from "../../../rules/ind
 import type { StudentCode } from "../lab/student-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import { clueWitnesses } from "./clue-witnesses.ts";
-import type { LinesThatRan } from "./lines-that-ran.ts";
+import type { ExecutedLines } from "./executed-lines.ts";
 import { distinctLocations, functionLocation, shortenedCode } from "./source-locations.ts";
 import { witnessesOf, type Witness } from "./witnesses.ts";
 
 /** The statements that were seen to do what a finding states. */
 export function witnessedLocations(
   finding: Finding,
-  lines: LinesThatRan,
+  lines: ExecutedLines,
   code: StudentCode,
 ): readonly SourceLocation[] {
   return witnessesOf(finding, lines, code).flatMap(
@@ -23,7 +23,7 @@ const maxClueLocations = 2;
 /** The statements that were seen to do the jobs that a finding is about. */
 export function clueLocations(
   finding: Finding,
-  lines: LinesThatRan,
+  lines: ExecutedLines,
   code: StudentCode,
 ): readonly SourceLocation[] {
   const { statements } = lines;

@@ -4,18 +4,18 @@ import type { EventOf } from "../../../trace/index.ts";
 import { idOf } from "../../translation/index.ts";
 import { changesVariable, goStatementsIn } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
-import { plainCode } from "../lab/student-function.ts";
-import type { RawHandling, RawWrite } from "../records/insight-records.ts";
+import { normalizeNames } from "../lab/student-function.ts";
+import type { RawHandlerReturn, RawWrite } from "../records/insight-records.ts";
 import { nodeNumberOf } from "./last-events.ts";
 import {
   growthOfLog,
   isLogVariable,
-  isOfLeader,
+  isWriteByLeader,
   isWriteOf,
-  termAfter,
-  type LinesThatRan,
-  type NodeWrite,
-} from "./lines-that-ran.ts";
+  termAfterWrite,
+  type ExecutedLines,
+  type NodeVariableWrite,
+} from "./executed-lines.ts";
 
 /** A statement that has provably done what a finding states. The mistake may still be in another one. */
 export type Witness =
@@ -49,11 +49,11 @@ interface WitnessContext {
   readonly node: NodeId;
   readonly sent: EventOf<"sent">;
   /** Undefined unless the message is a reply, and we know what its handler did. */
-  readonly handling: RawHandling | undefined;
+  readonly handling: RawHandlerReturn | undefined;
   /** Whether the handler has surely run no statement that changes the log. */
   readonly isLogUntouched: boolean;
   /** Those of the node, up to the message. */
-  readonly writes: readonly NodeWrite[];
+  readonly writes: readonly NodeVariableWrite[];
 }
 
 type FindWitness = (context: WitnessContext) => Witness | undefined;
@@ -79,7 +79,7 @@ const witnessRules: Partial<Record<BookRuleId, readonly FindWitness[]>> = {
 
 export function witnessesOf(
   finding: Finding,
-  lines: LinesThatRan,
+  lines: ExecutedLines,
   code: StudentCode,
 ): readonly Witness[] {
   const { rule, clues = [] } = finding;
@@ -95,7 +95,7 @@ export function witnessesOf(
 /** Undefined if the finding is not about a message of the node that it blames. */
 export function witnessContextOf(
   finding: Finding,
-  lines: LinesThatRan,
+  lines: ExecutedLines,
   code: StudentCode,
 ): WitnessContext | undefined {
   const { at: sent } = finding;
@@ -108,10 +108,10 @@ export function witnessContextOf(
 }
 
 /** The variables show only the length of a log, which a new entry in place of an old one does not change. */
-function leavesLog(handling: RawHandling, lines: LinesThatRan, code: StudentCode): boolean {
+function leavesLog(handling: RawHandlerReturn, lines: ExecutedLines, code: StudentCode): boolean {
   const logs = [...lines.variablesOf(idOf(handling.node))]
     .filter(([name, text]) => isLogVariable(name, text))
-    .flatMap(([name]) => name.split(".").map(plainCode));
+    .flatMap(([name]) => name.split(".").map(normalizeNames));
   const ran = handling.sites.flatMap((site) => lines.statements[site] ?? []);
   const mayWrite = goStatementsIn(code).some((each) => {
     const hasRun = ran.some(
@@ -126,7 +126,7 @@ function leavesLog(handling: RawHandling, lines: LinesThatRan, code: StudentCode
 }
 
 /** The writes that the clues of a finding name. */
-function namedWrites({ clues = [], node, at }: Finding, lines: LinesThatRan): readonly Witness[] {
+function namedWrites({ clues = [], node, at }: Finding, lines: ExecutedLines): readonly Witness[] {
   const writes = node === undefined ? [] : lines.writesOf(idOf(node), at.seq);
   return clues.flatMap((clue) => {
     if (clue.kind !== "write") return [];
@@ -205,32 +205,37 @@ function leadersCommit({ sent, writes }: WitnessContext): Witness | undefined {
   const carried = sent.original?.fields.find(([name]) => /commit/i.test(name))?.[1];
   const write = writes.findLast((each) => each.text === carried && isWriteOf("commitIndex", each));
   // A new leader passes on the value that it has learnt as a follower.
-  return write !== undefined && isOfLeader(write) !== false ? witnessOfWrite(write) : undefined;
+  return write !== undefined && isWriteByLeader(write) !== false
+    ? witnessOfWrite(write)
+    : undefined;
 }
 
 /** The write that has made the node the leader of the request's term. */
 function takenLead({ sent, writes }: WitnessContext): Witness | undefined {
-  const write = writes.findLast((each) => isWriteOf("role", each) && isOfLeader(each) === true);
-  const term = write && termAfter(write);
+  const write = writes.findLast(
+    (each) => isWriteOf("role", each) && isWriteByLeader(each) === true,
+  );
+  const term = write && termAfterWrite(write);
   return term === sent.message.term ? witnessOfWrite(write) : undefined;
 }
 
 /** The write with which a silent leader has stepped down, although its term has stayed the same. */
-function givenUpLead({ node, at }: Finding, lines: LinesThatRan): readonly Witness[] {
+function givenUpLead({ node, at }: Finding, lines: ExecutedLines): readonly Witness[] {
   const writes = node === undefined ? [] : lines.writesOf(idOf(node), at.seq);
   const [won, lost] = writes
     .filter((each) => each.seq < at.seq && isWriteOf("role", each))
     .slice(-2);
   if (won === undefined || lost === undefined) return [];
-  const hasSteppedDown = isOfLeader(won) === true && isOfLeader(lost) === false;
-  const isSameTerm = termAfter(won) !== undefined && termAfter(won) === termAfter(lost);
+  const hasSteppedDown = isWriteByLeader(won) === true && isWriteByLeader(lost) === false;
+  const isSameTerm =
+    termAfterWrite(won) !== undefined && termAfterWrite(won) === termAfterWrite(lost);
   return hasSteppedDown && isSameTerm ? [{ kind: "wrote", name: lost.name, write: lost }] : [];
 }
 
-function writesOfHandler({ handling, writes }: WitnessContext): readonly NodeWrite[] {
+function writesOfHandler({ handling, writes }: WitnessContext): readonly NodeVariableWrite[] {
   return writes.filter(({ step }) => step === handling?.first || step === handling?.step);
 }
 
-export function witnessOfWrite(write: NodeWrite | undefined): Witness | undefined {
+export function witnessOfWrite(write: NodeVariableWrite | undefined): Witness | undefined {
   return write && { kind: "wrote", name: write.name, write };
 }

@@ -15,7 +15,7 @@ export function encodingFaultIn(
 ): RpcTypeMismatch | UnexportedFields | undefined {
   const empty = /^gob: type \w+\.(\w+) has no exported fields$/.exec(message)?.[1];
   if (empty !== undefined) {
-    const hidden = hiddenFieldsOf(empty, files);
+    const hidden = findUnexportedFields(empty, files);
     return hidden && { ...hidden, hasPanicked: true };
   }
   const [, passed, taken] = /^reflect: Call using (\S+) as type (\S+)$/.exec(message) ?? [];
@@ -27,14 +27,14 @@ export function encodingFaultIn(
 }
 
 /** The lab's network ends the program without a stack if it cannot write into the reply. */
-export function replyByValueIn(lines: readonly string[]): RpcTypeMismatch | undefined {
+export function findReplyPassedByValue(lines: readonly string[]): RpcTypeMismatch | undefined {
   const words = "decode reply: gob: attempt to decode into a non-pointer";
   if (!lines.some((line) => line.includes(words))) return undefined;
   return { kind: "misfit", types: undefined, at: undefined };
 }
 
 /** The fields in lower case of a struct; undefined if it has none, or is not the student's. */
-export function hiddenFieldsOf(
+export function findUnexportedFields(
   type: string,
   files: readonly GoSourceFile[],
 ): UnexportedFields | undefined {

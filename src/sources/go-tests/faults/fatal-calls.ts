@@ -23,7 +23,7 @@ export function fatalCallIn(
 }
 
 /** The last text that the package log has printed; undefined if no line begins with its date or time. */
-export function lastLoggedIn(lines: readonly string[]): string | undefined {
+export function lastLoggedText(lines: readonly string[]): string | undefined {
   const line = lines.findLast((each) => /^\d{2,4}[/:]\d\d[/:]\d\d/.test(each));
   return line === undefined ? undefined : withoutTime(line).trim();
 }
@@ -34,13 +34,13 @@ function withoutTime(line: string): string {
 }
 
 /** A shorter text could be part of any line. */
-const shortestText = 8;
+const minTextLength = 8;
 
 function callsIn(file: GoSourceFile) {
   return callsWithStringArgument(file, /^log\.Fatal(?:f|ln)?$/).flatMap(({ at, text }) => {
     const pieces = text.split(/%[-+#.\d]{0,8}\w|\\./).map((piece) => piece.trim());
     const { length } = pieces.join("");
-    return length < shortestText ? [] : [{ file, at, pieces, length }];
+    return length < minTextLength ? [] : [{ file, at, pieces, length }];
   });
 }
 

@@ -8,29 +8,37 @@ import type {
   ProgramFault,
 } from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
-import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faults.ts";
-import { fatalCallIn, lastLoggedIn } from "./fatal-calls.ts";
-import { GoReports, type GoAccess, type GoReport } from "../output/go-reports.ts";
+import {
+  encodingFaultIn,
+  findReplyPassedByValue,
+  findUnexportedFields,
+} from "./encoding-faults.ts";
+import { fatalCallIn, lastLoggedText } from "./fatal-calls.ts";
+import {
+  GoRuntimeReportParser,
+  type GoRaceAccess,
+  type GoRuntimeReport,
+} from "../output/go-runtime-report-parser.ts";
 import type { StackFrame } from "../output/goroutines.ts";
-import { HangDetector, type Sight } from "./hang-detector.ts";
+import { HangDetector, type WatchdogRecord } from "./hang-detector.ts";
 import { FinalStackDump, type StackDump } from "./final-stack-dump.ts";
 import { LastSteps } from "./last-steps.ts";
 import type { TestEndObservation } from "./test-end-observation.ts";
 import { StackSource, type Loop } from "./stack-source.ts";
-import { LogBeginnings } from "./log-beginnings.ts";
+import { LogStartTracker } from "./log-start-tracker.ts";
 import { restartFlawIn } from "./restart-flaws.ts";
 import { StudentCode } from "../lab/student-code.ts";
-import { standstillIn } from "../output/standstill.ts";
+import { parseStandstillReport } from "../output/standstill.ts";
 
 /** Finds the hangs, panics and data races of each test, in the recording and in the output. */
 export class FaultFinder {
   readonly #code: StackSource;
-  readonly #reports = new GoReports();
+  readonly #reports = new GoRuntimeReportParser();
   /** The pairs of lines whose race is already reported in this test. */
   readonly #races = new Set<string>();
   /** Undefined between two tests. */
   #watch: HangDetector | undefined;
-  #beginnings = new LogBeginnings();
+  #beginnings = new LogStartTracker();
   #steps = new LastSteps();
   /** The stacks at the first call of `Fatal` in this test, or else those of the watchdog's last dump. */
   #dump: StackDump | undefined;
@@ -54,7 +62,7 @@ export class FaultFinder {
 
   /** The loop that has stopped virtual time, such as `the loop in tick (raft.go:425)`; null if none has. */
   get endlessLoop(): string | null {
-    const standstill = standstillIn(this.#reports.lastLines);
+    const standstill = parseStandstillReport(this.#reports.lastLines);
     if (standstill?.kind !== "endless loop") return null;
     const at = this.#loopIn(standstill.frames)?.at;
     return at === undefined ? "a loop" : `the loop in ${at.name} (${basename(at.file)}:${at.line})`;
@@ -69,11 +77,11 @@ export class FaultFinder {
     return this.#evidence.get(test);
   }
 
-  see(sight: Sight): void {
+  see(record: WatchdogRecord): void {
     if (this.#watch === undefined) return;
-    if (sight.kind === "made" || sight.isFatal !== true) this.#watch.see(sight);
-    if (sight.kind === "made" || this.#hasFailed) return;
-    this.#dump = { record: sight, lives: this.#watch.livesIn(sight.process) };
+    if (record.kind === "made" || record.isFatal !== true) this.#watch.see(record);
+    if (record.kind === "made" || this.#hasFailed) return;
+    this.#dump = { record, lives: this.#watch.livesIn(record.process) };
   }
 
   /** The node has sent an `ApplyMsg` that is neither a command nor a snapshot. */
@@ -89,7 +97,7 @@ export class FaultFinder {
   take(fact: ObservedFact): void {
     if (fact.kind === "testBegan") {
       this.#watch = new HangDetector(this.#code);
-      this.#beginnings = new LogBeginnings();
+      this.#beginnings = new LogStartTracker();
       this.#races.clear();
       [this.#steps, this.#dump] = [new LastSteps(), undefined];
     }
@@ -105,7 +113,7 @@ export class FaultFinder {
   end(test: string, { isLast = false, wasCutShort = false } = {}): readonly ProgramFault[] {
     const reports = this.#reports.takeFor(test, isLast);
     const faults = reports.flatMap((report) => this.#faultOf(report) ?? []);
-    const standstill = wasCutShort ? standstillIn(this.#reports.lastLines) : undefined;
+    const standstill = wasCutShort ? parseStandstillReport(this.#reports.lastLines) : undefined;
     const loop = standstill?.kind === "endless loop" ? this.#loopIn(standstill.frames) : undefined;
     const wasEnded = this.isHopeless || standstill !== undefined;
     const hasExited = wasCutShort && !wasEnded && !reports.some(({ kind }) => kind === "panic");
@@ -118,9 +126,9 @@ export class FaultFinder {
       return (report.kind === "panic" && this.#requestIn(report.frames)) || [];
     });
     this.#seen = [...requests.map(({ text }) => ({ text })), ...(dump?.facts ?? [])];
-    const mismatch = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
+    const mismatch = hasExited ? findReplyPassedByValue(this.#reports.lastLines) : undefined;
     const hidden = [...this.#reports.lowerCaseTypes].flatMap((type) => {
-      return hiddenFieldsOf(type, this.#code.files) ?? [];
+      return findUnexportedFields(type, this.#code.files) ?? [];
     });
     this.#watch = undefined;
     return [
@@ -149,7 +157,7 @@ export class FaultFinder {
     return {
       kind: "exit",
       node: request?.node ?? this.#watch?.nodeIn(own),
-      message: printed?.at.line === at.line ? printed.message : lastLoggedIn(lastLines),
+      message: printed?.at.line === at.line ? printed.message : lastLoggedText(lastLines),
       at,
       callers: callers.slice(0, maxHelpers).map((frame) => this.#code.lineOf(frame)),
       request: request?.text,
@@ -176,7 +184,7 @@ export class FaultFinder {
     return { kind: "endlessLoop", node: this.#watch?.nodeIn(own), at };
   }
 
-  #faultOf(report: GoReport): ProgramFault | undefined {
+  #faultOf(report: GoRuntimeReport): ProgramFault | undefined {
     if (report.kind === "panic") {
       const { message, frames } = report;
       return encodingFaultIn(message, frames, this.#code.files) ?? this.#panicOf(message, frames);
@@ -194,7 +202,7 @@ export class FaultFinder {
     return { kind: "race", accesses: [one, other] };
   }
 
-  #accessOf({ isWrite, frames }: GoAccess): RacingAccess | undefined {
+  #accessOf({ isWrite, frames }: GoRaceAccess): RacingAccess | undefined {
     const [own] = this.#code.own(frames);
     const frame = own ?? frames.find(({ name }) => !name.startsWith("runtime."));
     if (frame === undefined) return undefined;

@@ -6,12 +6,17 @@ import type {
   ProgramLine,
   RpcWaitFault,
 } from "../../../rules/observed/index.ts";
-import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
+import { parseGoroutines, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
 import type { LifeAtStackDump } from "./hang-detector.ts";
 import { numberedNodesText, type TestEndObservation } from "./test-end-observation.ts";
 import type { StackSource } from "./stack-source.ts";
-import { occupationsIn, stallsIn, type Occupation, type RecordedLives } from "./stalls.ts";
+import {
+  goroutineActivitiesIn,
+  stallsIn,
+  type GoroutineActivity,
+  type RecordedLives,
+} from "./stalls.ts";
 
 /** The stacks of one moment, with the nodes as they were then. */
 export interface StackDump {
@@ -38,17 +43,17 @@ export class FinalStackDump {
   readonly fatal: readonly StackFrame[];
   readonly #code: StackSource;
   readonly #stalls;
-  readonly #workers: readonly Occupation<LifeAtStackDump>[];
+  readonly #workers: readonly GoroutineActivity<LifeAtStackDump>[];
   readonly #locks: readonly HeldLock[];
 
   constructor({ record, lives }: StackDump, code: StackSource) {
-    const goroutines = goroutinesIn(record.text);
+    const goroutines = parseGoroutines(record.text);
     const frames = goroutines[0]?.frames ?? [];
     const witness = frames.findIndex(({ name }) => name.endsWith(".RaftLabFatal"));
     this.fatal = witness === -1 ? [] : frames.slice(witness + 1);
     this.#code = code;
     this.#stalls = stallsIn(goroutines, code, lives);
-    this.#workers = occupationsIn(goroutines, code, lives).filter(({ life, own }) => {
+    this.#workers = goroutineActivitiesIn(goroutines, code, lives).filter(({ life, own }) => {
       return life === undefined ? !own.some(isOfEarlierTest) : life.isRunning;
     });
     this.#locks = (record.locks ?? [])
@@ -133,7 +138,7 @@ export class FinalStackDump {
   }
 
   /** `callers` has the code of each function that waits for a reply. */
-  #awaits({ own, wait }: Occupation<LifeAtStackDump>, callers: readonly string[]): boolean {
+  #awaits({ own, wait }: GoroutineActivity<LifeAtStackDump>, callers: readonly string[]): boolean {
     const [inner = 0, ...outer] = own.map((frame) => {
       return this.#code.loopsOf(frame).filter(({ head, lastLine, isCounted }) => {
         return !isCounted && head.line <= frame.line && frame.line <= lastLine;
@@ -163,7 +168,7 @@ export class FinalStackDump {
     return { text, at: this.#code.lineOf(taker) };
   }
 
-  #waitOf(workers: readonly Occupation<LifeAtStackDump>[]) {
+  #waitOf(workers: readonly GoroutineActivity<LifeAtStackDump>[]) {
     const [first] = workers;
     if (first === undefined) return [];
     const { wait, own } = first;

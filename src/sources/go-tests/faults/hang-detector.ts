@@ -1,19 +1,19 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { Hang, NodeNumber } from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
-import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
+import { parseGoroutines, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
 import { stallsIn, type RecordedLife, type RecordedLives, type Stall } from "./stalls.ts";
 import type { StackSource } from "./stack-source.ts";
 
 /** A record of the watchdog. */
-export type Sight = Extract<RawRecord, { readonly kind: "made" | "stacks" }>;
+export type WatchdogRecord = Extract<RawRecord, { readonly kind: "made" | "stacks" }>;
 
 interface PlacedLife extends RecordedLife {
   readonly process: number;
   /** The memory of the node, and of the service on top of it. */
   readonly memory: { readonly address: number; readonly size: number }[];
-  readonly member: Extract<Sight, { readonly kind: "made" }>["member"];
+  readonly member: Extract<WatchdogRecord, { readonly kind: "made" }>["member"];
   isKilled: boolean;
   /** When it last sent or answered a call. */
   lastSign: Millis;
@@ -118,10 +118,10 @@ export class HangDetector {
     return { at: (address) => lives.findLast((life) => isAt(life, address)), newest: lives.at(-1) };
   }
 
-  see(sight: Sight): void {
-    const { process } = sight;
-    if (sight.kind === "made") {
-      const { node, address, size, member } = sight;
+  see(record: WatchdogRecord): void {
+    const { process } = record;
+    if (record.kind === "made") {
+      const { node, address, size, member } = record;
       const known = member && this.#lives.findLast((old) => old.member?.life === member.life);
       const life: PlacedLife = known ?? {
         process,
@@ -141,7 +141,7 @@ export class HangDetector {
     }
     const own = this.#lives.filter((life) => life.process === process);
     const at = (address: number) => own.findLast((life) => isAt(life, address));
-    const stalls = stallsIn(goroutinesIn(sight.text), this.#code, { at, newest: own.at(-1) })
+    const stalls = stallsIn(parseGoroutines(record.text), this.#code, { at, newest: own.at(-1) })
       // In a lab on top of Raft, a goroutine without a node is a client, which may wait as long as it likes.
       .filter(({ life }) => (life === undefined ? own[0]?.member === undefined : isInGroup(life)))
       // The tester takes a node off the network before it calls Kill, and that call may hang.
@@ -222,7 +222,7 @@ function isInGroup({ member }: PlacedLife): boolean {
   return member?.isForeign !== true;
 }
 
-/** Whether the node may only lack the processor. */
+/** Whether the node may only lack CPU time. */
 function mayBeStarved(stall: Stall<PlacedLife>): boolean {
   const { blockage, isCircle } = stall;
   if (blockage.kind === "abandoned") return !isCircle;

@@ -1,4 +1,4 @@
-import { childAs, codeOf, type GoNode } from "../lab/go-syntax.ts";
+import { childByField, codeOf, type GoNode } from "../lab/go-syntax.ts";
 
 export interface LockCall {
   readonly kind: "lock" | "unlock";
@@ -7,7 +7,7 @@ export interface LockCall {
 }
 
 /** What the names in the student's code stand for. */
-export interface CodeNames {
+export interface LockNameTable {
   /** The type of each receiver, such as `Raft` for `rf`. */
   readonly types: ReadonlyMap<string, string>;
   /** Functions that take or release a lock for their caller, such as `Raft.lock`. */
@@ -15,9 +15,9 @@ export interface CodeNames {
 }
 
 /** The calls among these nodes that take or release a lock. */
-export function lockCallsIn(nodes: readonly GoNode[], names: CodeNames): readonly LockCall[] {
+export function lockCallsIn(nodes: readonly GoNode[], names: LockNameTable): readonly LockCall[] {
   return nodes.flatMap((node) => {
-    const called = childAs(node, "function");
+    const called = childByField(node, "function");
     if (called === undefined || called.type === "func_literal") return [];
     const [first = "", ...rest] = codeOf(called).split(".");
     const parts = [names.types.get(first) ?? first, ...rest];

@@ -1,5 +1,5 @@
-import { childAs, codeOf, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
-import { lockCallsIn, type CodeNames } from "./lock-calls.ts";
+import { childByField, codeOf, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
+import { lockCallsIn, type LockNameTable } from "./lock-calls.ts";
 
 /** One path through a function, as far as one lock is concerned. */
 export interface LockPath {
@@ -8,14 +8,14 @@ export interface LockPath {
   readonly isDeferred: boolean;
 }
 
-export interface Flow {
+export interface LockFlow {
   /** The paths that reach the mark. */
   readonly marked: readonly LockPath[];
   /** Where the function takes the lock, and where it then leaves without releasing it. */
-  readonly leaks: readonly Leak[];
+  readonly leaks: readonly LockLeakPath[];
 }
 
-export interface Leak {
+export interface LockLeakPath {
   readonly taken: number;
   readonly left: GoNode;
   readonly by: "return" | "continue";
@@ -23,7 +23,7 @@ export interface Leak {
 
 interface Question {
   readonly lock: string;
-  readonly names: CodeNames;
+  readonly names: LockNameTable;
   /** The token that the caller asks about. */
   readonly mark?: GoNode;
 }
@@ -32,9 +32,13 @@ interface Question {
  * Follows every path through a function or a function literal. It knows no values, so it also follows paths
  * that cannot happen.
  */
-export function flowOf(owner: GoNode, question: Question, paths: readonly LockPath[]): Flow {
+export function analyzeLockFlow(
+  owner: GoNode,
+  question: Question,
+  paths: readonly LockPath[],
+): LockFlow {
   const walk = new Walk(question);
-  const body = childAs(owner, "body") ?? owner;
+  const body = childByField(owner, "body") ?? owner;
   const last = walk.through([body], paths, { broken: [], continued: [] });
   walk.leave(last, body.children.at(-1) ?? body, "return");
   // A function that releases its caller's lock for a while must return with the lock held.
@@ -49,7 +53,7 @@ interface Jumps {
 
 class Walk {
   readonly marked: LockPath[] = [];
-  readonly leaks: Leak[] = [];
+  readonly leaks: LockLeakPath[] = [];
   isLockLent = false;
   readonly #question: Question;
   #hasLocked = false;
@@ -62,7 +66,7 @@ class Walk {
     return nodes.reduce((before, node) => this.#step(node, before, jumps), paths);
   }
 
-  leave(paths: readonly LockPath[], left: GoNode, by: Leak["by"]): void {
+  leave(paths: readonly LockPath[], left: GoNode, by: LockLeakPath["by"]): void {
     for (const { taken, isDeferred } of paths) {
       if (typeof taken !== "number" || (isDeferred && by === "return")) continue;
       this.leaks.push({ taken, left, by });
@@ -125,7 +129,7 @@ class Walk {
   }
 
   #call(node: GoNode, paths: readonly LockPath[]): readonly LockPath[] {
-    if (endsProgram.test(codeOf(childAs(node, "function")))) return [];
+    if (endsProgram.test(codeOf(childByField(node, "function")))) return [];
     const kind = this.#callAmong([node]);
     if (kind === undefined) return paths;
     this.#hasLocked ||= kind === "lock";

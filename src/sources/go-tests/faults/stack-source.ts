@@ -4,22 +4,22 @@ import type { ProgramLine, LockLeak } from "../../../rules/observed/index.ts";
 import { functionsDeclaredIn, packageNameIn, type ParsedFunction } from "../lab/go-declarations.ts";
 import { parseFolders } from "../lab/go-package.ts";
 import {
-  childAs,
+  ancestorNodes,
+  childByField,
   codeOf,
+  goTokensIn,
   isString,
   joinTokens,
   namedChildren,
-  nodesAround,
   nodesWithin,
-  goTokensIn,
   type GoFiles,
   type GoNode,
   type GoSyntax,
 } from "../lab/go-syntax.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { lockCallsIn, type LockCall, type CodeNames } from "./lock-calls.ts";
-import { flowOf, type LockPath } from "./lock-flow.ts";
+import { lockCallsIn, type LockCall, type LockNameTable } from "./lock-calls.ts";
+import { analyzeLockFlow, type LockPath } from "./lock-flow.ts";
 
 /** Reads the Go files of Raft, and those of the service on top of it. */
 export async function readStackSource({ raftFolder, serviceFolders }: GoLab): Promise<StackSource> {
@@ -27,7 +27,7 @@ export async function readStackSource({ raftFolder, serviceFolders }: GoLab): Pr
 }
 
 /** Whether a goroutine holds a lock. `perhaps`: it does on some paths through its code. */
-export type Holding =
+export type LockHoldStatus =
   | { readonly kind: "free" }
   | { readonly kind: "surely" | "perhaps"; readonly taken: ProgramLine };
 
@@ -51,7 +51,7 @@ export class StackSource {
   readonly #files: GoFiles;
   #read: ReturnType<typeof read> | undefined;
   /** Thousands of goroutines may have the same stack. */
-  readonly #holdings = new Map<string, Holding>();
+  readonly #holdings = new Map<string, LockHoldStatus>();
   readonly #locations = new Map<string, FrameLocation | undefined>();
 
   constructor(files: GoFiles = new Map()) {
@@ -114,7 +114,7 @@ export class StackSource {
     const loops = nodesWithin(location.owner.node).filter(({ type }) => type === "for_statement");
     return loops.map(({ line, lastLine, children }) => {
       const isCounted = children.some((head) => {
-        return head.type === "range_clause" || childAs(head, "update") !== undefined;
+        return head.type === "range_clause" || childByField(head, "update") !== undefined;
       });
       return { head: programLine(location.file, line), lastLine, isCounted };
     });
@@ -140,20 +140,24 @@ export class StackSource {
   }
 
   /** Whether a goroutine with this stack holds the lock when it begins its innermost line. */
-  holding(frames: readonly StackFrame[], lock: string): Holding {
+  holding(frames: readonly StackFrame[], lock: string): LockHoldStatus {
     const own = this.own(frames);
     const key = [lock, ...own.map(({ name, line }) => `${name}:${line}`)].join(" ");
     return getOrInsert(this.#holdings, key, () => this.#follow(own, lock));
   }
 
-  #follow(frames: readonly StackFrame[], lock: string): Holding {
+  #follow(frames: readonly StackFrame[], lock: string): LockHoldStatus {
     let paths: readonly LockPath[] = [{ taken: null, isDeferred: false }];
     let taken: ProgramLine | undefined;
     for (const frame of frames.toReversed()) {
       const location = this.#locationOf(frame);
       if (location?.mark === undefined || location.body === undefined) continue;
       const { file, body, mark } = location;
-      const { marked } = flowOf(body, { lock, names: this.#source.namesIn(file), mark }, paths);
+      const { marked } = analyzeLockFlow(
+        body,
+        { lock, names: this.#source.namesIn(file), mark },
+        paths,
+      );
       if (marked.length === 0) continue;
       const at = marked.map((path) => path.taken).find((each) => typeof each === "number");
       if (at !== undefined) taken = programLine(file, at);
@@ -173,7 +177,7 @@ export class StackSource {
     const free = [{ taken: null, isDeferred: false }];
     const leaksIn = (file: GoSourceFile, { node }: ParsedFunction) =>
       [...nodesWithin(node).filter(isLiteral), node]
-        .flatMap((body) => flowOf(body, { lock, names: namesIn(file) }, free).leaks)
+        .flatMap((body) => analyzeLockFlow(body, { lock, names: namesIn(file) }, free).leaks)
         .filter(({ left }) => !isAfterKill(left))
         .map(({ taken, left, by }) => ({
           taken: programLine(file, taken),
@@ -219,20 +223,20 @@ interface FrameLocation {
 function locationOf(frame: StackFrame, file: GoSourceFile | undefined): FrameLocation | undefined {
   const owner = file && functionAt(file, frame.line);
   if (file === undefined || owner === undefined) return undefined;
-  const block = childAs(owner.node, "body");
+  const block = childByField(owner.node, "body");
   const inLine = nodesWithin(block).filter((node) => hasLine(node, frame.line));
   const body = isOfLiteral(frame) ? inLine.findLast(isLiteral) : owner.node;
   return {
     file,
     owner,
     body,
-    mark: goTokensIn(childAs(body, "body")).find(({ line, type }) => {
+    mark: goTokensIn(childByField(body, "body")).find(({ line, type }) => {
       return line >= frame.line && type !== "}" && type !== "else";
     }),
     calls: inLine.filter(({ type }) => type === "call_expression"),
     statement: joinTokens(inLine.filter(({ children }) => children.length === 0)),
     functionCode: codeOf(block),
-    bodyCode: codeOf(childAs(body, "body")),
+    bodyCode: codeOf(childByField(body, "body")),
   };
 }
 
@@ -252,7 +256,7 @@ function read(parsed: GoFiles) {
 }
 
 /** `own` has the student's files of one package. */
-function namesOf(own: readonly GoSourceFile[]): CodeNames {
+function namesOf(own: readonly GoSourceFile[]): LockNameTable {
   const all = own.flatMap(({ functions }) => functions);
   const types = new Map(all.flatMap(({ self, type }) => (self && type ? [[self, type]] : [])));
   const wrappers = new Map<string, LockCall>();
@@ -268,8 +272,9 @@ function namesOf(own: readonly GoSourceFile[]): CodeNames {
 
 /** Whether only a node that is killed gets here. Many solutions keep the lock then, without harm. */
 function isAfterKill(node: GoNode): boolean {
-  const block = nodesAround(node).find(({ type }) => type === "block");
-  const condition = block?.field === "consequence" ? childAs(block.parent, "condition") : undefined;
+  const block = ancestorNodes(node).find(({ type }) => type === "block");
+  const condition =
+    block?.field === "consequence" ? childByField(block.parent, "condition") : undefined;
   return /^\(?\w+\.killed\(\)(?:==true)?\)?$/.test(codeOf(condition));
 }
 
@@ -318,8 +323,8 @@ export function programLine(file: GoSourceFile, line: number): ProgramLine {
 /** The calls of a file whose function matches the pattern, and whose first argument is a string. */
 export function callsWithStringArgument(file: GoSourceFile, called: RegExp) {
   return nodesWithin(file.syntax.root).flatMap((node) => {
-    const [first] = namedChildren(childAs(node, "arguments"));
-    if (first === undefined || !called.test(codeOf(childAs(node, "function")))) return [];
+    const [first] = namedChildren(childByField(node, "arguments"));
+    if (first === undefined || !called.test(codeOf(childByField(node, "function")))) return [];
     const [text] = goTokensIn(first);
     if (text === undefined || !isString(text)) return [];
     return { at: programLine(file, node.line), text: text.text.slice(1, -1) };

@@ -77,15 +77,15 @@ export function stallsIn<Owner extends RecordedLife>(
 }
 
 /** What a goroutine does in the student's code. */
-export interface Occupation<Owner> extends Pick<Worker<Owner>, "own" | "life"> {
+export interface GoroutineActivity<Owner> extends Pick<Worker<Owner>, "own" | "life"> {
   readonly wait: GoroutineWait;
 }
 
-export function occupationsIn<Owner>(
+export function goroutineActivitiesIn<Owner>(
   goroutines: readonly Goroutine[],
   code: StackSource,
   lives: RecordedLives<Owner>,
-): readonly Occupation<Owner>[] {
+): readonly GoroutineActivity<Owner>[] {
   return goroutines
     .flatMap((goroutine) => workerOf(goroutine, code, lives) ?? [])
     .map((worker) => ({ own: worker.own, life: worker.life, wait: waitOf(worker, code) }));

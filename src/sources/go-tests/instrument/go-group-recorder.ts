@@ -1,5 +1,5 @@
 /**
- * The part of the Go recorder for the labs on top of Raft. It is appended to `goRecorder`, and `groups.ts`
+ * The part of the Go recorder for the labs on top of Raft. It is appended to `goRecorder`, and `group-record-router.ts`
  * makes sense of what it writes.
  *
  * These labs may have several groups, each with a node 0. So each life of a node gets a number of its own,

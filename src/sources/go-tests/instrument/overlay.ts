@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readPackage } from "../lab/go-package.ts";
-import { codeOnly } from "../lab/go-source.ts";
+import { blankCommentsAndStrings } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 import {
   patchHarness,
@@ -9,11 +9,11 @@ import {
   patchPersister,
   patchRaft,
   patchService,
-  type Patched,
+  type PatchedFile,
 } from "./patch.ts";
-import { withRequests } from "./request-calls.ts";
+import { withRequestRecorder } from "./request-calls.ts";
 import { persisterFieldIn } from "./service-calls.ts";
-import { withWitness } from "./witness-calls.ts";
+import { withFailureRecorder } from "./failure-recorder-calls.ts";
 
 export interface Overlay {
   /** The file for `go build -overlay`; undefined if nothing can be recorded and Go needs no overlay. */
@@ -28,7 +28,7 @@ export interface Overlay {
  */
 export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
   const network = join(lab.root, "labrpc", "labrpc.go");
-  const patched = new Map<string, Patched>();
+  const patched = new Map<string, PatchedFile>();
   patched.set(network, patchNetwork(await readFile(network, "utf8")));
   const { text: recorded, missing: lacking = [] } = patched.get(network) ?? {};
   if (recorded === undefined)
@@ -47,9 +47,9 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
     );
   }
   if (lab.raftFolder !== lab.folder) {
-    patched.set(network, { text: withRequests(recorded), missing: lacking });
+    patched.set(network, { text: withRequestRecorder(recorded), missing: lacking });
     missing.push(...(await addService(patched, lab)));
-    await addWitness(patched, lab);
+    await addFailureRecorder(patched, lab);
     return { path: await write(patched, lab, folder), missing };
   }
   const names = (await readdir(lab.folder)).filter((name) => name.endsWith(".go"));
@@ -59,7 +59,7 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
     if (isOfTester(name, text)) patched.set(path, patchHarness(text, lab.module));
   }
   await addRaft(patched, lab.folder, lab.module);
-  await addWitness(patched, lab);
+  await addFailureRecorder(patched, lab);
   return {
     path: await write(patched, lab, folder),
     missing: [...missing, ...missingNotesOf(patched)],
@@ -72,8 +72,11 @@ export async function writePlainOverlay(lab: GoLab, folder: string): Promise<str
 }
 
 /** Adds the files of a lab on top of Raft, and those of its Raft. Returns what the recording lacks. */
-async function addService(patched: Map<string, Patched>, lab: GoLab): Promise<readonly string[]> {
-  const field = persisterFieldIn(codeOnly((await readPackage(lab.raftFolder)).text));
+async function addService(
+  patched: Map<string, PatchedFile>,
+  lab: GoLab,
+): Promise<readonly string[]> {
+  const field = persisterFieldIn(blankCommentsAndStrings((await readPackage(lab.raftFolder)).text));
   for (const folder of [...lab.serviceFolders, lab.raftFolder]) {
     const ownField = folder === lab.raftFolder ? field : undefined;
     const paths = (await readdir(folder)).map((name) => join(folder, name));
@@ -99,11 +102,11 @@ async function addService(patched: Map<string, Patched>, lab: GoLab): Promise<re
 }
 
 /** Adds the student's files in the folder of Raft, if the service calls one of their functions. */
-async function addRaft(patched: Map<string, Patched>, folder: string, module: string) {
+async function addRaft(patched: Map<string, PatchedFile>, folder: string, module: string) {
   const names = (await readdir(folder)).filter((name) => /(?<!_test)\.go$/.test(name));
   const paths = names.map((name) => join(folder, name));
   const texts = await Promise.all(paths.map((path) => readFile(path, "utf8")));
-  const field = texts.map((text) => persisterFieldIn(codeOnly(text))).find(Boolean);
+  const field = texts.map((text) => persisterFieldIn(blankCommentsAndStrings(text))).find(Boolean);
   if (field === undefined) return;
   for (const [at, path] of paths.entries()) {
     if (patched.get(path)?.text !== undefined) continue;
@@ -112,7 +115,7 @@ async function addRaft(patched: Map<string, Patched>, folder: string, module: st
 }
 
 /** Adds the calls that record how a test stands when it fails. They come last, on top of all others. */
-async function addWitness(patched: Map<string, Patched>, lab: GoLab): Promise<void> {
+async function addFailureRecorder(patched: Map<string, PatchedFile>, lab: GoLab): Promise<void> {
   // Since 2025, the labs on top of Raft check their clients' responses in a package that they share.
   const shared = lab.folder === lab.raftFolder ? [] : [join(lab.root, "kvtest1")];
   for (const folder of new Set([lab.raftFolder, lab.folder, ...lab.serviceFolders, ...shared])) {
@@ -123,7 +126,7 @@ async function addWitness(patched: Map<string, Patched>, lab: GoLab): Promise<vo
       const isTesters =
         name === "config.go" || name === "persister.go" || name.endsWith("_test.go");
       const isOfRaft = folder === lab.raftFolder && !isTesters;
-      const text = withWitness(before, lab.module, { isOfRaft });
+      const text = withFailureRecorder(before, lab.module, { isOfRaft });
       if (text !== undefined) patched.set(path, { text, missing });
     }
   }
@@ -138,7 +141,7 @@ function isOfTester(name: string, text: string): boolean {
 }
 
 async function write(
-  patched: ReadonlyMap<string, Patched>,
+  patched: ReadonlyMap<string, PatchedFile>,
   lab: GoLab,
   folder: string,
 ): Promise<string> {
@@ -161,7 +164,7 @@ async function write(
   return overlay;
 }
 
-function missingNotesOf(patched: ReadonlyMap<string, Patched>): readonly string[] {
+function missingNotesOf(patched: ReadonlyMap<string, PatchedFile>): readonly string[] {
   const texts = [...patched.values()].map(({ text }) => text ?? "");
   const has = (call: string): boolean => texts.some((text) => text.includes(`raftlab.${call}(`));
   const missing = [...patched.values()].flatMap((each) => each.missing);

@@ -2,15 +2,20 @@ import { posix } from "node:path";
 import { goGroupRecorder } from "./go-group-recorder.ts";
 import { goRecorder, goRecorderImports } from "./go-recorder.ts";
 import { goServiceRecorder } from "./go-service-recorder.ts";
-import { closing, codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
+import {
+  blankCommentsAndStrings,
+  findClosingBracket,
+  goFunctionsIn,
+  Insertions,
+} from "../lab/go-source.ts";
 import { goWatchdog } from "./go-watchdog.ts";
-import { goWitness } from "./go-witness.ts";
+import { goFailureRecorder } from "./go-failure-recorder.ts";
 import { addRequestCalls } from "./request-calls.ts";
 import { addServiceCalls } from "./service-calls.ts";
 import { addServiceCode } from "./service-code.ts";
 
 /** A file of the lab with the recorder in it. Every line keeps its line number. */
-export interface Patched {
+export interface PatchedFile {
   /** Undefined if the file has no code to which the recorder can be added. */
   readonly text: string | undefined;
   /** Says what the recording lacks because the file has no code for it, in one sentence for each thing. */
@@ -37,8 +42,8 @@ const controls: Readonly<Record<string, string | null>> = {
  * Adds the recorder to labrpc.go. Every message passes through this file, and the tester uses it to crash
  * and disconnect nodes.
  */
-export function patchNetwork(text: string): Patched {
-  const code = codeOnly(text);
+export function patchNetwork(text: string): PatchedFile {
+  const code = blankCommentsAndStrings(text);
   const all = goFunctionsIn(code);
   const process = all.find(
     ({ type, parameters }) =>
@@ -69,7 +74,7 @@ export function patchNetwork(text: string): Patched {
   } else {
     const begin = process.body + dispatch.index;
     insertions.add(begin, `raftlabHandle(${request}, func() replyMsg { return `);
-    insertions.add(closing(code, begin + dispatch[0].length - 1) + 1, " })");
+    insertions.add(findClosingBracket(code, begin + dispatch[0].length - 1) + 1, " })");
   }
   for (const [name, lost] of Object.entries(controls)) {
     const control = all.find((each) => each.type === "Network" && each.name === name);
@@ -80,7 +85,7 @@ export function patchNetwork(text: string): Patched {
   }
   insertions.addImports(code, goRecorderImports);
   return {
-    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goGroupRecorder}${goWatchdog}${goWitness}`,
+    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goGroupRecorder}${goWatchdog}${goFailureRecorder}`,
     missing,
   };
 }
@@ -89,14 +94,14 @@ export function patchNetwork(text: string): Patched {
 function endOfValue(code: string, begin: number): number {
   let end = begin;
   while (end < code.length && !"\n;}".includes(code.charAt(end))) {
-    end = "([{".includes(code.charAt(end)) ? closing(code, end) + 1 : end + 1;
+    end = "([{".includes(code.charAt(end)) ? findClosingBracket(code, end) + 1 : end + 1;
   }
   return end;
 }
 
 /** Adds the recorder to persister.go, which receives the state that each node saves. */
-export function patchPersister(text: string, module: string): Patched {
-  const code = codeOnly(text);
+export function patchPersister(text: string, module: string): PatchedFile {
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   for (const { type, name, self, parameters, body, end } of goFunctionsIn(code)) {
     const [state] = parameters;
@@ -120,8 +125,8 @@ export function patchPersister(text: string, module: string): Patched {
 }
 
 /** Adds the recorder to a file of the student's Raft. `field` holds the persister of a node. */
-export function patchRaft(text: string, module: string, field: string): Patched {
-  const code = codeOnly(text);
+export function patchRaft(text: string, module: string, field: string): PatchedFile {
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   addServiceCalls(insertions, code, field);
   return withRecorder(insertions, code, module);
@@ -131,8 +136,8 @@ export function patchRaft(text: string, module: string, field: string): Patched 
  * Adds the recorder to the tester's files. They set up tests, make nodes, and receive what the nodes
  * apply.
  */
-export function patchHarness(text: string, module: string): Patched {
-  const code = codeOnly(text);
+export function patchHarness(text: string, module: string): PatchedFile {
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   addNodes(insertions, code, text);
   addTests(insertions, code);
@@ -162,8 +167,8 @@ export function patchService(
   module: string,
   field: string | undefined,
   isTested = false,
-): Patched {
-  const code = codeOnly(text);
+): PatchedFile {
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   addTests(insertions, code);
   for (const { type, name, parameters, body } of goFunctionsIn(code)) {
@@ -199,7 +204,7 @@ function channelMadeIn(body: string): string | undefined {
 function addNodes(insertions: Insertions, code: string, text: string): void {
   for (const found of code.matchAll(/\bMake\(/g)) {
     const open = found.index + found[0].length - 1;
-    const values = text.slice(open + 1, closing(code, open)).split(",");
+    const values = text.slice(open + 1, findClosingBracket(code, open)).split(",");
     const line = code.lastIndexOf("\n", found.index) + 1;
     const isStatement = /^\s*[\w.[\]]+\s*:?=\s*(?:raft\.)?$/.test(code.slice(line, found.index));
     if (values.length !== 4 || !isStatement) continue;
@@ -207,7 +212,7 @@ function addNodes(insertions: Insertions, code: string, text: string): void {
   }
 }
 
-function withRecorder(insertions: Insertions, code: string, module: string): Patched {
+function withRecorder(insertions: Insertions, code: string, module: string): PatchedFile {
   if (insertions.count === 0) return { text: undefined, missing: [] };
   insertions.addImports(code, { raftlab: posix.join(module, "labrpc") });
   return { text: insertions.toString(), missing: [] };

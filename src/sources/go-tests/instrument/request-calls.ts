@@ -1,21 +1,21 @@
 import {
-  closing,
-  codeOnly,
+  blankCommentsAndStrings,
   findBodyStart,
+  findClosingBracket,
   goFunctionsIn,
   Insertions,
   type GoFunction,
 } from "../lab/go-source.ts";
 import { isHandler } from "../lab/student-code.ts";
 import { goRequestRecorder } from "./go-request-recorder.ts";
-import { resultsOf } from "./service-calls.ts";
+import { resultAddressesOf } from "./service-calls.ts";
 
 /** The methods of a clerk that the testers call. */
 const clerkMethods = ["Get", "Put", "Append", "Join", "Leave", "Move", "Query"];
 
 /** Takes labrpc.go with the recorder in it, and adds the part that follows requests. */
-export function withRequests(text: string): string {
-  const code = codeOnly(text);
+export function withRequestRecorder(text: string): string {
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   const beginnings: Readonly<Record<string, string>> = {
     raftlabCall: " defer raftlabTry(req);",
@@ -28,7 +28,7 @@ export function withRequests(text: string): string {
   }
   for (const { index } of code.matchAll(/\bmake\(chan replyMsg\b/g)) {
     insertions.add(index, "raftlabSentBy(");
-    insertions.add(closing(code, index + "make".length) + 1, ")");
+    insertions.add(findClosingBracket(code, index + "make".length) + 1, ")");
   }
   return insertions.toString() + goRequestRecorder;
 }
@@ -54,7 +54,7 @@ function requestCallFor(method: GoFunction, insertions: Insertions, code: string
   const { self, type, name, parameters } = method;
   if (self === "_" || parameters.some((each) => each.name === "_" || each.type === ""))
     return undefined;
-  const results = resultsOf(method, undefined, insertions, code);
+  const results = resultAddressesOf(method, undefined, insertions, code);
   if (results === undefined) return undefined;
   const values = [
     type === "Clerk" ? self : "nil",
@@ -72,7 +72,11 @@ function returnsOf({ body, end }: GoFunction, code: string): readonly number[] {
     const at = body + index;
     if (at < literalEnd) continue;
     if (word === "return") found.push(at);
-    else literalEnd = closing(code, findBodyStart(code, closing(code, code.indexOf("(", at))));
+    else
+      literalEnd = findClosingBracket(
+        code,
+        findBodyStart(code, findClosingBracket(code, code.indexOf("(", at))),
+      );
   }
   return found;
 }

@@ -1,4 +1,9 @@
-import { closing, goFunctionsIn, type GoFunction, type Insertions } from "../lab/go-source.ts";
+import {
+  findClosingBracket,
+  goFunctionsIn,
+  type GoFunction,
+  type Insertions,
+} from "../lab/go-source.ts";
 
 /**
  * Adds the recorder to the functions of the student that the service calls: `Make`, `Start`, `Snapshot` and
@@ -12,7 +17,7 @@ export function addServiceCalls(
   hasService = false,
 ): void {
   for (const each of goFunctionsIn(code)) {
-    const results = (types: readonly string[]) => resultsOf(each, types, insertions, code);
+    const results = (types: readonly string[]) => resultAddressesOf(each, types, insertions, code);
     const call = callFor(each, field, results, hasService);
     if (call !== undefined) insertions.add(each.body + 1, ` ${call};`);
     if (call !== undefined && each.name === "Make") addAddress(each, insertions, code);
@@ -30,7 +35,10 @@ function addAddress(
   const made = /^(?:\t| {2,4})(\w+) := &Raft\{/m.exec(inside);
   const returned = /^(?:\t| {2,4})return (&?\w+)$/m.exec(inside);
   if (made !== null) {
-    insertions.add(closing(code, body + made.index + made[0].length - 1) + 1, `; ${call(made[1])}`);
+    insertions.add(
+      findClosingBracket(code, body + made.index + made[0].length - 1) + 1,
+      `; ${call(made[1])}`,
+    );
   } else if (returned !== null) insertions.add(body + returned.index, `${call(returned[1])};`);
 }
 
@@ -39,7 +47,7 @@ export function persisterFieldIn(code: string): string | undefined {
   const struct = /^type Raft struct ?\{/m.exec(code);
   if (struct === null) return undefined;
   const open = struct.index + struct[0].length - 1;
-  const lines = code.slice(open + 1, closing(code, open)).split("\n");
+  const lines = code.slice(open + 1, findClosingBracket(code, open)).split("\n");
   return lines.map(wordsOf).find(([, type = ""]) => isPersister(type))?.[0];
 }
 
@@ -89,14 +97,15 @@ function callFor(
  * The addresses of the function's results, which get names if they have none. Undefined if the results do
  * not have these types. Without `types`, any results will do.
  */
-export function resultsOf(
+export function resultAddressesOf(
   { name, body }: GoFunction,
   types: readonly string[] | undefined,
   insertions: Insertions,
   code: string,
 ): string | undefined {
   const header = code.lastIndexOf("\nfunc", body);
-  const begin = closing(code, code.indexOf("(", code.indexOf(name, code.indexOf(")", header)))) + 1;
+  const begin =
+    findClosingBracket(code, code.indexOf("(", code.indexOf(name, code.indexOf(")", header)))) + 1;
   const list = code.slice(begin, body);
   const parts = list.replace("(", " ").replace(")", " ").split(",");
   const words = parts.map(wordsOf);

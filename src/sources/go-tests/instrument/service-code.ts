@@ -1,4 +1,4 @@
-import { closing, goFunctionsIn, type Insertions } from "../lab/go-source.ts";
+import { findClosingBracket, goFunctionsIn, type Insertions } from "../lab/go-source.ts";
 import { isPersister } from "./service-calls.ts";
 
 /** Adds the recorder to a file of the student's service: where it is made, and where it reads applyCh. */
@@ -20,7 +20,7 @@ function addAddresses(insertions: Insertions, code: string): void {
       const address = maker === "new(" || maker.startsWith("&") ? name : `&${name}`;
       // The recorder knows the persister only after Make, so the call is deferred.
       const call = `; defer raftlab.RaftLabMade(${persister}, ${address})`;
-      insertions.add(closing(code, body + found.index + head.length - 1) + 1, call);
+      insertions.add(findClosingBracket(code, body + found.index + head.length - 1) + 1, call);
     }
   }
 }

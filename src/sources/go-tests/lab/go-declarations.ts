@@ -1,5 +1,5 @@
 import type { GoFunction, GoParameter } from "./go-source.ts";
-import { childAs, codeOf, namedChildren, nodesWithin, type GoNode } from "./go-syntax.ts";
+import { childByField, codeOf, namedChildren, nodesWithin, type GoNode } from "./go-syntax.ts";
 
 export interface ParsedFunction extends GoFunction {
   readonly node: GoNode;
@@ -8,16 +8,16 @@ export interface ParsedFunction extends GoFunction {
 /** The functions and methods of a file that have a body. */
 export function functionsDeclaredIn(root: GoNode): readonly ParsedFunction[] {
   return outsideFunctions(root).flatMap((node) => {
-    const [name, body] = [childAs(node, "name"), childAs(node, "body")];
+    const [name, body] = [childByField(node, "name"), childByField(node, "body")];
     if (name === undefined || body === undefined) return [];
-    const [receiver] = parametersIn(childAs(node, "receiver"));
+    const [receiver] = parametersIn(childByField(node, "receiver"));
     return {
       node,
       self: receiver?.name,
       type: receiver?.type.replace("*", "").split("[")[0],
       hasPointer: receiver?.type.startsWith("*") === true,
       name: name.text,
-      parameters: parametersIn(childAs(node, "parameters")),
+      parameters: parametersIn(childByField(node, "parameters")),
       body: body.start,
       end: body.end - 1,
     };
@@ -28,7 +28,7 @@ export function functionsDeclaredIn(root: GoNode): readonly ParsedFunction[] {
 export function parametersIn(list: GoNode | undefined): readonly GoParameter[] {
   return namedChildren(list).flatMap((declaration) => {
     const dots = declaration.type === "variadic_parameter_declaration" ? "..." : "";
-    const type = dots + codeOf(childAs(declaration, "type"));
+    const type = dots + codeOf(childByField(declaration, "type"));
     const names = namesDeclaredBy(declaration).map(({ text }) => text);
     return (names.length === 0 ? ["_"] : names).map((name) => ({ name, type }));
   });
@@ -36,7 +36,7 @@ export function parametersIn(list: GoNode | undefined): readonly GoParameter[] {
 
 /** The nodes of a file, without those inside its functions. */
 export function outsideFunctions(root: GoNode): readonly GoNode[] {
-  return nodesWithin(root, (node) => childAs(node, "body")?.type !== "block");
+  return nodesWithin(root, (node) => childByField(node, "body")?.type !== "block");
 }
 
 /** The `a` and the `b` of `a, b int`, among parameters, fields, variables or constants. */
@@ -47,7 +47,7 @@ export function namesDeclaredBy(node: GoNode): readonly GoNode[] {
 /** The structs of a file, each with the names of its fields. An embedded field has no name. */
 export function structsIn(root: GoNode): readonly { name: string; fields: readonly GoNode[] }[] {
   return outsideFunctions(root).flatMap((node) => {
-    const [name, type] = [childAs(node, "name"), childAs(node, "type")];
+    const [name, type] = [childByField(node, "name"), childByField(node, "type")];
     if (node.type !== "type_spec" || name === undefined || type?.type !== "struct_type") return [];
     const fields = namedChildren(type).flatMap(namedChildren).flatMap(namesDeclaredBy);
     return { name: name.text, fields };
@@ -67,7 +67,9 @@ export function isMakeFunction({ type, name, parameters }: GoFunction): boolean 
 
 /** Whether this is the lab's `Start`, by its name or by its signature. */
 export function isStartMethod({ node, type, name, parameters }: ParsedFunction): boolean {
-  const types = [...parameters, ...parametersIn(childAs(node, "result"))].map((each) => each.type);
+  const types = [...parameters, ...parametersIn(childByField(node, "result"))].map(
+    (each) => each.type,
+  );
   const fits = /^(?:interface\{\}|any),int,int,bool$/.test(types.join());
   return type !== undefined && (name === "Start" || (fits && /^[A-Z]/.test(name)));
 }

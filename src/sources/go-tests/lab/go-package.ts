@@ -1,6 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { closing, codeOnly } from "./go-source.ts";
+import { blankCommentsAndStrings, findClosingBracket } from "./go-source.ts";
 import { parseGo, type GoSyntax } from "./go-syntax.ts";
 
 /** The Go files of one folder. */
@@ -54,10 +54,13 @@ export function goFileText(path: string): Promise<string> {
 }
 
 export function importsIn(text: string): readonly string[] {
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   return [...code.matchAll(/^import\b[ \t]*(\(?)/gm)].flatMap(({ 0: head, 1: bracket, index }) => {
     const begin = index + "import".length;
-    const end = bracket === "" ? code.indexOf("\n", begin) : closing(code, index + head.length - 1);
+    const end =
+      bracket === ""
+        ? code.indexOf("\n", begin)
+        : findClosingBracket(code, index + head.length - 1);
     const list = text.slice(begin, end === -1 ? undefined : end);
     return list.split("\n").flatMap((line) => /^[\w \t.(]*"([^"]+)"/.exec(line)?.[1] ?? []);
   });

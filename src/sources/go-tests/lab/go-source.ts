@@ -19,7 +19,7 @@ export interface GoParameter {
 }
 
 /** Replaces comments, strings and runes by spaces, so that every brace left belongs to the code. */
-export function codeOnly(text: string): string {
+export function blankCommentsAndStrings(text: string): string {
   const pieces: string[] = [];
   let done = 0;
   for (let at = 0; at < text.length;) {
@@ -53,7 +53,7 @@ function after(text: string, what: string, from: number): number {
 }
 
 /** The offset of the bracket that closes the one at `open`; the end of the text if no bracket does. */
-export function closing(code: string, open: number): number {
+export function findClosingBracket(code: string, open: number): number {
   let depth = 0;
   for (let at = open; at < code.length; at++) {
     const character = code.charAt(at);
@@ -67,7 +67,7 @@ export function goFunctionsIn(code: string): readonly GoFunction[] {
   const header = /^func[ \t]*(?:\([ \t]*(\w+)[ \t]+(\*)?(\w+)[ \t]*\)[ \t]*)?(\w+)[ \t]*\(/gm;
   return [...code.matchAll(header)].map((found) => {
     const open = found.index + found[0].length - 1;
-    const close = closing(code, open);
+    const close = findClosingBracket(code, open);
     const body = findBodyStart(code, close);
     return {
       self: found[1],
@@ -76,7 +76,7 @@ export function goFunctionsIn(code: string): readonly GoFunction[] {
       name: found[4] ?? "",
       parameters: parametersIn(code.slice(open + 1, close)),
       body,
-      end: closing(code, body),
+      end: findClosingBracket(code, body),
     };
   });
 }
@@ -85,7 +85,7 @@ export function goFunctionsIn(code: string): readonly GoFunction[] {
 export function findBodyStart(code: string, close: number): number {
   let brace = code.indexOf("{", close);
   while (brace !== -1 && /\b(?:interface|struct)\s?$/.test(code.slice(close, brace))) {
-    brace = code.indexOf("{", closing(code, brace));
+    brace = code.indexOf("{", findClosingBracket(code, brace));
   }
   return brace === -1 ? code.length : brace;
 }

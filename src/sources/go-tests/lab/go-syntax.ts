@@ -51,8 +51,8 @@ export type GoFiles = ReadonlyMap<string, GoSyntax>;
 
 /** Returns a function that parses a file in short steps. */
 export async function loadGoParser(): Promise<(text: string) => Generator<void, GoSyntax>> {
-  const { parserCode } = await import("./parser-code.ts");
-  const { runtime, grammar } = await parserCode();
+  const { loadParserWasm } = await import("./parser-wasm.ts");
+  const { runtime, grammar } = await loadParserWasm();
   const treeSitter = await import("web-tree-sitter");
   await treeSitter.Parser.init({ wasmBinary: runtime });
   const go = await treeSitter.Language.load(grammar);
@@ -121,7 +121,7 @@ function nodeAt(cursor: TreeCursor, text: string, parent: GrowingNode | undefine
 }
 
 /** The first child with this role, such as the `condition` of an `if_statement`. */
-export function childAs(node: GoNode | undefined, field: string): GoNode | undefined {
+export function childByField(node: GoNode | undefined, field: string): GoNode | undefined {
   return node?.children.find((child) => child.field === field);
 }
 
@@ -144,7 +144,7 @@ export function nodesWithin(
 }
 
 /** The nodes around this one, the innermost first. */
-export function nodesAround(node: GoNode): readonly GoNode[] {
+export function ancestorNodes(node: GoNode): readonly GoNode[] {
   const found: GoNode[] = [];
   for (let outer = node.parent; outer !== undefined; outer = outer.parent) found.push(outer);
   return found;

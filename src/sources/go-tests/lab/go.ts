@@ -6,24 +6,24 @@ import { pathExists } from "../../../platform/node/index.ts";
 import { minGoVersionForOverlays } from "./go-layout.ts";
 import type { GoLab } from "./lab.ts";
 
-export interface Go {
+export interface GoInstallation {
   readonly path: string;
   /** Such as `1.22.4`. */
   readonly version: string;
 }
 
 /** Finds `go` and its version. It tries `hint` first, then PATH, GOROOT and the usual folders. */
-export function findGo(hint?: string): Promise<Go | undefined> {
+export function findGo(hint?: string): Promise<GoInstallation | undefined> {
   return firstGoOf(candidates(hint));
 }
 
 /** The Go that is installed in this folder, and no other. The folder may also be Go's `bin`. */
-export function goIn(folder: string): Promise<Go | undefined> {
+export function findGoInFolder(folder: string): Promise<GoInstallation | undefined> {
   // A relative path would name another program in each folder in which we run it.
   return firstGoOf(isAbsolute(folder) ? [join(folder, "bin", program), join(folder, program)] : []);
 }
 
-async function firstGoOf(paths: readonly string[]): Promise<Go | undefined> {
+async function firstGoOf(paths: readonly string[]): Promise<GoInstallation | undefined> {
   for (const path of new Set(paths)) {
     const version = await versionOf(path);
     if (version !== undefined) return { path, version };
@@ -54,13 +54,13 @@ export function acceptsGoModVersion(version: string, minimum: string): boolean {
 
 /** The Go that can run the tests of a lab, or why no Go can. */
 export type GoForLab =
-  | { readonly kind: "found"; readonly go: Go }
+  | { readonly kind: "found"; readonly go: GoInstallation }
   | { readonly kind: "missing" }
-  | { readonly kind: "old"; readonly go: Go }
+  | { readonly kind: "old"; readonly go: GoInstallation }
   /** Each server of the lab is a process of its own, and these processes do not run on Windows itself. */
   | { readonly kind: "windows" };
 
-export async function goFor({ shape, minimumGo }: GoLab, hint?: string): Promise<GoForLab> {
+export async function findGoForLab({ shape, minimumGo }: GoLab, hint?: string): Promise<GoForLab> {
   if (shape === "processes" && process.platform === "win32") return { kind: "windows" };
   const go = await findGo(hint);
   if (go === undefined) return { kind: "missing" };

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
-import { findLab, obstacleIn } from "./lab.ts";
+import { findLab, findRecordingObstacle } from "./lab.ts";
 
 /** Deep enough for `6.5840/src/kvraft1/rsm`. */
 const deepest = 4;
@@ -16,7 +16,7 @@ const maxFolders = 2000;
 export async function labFoldersAt(path: string): Promise<readonly string[]> {
   const isGoFile = path.endsWith(".go") && (await stat(path).catch(() => undefined))?.isFile();
   if (isGoFile === true) return [dirname(path)];
-  if (((await findLab(path)) ?? (await obstacleIn(path))) !== undefined) return [path];
+  if (((await findLab(path)) ?? (await findRecordingObstacle(path))) !== undefined) return [path];
   const labs: string[] = [];
   const waiting = [{ folder: path, depth: 0 }];
   for (const { folder, depth } of waiting) {

@@ -24,7 +24,7 @@ export interface GoLab extends GoLayout {
 }
 
 /** In real time, we record the servers of 2026 only in the Raft lab itself. */
-export function isPlainInRealTime(lab: GoLab): boolean {
+export function isUnrecordedInRealTime(lab: GoLab): boolean {
   return lab.shape === "processes" && lab.folder !== lab.raftFolder;
 }
 
@@ -35,14 +35,14 @@ export async function findLab(folder: string): Promise<GoLab | undefined> {
 }
 
 /** The lab in a folder that is known to hold one. */
-export async function labIn(folder: string): Promise<GoLab> {
+export async function requireLab(folder: string): Promise<GoLab> {
   const lab = await findLab(folder);
   if (lab === undefined) throw new Error(`${folder} contains no tests of the Raft lab`);
   return lab;
 }
 
 /** Why the tests in the folder cannot be recorded; undefined if they can, or if it holds no tests of a lab. */
-export async function obstacleIn(folder: string): Promise<string | undefined> {
+export async function findRecordingObstacle(folder: string): Promise<string | undefined> {
   const found = await examine(resolve(folder));
   return typeof found === "string" ? found : undefined;
 }

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { killGroupOnExit } from "../../../platform/node/index.ts";
 
-export interface ProcessRun {
+export interface RunProcessOptions {
   readonly program: string;
   readonly parameters: readonly string[];
   readonly folder: string;
@@ -18,7 +18,7 @@ export interface ProcessRun {
 }
 
 /** How a process ended: with an exit code or by a signal. */
-export interface Ended {
+export interface ProcessExitStatus {
   readonly code: number | null;
   readonly killedBy: NodeJS.Signals | null;
   /** True if the process ran longer than it may. */
@@ -32,7 +32,7 @@ const stopTimeoutMillis = 2000;
  * Runs Go or a test program, and returns how it ended; null if it was stopped. Stopping also ends the
  * processes that it has started, and so does our own end.
  */
-export function runProcess(run: ProcessRun): Promise<Ended | null> {
+export function runProcess(run: RunProcessOptions): Promise<ProcessExitStatus | null> {
   const { program, parameters, folder, environment, signal, onOutput = () => {} } = run;
   const { timeoutMillis, buildFolder } = run;
   const isWindows = process.platform === "win32";

@@ -31,7 +31,7 @@ export function isInBlockOf(statement: GoStatement, inner: GoStatement): boolean
 }
 
 /** These statements, and those of the functions that they call, up to two calls away. */
-export function withCalled(
+export function withCalleeStatements(
   statements: readonly GoStatement[],
   code: StudentCode,
 ): readonly GoStatement[] {

@@ -6,7 +6,7 @@ import {
   structsIn,
 } from "./go-declarations.ts";
 import { parseFolders } from "./go-package.ts";
-import { childAs, nodesWithin, goTokensIn, type GoFiles, type GoNode } from "./go-syntax.ts";
+import { childByField, goTokensIn, nodesWithin, type GoFiles, type GoNode } from "./go-syntax.ts";
 import { studentFunctionOf, type GoStatement, type StudentFunction } from "./student-function.ts";
 
 /**
@@ -127,7 +127,7 @@ function usedAmong(
   );
   for (const { node } of used) {
     // A function may also be passed on as a value, so any use of its name counts.
-    const names = new Set(goTokensIn(childAs(node, "body")).map(({ text }) => text));
+    const names = new Set(goTokensIn(childByField(node, "body")).map(({ text }) => text));
     for (const each of functions) if (names.has(each.name)) used.add(each);
   }
   return functions.filter((each) => used.has(each));

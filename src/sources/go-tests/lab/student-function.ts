@@ -1,6 +1,6 @@
 import { isMakeFunction, type ParsedFunction } from "./go-declarations.ts";
 import {
-  childAs,
+  childByField,
   codeOf,
   isString,
   joinTokens,
@@ -42,7 +42,7 @@ export interface GoStatement {
   readonly heads: readonly GoStatement[];
   /** As `joinTokens` writes it. The inside of a literal is left out: `{}`. */
   readonly code: string;
-  /** As `plainCode` writes it. The receiver of its method is always `rf`. */
+  /** As `normalizeNames` writes it. The receiver of its method is always `rf`. */
   readonly words: string;
   /** The two sides of an assignment or of a field, written like `words`. Both are empty in other statements. */
   readonly target: string;
@@ -54,7 +54,7 @@ export interface GoStatement {
 }
 
 /** Writes the usual spellings of a name in the same way: `next_idx` and `NextIndex` become `nextindex`. */
-export function plainCode(text: string): string {
+export function normalizeNames(text: string): string {
   return text
     .toLowerCase()
     .replaceAll(/_|\B | (?=\W)/g, "")
@@ -80,7 +80,7 @@ export function studentFunctionOf(
   const statements: GoStatement[] = [];
   const line = lineOf(parsed.node, around);
   const owner = { ...parsed, file: around.file, line, statements, code: "" };
-  new StatementReader(owner, around, statements).read(childAs(parsed.node, "body"), []);
+  new StatementReader(owner, around, statements).read(childByField(parsed.node, "body"), []);
   owner.code = statements.map(({ code }) => code).join("\n");
   return owner;
 }
@@ -114,13 +114,13 @@ class StatementReader {
   }
 
   #readIf(node: GoNode, heads: Heads): void {
-    this.read(childAs(node, "initializer"), heads);
-    let condition = childAs(node, "condition");
+    this.read(childByField(node, "initializer"), heads);
+    let condition = childByField(node, "condition");
     while (condition?.type === "parenthesized_expression") [condition] = namedChildren(condition);
     const word = node.field === "alternative" ? "else if" : "if";
     const head = this.#add(node, [word, condition ?? "", "{"], heads);
-    this.read(childAs(node, "consequence"), [head, ...heads]);
-    const other = childAs(node, "alternative");
+    this.read(childByField(node, "consequence"), [head, ...heads]);
+    const other = childByField(node, "alternative");
     const isElse = other?.type === "block";
     this.read(other, isElse ? [this.#add(other, ["else{"], heads), ...heads] : heads);
   }
@@ -140,8 +140,8 @@ class StatementReader {
     const sign = node.children.find(({ type }) => type === "=" || type === ":=")?.type;
     const targets = isVar
       ? namedChildren(node).filter(({ field }) => field === "name")
-      : namedChildren(childAs(node, "left"));
-    const values = namedChildren(childAs(node, isVar ? "value" : "right"));
+      : namedChildren(childByField(node, "left"));
+    const values = namedChildren(childByField(node, isVar ? "value" : "right"));
     if (sign === undefined || targets.length !== values.length) {
       if (isVar) this.#add(node, ["var", node], heads);
       return isVar;
@@ -194,7 +194,7 @@ class StatementReader {
     if (elements.every(({ type }) => type === "keyed_element")) {
       return elements.map((each) => ({ node: each, parts: each.children }));
     }
-    const names = this.#around.structs.get(codeOf(childAs(node.parent, "type"))) ?? [];
+    const names = this.#around.structs.get(codeOf(childByField(node.parent, "type"))) ?? [];
     if (names.length !== elements.length) return [];
     return elements.map((each, at) => ({ node: each, parts: [names[at] ?? "", ":", each] }));
   }
@@ -204,7 +204,7 @@ class StatementReader {
       const isSelf = typeof each !== "string" && each.type === "identifier";
       return isSelf && each.text === this.#self ? "rf" : each;
     });
-    return plainCode(joinTokens(named)).replaceAll(
+    return normalizeNames(joinTokens(named)).replaceAll(
       /\brf\.(?:logs|logentries|entries)\b/g,
       "rf.log",
     );
@@ -228,11 +228,11 @@ function lineOf({ line }: GoNode, { texts }: FileEnvironment): StudentLine {
 function nameCalledBy(node: GoNode | undefined): string | undefined {
   // Without types, `first[int](list)` cannot be told from a conversion, or from a call of an element.
   if (node?.type === "type_conversion_expression") {
-    return childAs(childAs(node, "type"), "type")?.text;
+    return childByField(childByField(node, "type"), "type")?.text;
   }
-  const called = childAs(node, "function");
-  const plain = called?.type === "index_expression" ? childAs(called, "operand") : called;
-  return plain?.type === "identifier" ? plain.text : childAs(plain, "field")?.text;
+  const called = childByField(node, "function");
+  const plain = called?.type === "index_expression" ? childByField(called, "operand") : called;
+  return plain?.type === "identifier" ? plain.text : childByField(plain, "field")?.text;
 }
 
 const printing = /print|debug|trace|^(?:log|logf|logger|dlog|info|infof|warn|warnf|errorf)$/i;

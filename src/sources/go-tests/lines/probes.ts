@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { Insertions } from "../lab/go-source.ts";
-import { childAs, namedChildren, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
+import { childByField, namedChildren, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
 import type { ProbedStatement } from "./probed-statement.ts";
 
 /**
@@ -64,8 +64,8 @@ class Probes {
 
   textWithImport(path: string): string | undefined {
     for (const declaration of this.#root.children) {
-      if (childAs(declaration, "body") === undefined) this.#addToLiterals(declaration, "");
-      else this.#addToFunction(declaration, childAs(declaration, "name")?.text ?? "");
+      if (childByField(declaration, "body") === undefined) this.#addToLiterals(declaration, "");
+      else this.#addToFunction(declaration, childByField(declaration, "name")?.text ?? "");
     }
     const clause = this.#root.children.find(({ type }) => type === "package_clause");
     if (clause === undefined || this.#insertions.count === 0) return undefined;
@@ -74,7 +74,7 @@ class Probes {
   }
 
   #addToFunction(declared: GoNode, name: string): void {
-    const body = childAs(declared, "body");
+    const body = childByField(declared, "body");
     if (body === undefined) return;
     const all = statementsIn(body);
     // The recorder's first calls tell for which node the goroutine works, so they stay outside.
@@ -87,7 +87,7 @@ class Probes {
     const hasOnlyRecorder = firstOwn === undefined && all.length > 0;
     const end = hasOnlyRecorder ? `;${entry}` : entry;
     this.#insertions.add(firstOwn?.start ?? body.end - 1, end);
-    const parameters = namedChildren(childAs(declared, "parameters")).flatMap(namesIn);
+    const parameters = namedChildren(childByField(declared, "parameters")).flatMap(namesIn);
     this.#addToBlock(body, { name, parameters, guard: undefined });
   }
 
@@ -121,8 +121,8 @@ class Probes {
       case "for_statement":
         return this.#addToLoop(statement, around);
       case "if_statement": {
-        this.#addToBlock(childAs(statement, "consequence"), under(statement));
-        const other = childAs(statement, "alternative");
+        this.#addToBlock(childByField(statement, "consequence"), under(statement));
+        const other = childByField(statement, "alternative");
         if (other?.type !== "if_statement") return this.#addToBlock(other, under(statement, true));
         // `else if` has no room for a statement, so it becomes `else { probe; if … }`.
         this.#insertions.add(other.start, "{");
@@ -137,14 +137,14 @@ class Probes {
   }
 
   #addToLoop(loop: GoNode, around: StatementEnvironment): void {
-    const [clause, body] = [namedChildren(loop)[0], childAs(loop, "body")];
-    const update = childAs(clause, "update");
+    const [clause, body] = [namedChildren(loop)[0], childByField(loop, "body")];
+    const update = childByField(clause, "update");
     // Without a probe of its own, `rf.lastApplied++` would count as the last statement of the body.
     if (update !== undefined && targetsOf(update).some(({ type }) => type !== "identifier")) {
       this.#insertions.add(update.start, `func() { ${this.#probe(update, around)}`);
       this.#insertions.add(update.end, " }()");
     }
-    const source = clause?.type === "range_clause" ? childAs(clause, "right") : undefined;
+    const source = clause?.type === "range_clause" ? childByField(clause, "right") : undefined;
     if (body !== undefined && this.#channels.has(lastNameOf(source))) {
       this.#insertions.add(body.start + 1, `${alias}.RaftLabWoke(); `);
     }
@@ -154,7 +154,7 @@ class Probes {
   #probe(statement: GoNode, { name, parameters, guard }: StatementEnvironment): string {
     const head = headOf(statement);
     const opening = head.find(({ type }) => type === "func_literal" || hasStatements(type));
-    const values = namedChildren(childAs(statement, "right"));
+    const values = namedChildren(childByField(statement, "right"));
     const isGiven = values.length > 0 && values.every(({ text }) => parameters.includes(text));
     const otherKind = head.some((part) => this.#applies(part)) ? "apply" : "other";
     const site = this.#statements.length;
@@ -174,7 +174,7 @@ class Probes {
 
   #applies(part: GoNode): boolean {
     if (part.type !== "send_statement") return false;
-    return this.#applyChannels.has(lastNameOf(childAs(part, "channel")));
+    return this.#applyChannels.has(lastNameOf(childByField(part, "channel")));
   }
 }
 
@@ -212,35 +212,35 @@ function namesIn(declaration: GoNode | undefined): readonly string[] {
 
 /** The name of the parameter for the reply, if the function has the form that labrpc asks of a handler. */
 function replyOf(declared: GoNode): string | undefined {
-  const isExported = /^\p{Lu}/u.test(childAs(declared, "name")?.text ?? "");
-  const hasResult = childAs(declared, "result") !== undefined;
+  const isExported = /^\p{Lu}/u.test(childByField(declared, "name")?.text ?? "");
+  const hasResult = childByField(declared, "result") !== undefined;
   if (declared.type !== "method_declaration" || !isExported || hasResult) return undefined;
-  const parameters = namedChildren(childAs(declared, "parameters"));
+  const parameters = namedChildren(childByField(declared, "parameters"));
   const [, reply, third] = parameters.flatMap(namesIn);
   const last = parameters.at(-1);
   const isPointer =
-    last?.type === "parameter_declaration" && childAs(last, "type")?.type === "pointer_type";
+    last?.type === "parameter_declaration" && childByField(last, "type")?.type === "pointer_type";
   return isPointer && reply !== "_" && third === undefined ? reply : undefined;
 }
 
 /** The name of a method's receiver, if that is a pointer. */
 function receiverOf(declared: GoNode): string | undefined {
-  const [receiver] = namedChildren(childAs(declared, "receiver"));
-  const isPointer = childAs(receiver, "type")?.type === "pointer_type";
+  const [receiver] = namedChildren(childByField(declared, "receiver"));
+  const isPointer = childByField(receiver, "type")?.type === "pointer_type";
   return namesIn(receiver).find((name) => isPointer && name !== "_");
 }
 
 /** What an assignment, `++` or `--` changes. */
 function targetsOf(node: GoNode): readonly GoNode[] {
-  if (node.type === "assignment_statement") return namedChildren(childAs(node, "left"));
+  if (node.type === "assignment_statement") return namedChildren(childByField(node, "left"));
   return node.type === "inc_statement" || node.type === "dec_statement" ? namedChildren(node) : [];
 }
 
 /** `Sleep` for `time.Sleep(1)`, `ch` for `rf.ch`; empty for most other expressions. */
 function lastNameOf(node: GoNode | undefined): string {
-  if (node?.type === "call_expression") return lastNameOf(childAs(node, "function"));
-  if (node?.type === "selector_expression") return childAs(node, "field")?.text ?? "";
-  if (node?.type === "index_expression") return lastNameOf(childAs(node, "operand"));
+  if (node?.type === "call_expression") return lastNameOf(childByField(node, "function"));
+  if (node?.type === "selector_expression") return childByField(node, "field")?.text ?? "";
+  if (node?.type === "index_expression") return lastNameOf(childByField(node, "operand"));
   return node?.type === "identifier" ? node.text : "";
 }
 
@@ -262,7 +262,7 @@ function mayWait(statement: GoNode, head: readonly GoNode[], calls: readonly str
     return statement.children.every(({ type }) => type !== "default_case");
   }
   const receives = head.some((part) => {
-    return part.type === "unary_expression" && childAs(part, "operator")?.text === "<-";
+    return part.type === "unary_expression" && childByField(part, "operator")?.text === "<-";
   });
   return receives || calls.some((name) => name === "Sleep" || name === "Wait" || name === "Call");
 }

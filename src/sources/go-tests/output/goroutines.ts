@@ -16,11 +16,11 @@ export interface StackFrame {
   readonly receiver: number | undefined;
 }
 
-export function goroutinesIn(stacks: string): readonly Goroutine[] {
+export function parseGoroutines(stacks: string): readonly Goroutine[] {
   return stacks.split("\n\n").flatMap((stack) => {
     const [first = "", ...lines] = stack.split("\n");
     const head = parseGoroutineHeader(first);
-    return head === undefined ? [] : [{ ...head, frames: framesIn(lines) }];
+    return head === undefined ? [] : [{ ...head, frames: parseStackFrames(lines) }];
   });
 }
 
@@ -31,7 +31,7 @@ export function parseGoroutineHeader(line: string): Omit<Goroutine, "frames"> | 
 }
 
 /** Each frame has two lines: the call, and its location. Lines that the program printed meanwhile are skipped. */
-export function framesIn(lines: readonly string[]): readonly StackFrame[] {
+export function parseStackFrames(lines: readonly string[]): readonly StackFrame[] {
   const frames: StackFrame[] = [];
   let call = "";
   for (const line of lines) {

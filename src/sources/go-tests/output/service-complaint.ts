@@ -17,7 +17,7 @@ const waitWords =
   /did(?:n't| not) (?:return|stop|finish|complete)|the test has waited|every goroutine waits|test timed out|completions/;
 
 /** Undefined if the complaint is about something else, such as a size or the speed. */
-export function serviceComplaintIn(verdict: string): ServiceComplaint | undefined {
+export function parseServiceComplaint(verdict: string): ServiceComplaint | undefined {
   if (verdict.includes("in minority completed")) {
     const method = /\b(Get|Put) in minority/.exec(verdict)?.[1] ?? "Submit";
     return { kind: "minority", method };

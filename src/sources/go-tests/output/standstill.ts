@@ -1,7 +1,7 @@
-import { framesIn, type StackFrame } from "./goroutines.ts";
+import { parseStackFrames, type StackFrame } from "./goroutines.ts";
 
 /** Why virtual time has ended a test that could not go on. `go/runtime/standstill.go` prints it. */
-export interface Standstill {
+export interface StandstillReport {
   readonly kind: "deadlock" | "endless loop" | "too many goroutines";
   /** Such as `deadlock: the test has waited for 35 s`. */
   readonly words: string;
@@ -13,12 +13,12 @@ const kinds = ["deadlock", "endless loop", "too many goroutines"] as const;
 const speaker = "Raft Lab: ";
 
 /** Finds the report in the last lines of a program's output; undefined if the program has ended otherwise. */
-export function standstillIn(lines: readonly string[]): Standstill | undefined {
+export function parseStandstillReport(lines: readonly string[]): StandstillReport | undefined {
   const kindOf = (line: string) => kinds.find((kind) => line.startsWith(`${speaker}${kind}: `));
   const at = lines.findLastIndex((line) => kindOf(line) !== undefined);
   const line = lines[at]?.trimEnd() ?? "";
   const kind = kindOf(line);
   if (kind === undefined) return undefined;
   const words = line.slice(speaker.length).replace(/\.$/, "");
-  return { kind, words, frames: framesIn(lines.slice(at + 1)) };
+  return { kind, words, frames: parseStackFrames(lines.slice(at + 1)) };
 }

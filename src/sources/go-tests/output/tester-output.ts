@@ -1,6 +1,6 @@
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
 import { parseGoroutineHeader } from "./goroutines.ts";
-import { standstillIn } from "./standstill.ts";
+import { parseStandstillReport } from "./standstill.ts";
 import { parseTestStatusLine, TestFailures } from "./test-failures.ts";
 
 /** We keep only the last characters of the output, at least this many. The program's last words are at the end. */
@@ -8,7 +8,7 @@ const keptLength = 64 * 1024;
 const maxVerdictLength = 500;
 
 /** The complaints of the lab's tester in its verdict on a test. */
-export function complaintsIn(verdict: string): readonly TesterComplaint[] {
+export function parseTesterComplaints(verdict: string): readonly TesterComplaint[] {
   const complaints: TesterComplaint[] = [];
   if (verdict.includes("expected one leader")) complaints.push({ kind: "noLeader" });
   if (verdict.includes("failed to reach agreement")) {
@@ -32,12 +32,12 @@ const unsafeWords = [
  * Whether the tester's verdict counts under harsh faults. Its other complaints assume that messages arrive in
  * time: that a leader is elected, that it stays, and so which index a command gets.
  */
-export function isUnsafeVerdict(verdict: string): boolean {
+export function isSafetyViolationVerdict(verdict: string): boolean {
   return unsafeWords.some((words) => words.test(verdict));
 }
 
 /** A verdict without the lines that the test has logged before it failed. Go prints them in the same way. */
-export function withoutLogged(verdict: string): string {
+export function withoutLoggedLines(verdict: string): string {
   const lines = verdict.split("\n");
   // Go's own remarks, such as that about a data race, come after the reason.
   const isOfTest = (line: string) => /^(?!testing\.go)[\w-]{1,80}\.go:\d{1,9}: /.test(line);
@@ -89,7 +89,7 @@ export class TesterOutput {
    */
   get exitOutput(): string {
     const lines = this.#lastLines;
-    const last = standstillIn(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
+    const last = parseStandstillReport(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
     // If a client's goroutine fails the test, only that goroutine ends, and the test waits for it for ever.
     const words = /^deadlock: |test timed out/.test(last) ? (this.#failures.fatal ?? last) : last;
     return words.slice(0, maxVerdictLength);

@@ -3,7 +3,7 @@ import { setImmediate, setTimeout } from "node:timers/promises";
 
 const pieceLength = 256 * 1024;
 /**
- * How long we wait before we read again, if the file has not grown. Waking up costs processor time, so the
+ * How long we wait before we read again, if the file has not grown. Waking up costs CPU time, so the
  * pause grows with the time that the tests have run. Short tests still end without a noticeable delay.
  */
 const pause = { minMillis: 25, maxMillis: 100, share: 0.02 };

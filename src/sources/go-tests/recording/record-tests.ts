@@ -4,32 +4,32 @@ import { makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Diagnosis, Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { findCorrections } from "../../translation/index.ts";
-import { Builds } from "../running/builds.ts";
-import { Diagnoses } from "../diagnosis/diagnoses.ts";
-import { LinesThatRan } from "../diagnosis/lines-that-ran.ts";
+import { BuildCache } from "../running/build-cache.ts";
+import { DiagnosisBuilder } from "../diagnosis/diagnosis-builder.ts";
+import { ExecutedLines } from "../diagnosis/executed-lines.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import { withServiceDiagnosis } from "../diagnosis/service-diagnosis.ts";
 import { TestEvidence } from "../diagnosis/test-evidence.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "./follow-file.ts";
-import { goEnvironment, newerGoIn } from "../running/go-environment.ts";
+import { goEnvironment, goTooOldNotices } from "../running/go-environment.ts";
 import { readStackSource } from "../faults/stack-source.ts";
-import { labIn, type GoLab } from "../lab/lab.ts";
+import { requireLab, type GoLab } from "../lab/lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "../request/recording.ts";
 import {
-  recordingName,
+  recordingFileName,
   runTests,
   unrecordedRunNotice,
-  type Ran,
+  type GoTestExit,
   type TestConfig,
 } from "../running/run-tests.ts";
 import { isReported, verdictOnSeed } from "../diagnosis/seed-verdict.ts";
-import { readerFor, ServiceReader } from "./service-reader.ts";
+import { createRecordingReader, ServiceReader } from "./service-reader.ts";
 import { readStudentCode } from "../lab/student-code.ts";
 import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { withMistakeAndLogs } from "../short/counterexample.ts";
-import { LogFollower } from "../short/log-follower.ts";
+import { NodeLogTracker } from "../short/node-log-tracker.ts";
 import { findViolation, readRoundTraces } from "../short/round-trace.ts";
 import { runSeed } from "../running/virtual-program.ts";
 
@@ -45,7 +45,7 @@ const stoppedEarly = "The run was stopped before Raft Lab had read the whole rec
 const hangVerdict = "a hanging node, so Raft Lab stopped it and ran no later test";
 
 /** Hands out the programs that Go has built. */
-type Built = Pick<Builds, "programFor" | "virtualFor">;
+type Built = Pick<BuildCache, "programFor" | "virtualFor">;
 
 /**
  * Runs tests of the lab with `go test`, and records what happens in them. It writes only to a temporary
@@ -54,10 +54,10 @@ type Built = Pick<Builds, "programFor" | "virtualFor">;
  * Tests that run again and again start sooner with `builds`, which keeps what Go has built.
  */
 export async function recordTests(options: RecordOptions, builds?: Built): Promise<RecordedTests> {
-  const lab = await labIn(options.folder);
+  const lab = await requireLab(options.folder);
   const { seed } = options;
   const folder = await makeTemporaryFolder("record");
-  const own = seed === undefined ? undefined : new Builds();
+  const own = seed === undefined ? undefined : new BuildCache();
   try {
     const settings = await goEnvironment({ ...options, folder: lab.folder });
     const { environment: ofGo } = settings;
@@ -67,7 +67,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
       { ...options, environment: ofGo },
       builds ?? own,
     );
-    const recording = join(folder, recordingName);
+    const recording = join(folder, recordingFileName);
     await writeFile(recording, "");
     const output = new TesterOutput();
     const tests = new TestList();
@@ -77,14 +77,14 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
       lab.serviceFolders.length === 0
         ? undefined
         : await readStudentCode([lab.raftFolder, ...lab.serviceFolders], lab.folder);
-    const lines = new LinesThatRan(statements);
-    const diagnoses = new Diagnoses(code, withService, lines);
+    const lines = new ExecutedLines(statements);
+    const diagnoses = new DiagnosisBuilder(code, withService, lines);
     const stackSource = await readStackSource(lab);
     const faults = new FaultFinder(stackSource);
     let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
     const evidence = new TestEvidence(withService ?? code, (test) => faults.evidenceOf(test));
-    const logs = new LogFollower();
-    const reader = readerFor(lab, options.group, {
+    const logs = new NodeLogTracker();
+    const reader = createRecordingReader(lab, options.group, {
       faults,
       source: {
         raft: code,
@@ -186,7 +186,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
       ...(missing.includes(unrecordedRunNotice) && { isPlain: true as const }),
       messages: reader.messages,
       missing: [
-        ...newerGoIn(output.exitOutput),
+        ...goTooOldNotices(output.exitOutput),
         ...settings.missing,
         ...missing,
         ...reader.missing,
@@ -219,7 +219,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
 }
 
 interface Starter {
-  readonly start: (config: TestConfig) => Promise<Ran>;
+  readonly start: (config: TestConfig) => Promise<GoTestExit>;
   /** Only in virtual time: the statements that have probes. */
   readonly statements?: readonly ProbedStatement[];
 }

@@ -13,12 +13,12 @@ import {
   type ObservedFact,
 } from "../../translation/index.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
-import type { Sight } from "../faults/hang-detector.ts";
+import type { WatchdogRecord } from "../faults/hang-detector.ts";
 import { InsightReader, type InsightSource } from "../records/insight-reader.ts";
 import { isRawInsight, type RawInsight } from "../records/insight-records.ts";
-import { Interpreter } from "../records/interpreter.ts";
+import { RecordInterpreter } from "../records/record-interpreter.ts";
 import { RecordDecoder, type RawRecord } from "../records/records.ts";
-import { complaintsIn } from "../output/tester-output.ts";
+import { parseTesterComplaints } from "../output/tester-output.ts";
 import { FloodDetector } from "./flood-detector.ts";
 
 export interface ReaderOptions {
@@ -68,7 +68,7 @@ export class RecordingReader {
   readonly #options: ReaderOptions;
   readonly #decoder = new RecordDecoder();
   readonly #flood = new FloodDetector();
-  readonly #interpreter: Interpreter;
+  readonly #interpreter: RecordInterpreter;
   readonly #insight: InsightReader;
   readonly #writer: TraceWriter;
   readonly #rules: ObservedChecker;
@@ -80,13 +80,16 @@ export class RecordingReader {
   #whyCut: string | undefined;
   #cutTest: RecordingReader["cutTest"];
   #lastRecord: RawRecord | undefined;
-  #waiting: (ObservedFact | ((Sight | Seen | InvalidApply) & { readonly time: Millis }))[] = [];
+  #waiting: (
+    | ObservedFact
+    | ((WatchdogRecord | Seen | InvalidApply) & { readonly time: Millis })
+  )[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
   #told = 0;
 
   constructor(options: ReaderOptions) {
     this.#options = options;
-    this.#interpreter = new Interpreter(options.corrections);
+    this.#interpreter = new RecordInterpreter(options.corrections);
     this.#insight = new InsightReader(options.source);
     this.#faults = options.faults ?? new FaultFinder();
     this.#writer = new TraceWriter(options.onEvent, options.isOfService);
@@ -269,7 +272,10 @@ export class RecordingReader {
   }
 
   #verdict(text: string) {
-    return { text, complaints: this.#options.isOfService === true ? [] : complaintsIn(text) };
+    return {
+      text,
+      complaints: this.#options.isOfService === true ? [] : parseTesterComplaints(text),
+    };
   }
 }
 

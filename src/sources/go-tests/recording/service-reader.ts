@@ -7,7 +7,7 @@ import {
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { FaultFinder } from "../faults/fault-finder.ts";
-import { Groups } from "../records/groups.ts";
+import { GroupRecordRouter } from "../records/group-record-router.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { RequestLedger } from "../records/request-ledger.ts";
 import { isRawInsight } from "../records/insight-records.ts";
@@ -18,7 +18,7 @@ const limits =
   "In a lab on top of Raft, Raft Lab checks your Raft, and notices if your service hangs or panics. Only the tester checks the replies of your service.";
 
 /** The reader that fits the lab. In a sharded lab, `group` makes the trace; the first one by default. */
-export function readerFor(
+export function createRecordingReader(
   lab: GoLab,
   group: string | undefined,
   options: ReaderOptions & { readonly faults: FaultFinder },
@@ -30,7 +30,7 @@ export function readerFor(
 
 interface ServiceTest {
   readonly began: Extract<RawRecord, { readonly kind: "network" }>;
-  readonly groups: Groups;
+  readonly groups: GroupRecordRouter;
   readonly ledger: RequestLedger;
 }
 
@@ -110,7 +110,7 @@ export class ServiceReader extends RecordingReader {
   override takeRecord(record: RawRecord): void {
     if (record.kind === "network") {
       this.#endOthers(null);
-      const groups = new Groups(this.#shown ?? "", this.#shown !== undefined);
+      const groups = new GroupRecordRouter(this.#shown ?? "", this.#shown !== undefined);
       const ledger = new RequestLedger(groups, this.#shown ?? "", record.micros);
       this.#test = { began: record, groups, ledger };
       this.#ledgers.set(++this.#tests, this.#test);

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { recogniseVariables } from "../../../trace/index.ts";
 import { namesDeclaredBy, outsideFunctions } from "../lab/go-declarations.ts";
-import { childAs, codeOf, namedChildren, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
+import { childByField, codeOf, namedChildren, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
 import type { RawValue } from "./insight-records.ts";
 
 interface Constant {
@@ -90,7 +90,7 @@ function fieldUsesIn(roots: readonly GoNode[]): FieldUses {
 
 /** Empty if the node names no field. */
 function fieldOf(node: GoNode | undefined): string {
-  return (node?.field === "key" ? node : childAs(node, "field"))?.text ?? "";
+  return (node?.field === "key" ? node : childByField(node, "field"))?.text ?? "";
 }
 
 function withoutCast(value: GoNode): string {
@@ -104,12 +104,13 @@ function pairsIn(node: GoNode): readonly (readonly (GoNode | undefined)[])[] {
   if (sign?.type === "=")
     return namedChildren(left).map((each, at) => [each, namedChildren(right)[at]]);
   const [called, [first, second]] = [
-    childAs(node, "function"),
-    namedChildren(childAs(node, "arguments")),
+    childByField(node, "function"),
+    namedChildren(childByField(node, "arguments")),
   ];
   // Atomics: `rf.role.Store(Leader)` and `atomic.StoreInt32(&rf.role, Leader)`.
-  if (childAs(called, "field")?.text === "Store") return [[childAs(called, "operand"), first]];
-  return first?.text.startsWith("&") === true ? [[childAs(first, "operand"), second]] : [];
+  if (childByField(called, "field")?.text === "Store")
+    return [[childByField(called, "operand"), first]];
+  return first?.text.startsWith("&") === true ? [[childByField(first, "operand"), second]] : [];
 }
 
 /** The constants outside functions whose values are plain numbers. */
@@ -119,9 +120,10 @@ function groupsIn(root: GoNode): readonly (readonly Constant[])[] {
     let [type, formula] = ["", ""];
     return namedChildren(declaration).flatMap((spec, iota) => {
       const [name = "_", another] = namesDeclaredBy(spec).map(({ text }) => text);
-      const right = childAs(spec, "value");
+      const right = childByField(spec, "value");
       // A constant without a value repeats the type and the formula of the one before it.
-      if (right !== undefined) [type, formula] = [codeOf(childAs(spec, "type")), codeOf(right)];
+      if (right !== undefined)
+        [type, formula] = [codeOf(childByField(spec, "type")), codeOf(right)];
       const [, cast, inner = formula] = /^(\w+)\(([^()]+)\)$/.exec(formula) ?? [];
       const value = valueOf(inner, iota);
       if (value === undefined || name === "_" || another !== undefined) return [];

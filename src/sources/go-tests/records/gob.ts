@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { isFields, type FieldValue } from "../../translation/index.ts";
-import type { Blob } from "./records.ts";
+import type { GobBlob } from "./records.ts";
 
 type GobType =
   | {
@@ -19,7 +19,7 @@ const lastBasic = 8;
 const wireType = 16;
 
 /** Values may lie this deep inside each other, as the elements of a linked list do. */
-export const deepestValue = 1000;
+export const maxGobDepth = 1000;
 
 /**
  * Before the first value of a type, Go writes a description of the type. The descriptions have types
@@ -84,9 +84,9 @@ export class GobDecoder {
 
   /**
    * All values in the blob; undefined if the blob is damaged, Go did not encode it, or a value lies deeper than
-   * `deepestValue`. A struct becomes an object with the same field names.
+   * `maxGobDepth`. A struct becomes an object with the same field names.
    */
-  values(blob: Blob): readonly FieldValue[] | undefined {
+  values(blob: GobBlob): readonly FieldValue[] | undefined {
     const before = this.#decoded.get(blob.stream);
     const isNext = before !== undefined && before.number + 1 === blob.number;
     const reader = new Reader(blob, isNext ? before.lists : undefined, this.#definitions);
@@ -126,7 +126,7 @@ class Reader {
   /** The value that stands for a struct that Go has left out, by its type. */
   readonly #zeros = new Map<number, FieldValue>();
 
-  constructor({ bytes, runs }: Blob, known: Known | undefined, definitions: Definitions) {
+  constructor({ bytes, runs }: GobBlob, known: Known | undefined, definitions: Definitions) {
     this.#definitions = definitions;
     this.#bytes = bytes;
     this.#runs = runs;
@@ -207,7 +207,7 @@ class Reader {
       case basic.interface:
         return this.#interface();
       default: {
-        if (++this.#nesting > deepestValue) throw new RangeError("too deep");
+        if (++this.#nesting > maxGobDepth) throw new RangeError("too deep");
         const value = this.#composed(this.#typeOf(id));
         this.#nesting--;
         return value;

@@ -21,8 +21,8 @@ export type RawInsight =
       /** The sites that have run for the first time. */
       readonly firstRuns: readonly number[];
     }
-  | RawHandling
-  | RawAct
+  | RawHandlerReturn
+  | RawSideEffect
   /** No more records of this kind follow the `count` that were written. */
   | { readonly kind: "limit"; readonly of: (typeof limited)[number]; readonly count: number };
 
@@ -31,7 +31,7 @@ const limited = ["prints", "changes", "handlings", "acts"] as const;
 const acts = ["sent", "saved", "applied", "panicked"] as const;
 
 /** A goroutine of a node is about to send a request, to save or to send on applyCh, or it has panicked. */
-export interface RawAct {
+export interface RawSideEffect {
   readonly kind: "acted";
   readonly act: (typeof acts)[number];
   readonly node: number;
@@ -41,7 +41,7 @@ export interface RawAct {
 }
 
 /** A handler has returned. A site is the position of a statement among those that have probes. */
-export interface RawHandling {
+export interface RawHandlerReturn {
   readonly kind: "handled";
   readonly node: number;
   /** Its first step and its last one. They differ if it has waited for something other than a lock. */
@@ -88,7 +88,7 @@ export function isRawInsight(record: { readonly kind: string }): record is RawIn
 
 const kinds = new Set(["printed", "changed", "position", "handled", "acted", "limit"]);
 
-export interface InsightFields {
+export interface RecordFieldReader {
   readonly kind: string;
   readonly hasMore: boolean;
   int(): number;
@@ -97,7 +97,7 @@ export interface InsightFields {
 }
 
 /** Undefined if the record is of another kind. */
-export function insightIn(fields: InsightFields): RawInsight | undefined {
+export function decodeInsight(fields: RecordFieldReader): RawInsight | undefined {
   switch (fields.kind) {
     case "p": {
       const [node, isLeftOver, text] = [fields.int(), fields.bool(), fields.text()];
@@ -140,11 +140,11 @@ export function insightIn(fields: InsightFields): RawInsight | undefined {
   }
 }
 
-function intsIn(fields: InsightFields): readonly number[] {
+function intsIn(fields: RecordFieldReader): readonly number[] {
   return Array.from({ length: fields.int() }, () => fields.int());
 }
 
-function writesIn(fields: InsightFields): readonly RawWrite[] {
+function writesIn(fields: RecordFieldReader): readonly RawWrite[] {
   return Array.from({ length: fields.int() }, () => {
     const [index, text] = [fields.text(), fields.text()];
     return { index, text, statement: fields.int(), step: fields.int(), sites: intsIn(fields) };

@@ -1,8 +1,8 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
 import type { StackFrame } from "../output/goroutines.ts";
-import { insightIn, type RawInsight } from "./insight-records.ts";
-import { requestStepIn, type RawRequestStep } from "./request-records.ts";
+import { decodeInsight, type RawInsight } from "./insight-records.ts";
+import { decodeRequestStep, type RawRequestStep } from "./request-records.ts";
 
 /** A record that the Go side wrote. The records are in the order in which things happened. */
 export type RawRecord = {
@@ -33,15 +33,20 @@ export type RawHappening =
       readonly id: number;
       readonly end: string;
       readonly method: string;
-      readonly data: Blob;
+      readonly data: GobBlob;
     }
   /** The handler of the call begins. */
   | { readonly kind: "arrived"; readonly id: number }
-  | { readonly kind: "answered"; readonly id: number; readonly isOk: boolean; readonly data: Blob }
+  | {
+      readonly kind: "answered";
+      readonly id: number;
+      readonly isOk: boolean;
+      readonly data: GobBlob;
+    }
   /** The caller gets the reply, or learns that no reply will come. */
   | { readonly kind: "returned"; readonly id: number; readonly isOk: boolean }
   | { readonly kind: "service"; readonly happened: ServiceFact }
-  | { readonly kind: "saved"; readonly node: number; readonly data: Blob }
+  | { readonly kind: "saved"; readonly node: number; readonly data: GobBlob }
   | ({ readonly kind: "applied"; readonly node: number } & RawApplied)
   /** The memory of a node that has just been made, or of the service on top of it. */
   | {
@@ -94,7 +99,7 @@ export interface RawApplied {
  * Data in Go's encoding. It belongs to a stream: a series of similar data, such as all states that one
  * node saves. `runs` says which pieces are the same as in the blob before it.
  */
-export interface Blob {
+export interface GobBlob {
   readonly stream: string;
   /** How many blobs of the stream came before this one. */
   readonly number: number;
@@ -112,7 +117,7 @@ const headLength = 17;
 export class RecordDecoder {
   #rest: Buffer = Buffer.alloc(0);
   /** The last blob of each stream, by process. */
-  readonly #before = new Map<number, Map<string, Blob>>();
+  readonly #before = new Map<number, Map<string, GobBlob>>();
   /** The stacks of the watchdog's last look, by process. */
   readonly #stacks = new Map<number, readonly string[]>();
 
@@ -215,11 +220,11 @@ export class RecordDecoder {
       case "H":
         return { kind: "stacks", text: fields.text(), ...locksIn(fields), isFatal: true };
       case "q":
-        return requestStepIn(fields);
+        return decodeRequestStep(fields);
       case "L":
         return { kind: "full" };
       default:
-        return insightIn(fields);
+        return decodeInsight(fields);
     }
   }
 
@@ -238,7 +243,7 @@ export class RecordDecoder {
     return stacks.join("\n\n");
   }
 
-  #blob(fields: Fields): Blob {
+  #blob(fields: Fields): GobBlob {
     const stream = fields.text();
     const bytes = Buffer.allocUnsafe(fields.int());
     const streams = getOrInsert(this.#before, fields.process, () => new Map());
@@ -343,7 +348,7 @@ function serviceHappened(fields: RecordFields): ServiceFact | undefined {
   }
 }
 
-/** Reads what `go-witness.ts` adds to the stacks. */
+/** Reads what `go-failure-recorder.ts` adds to the stacks. */
 function locksIn(fields: Fields): { readonly locks?: readonly RawLock[] } {
   const locks: RawLock[] = [];
   while (fields.hasMore) {

@@ -12,7 +12,7 @@ import {
 import type { Answer, TraceEvent } from "../../../trace/index.ts";
 import { isFields, shortFields, type FieldValue } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
-import type { GroupMember, Groups } from "./groups.ts";
+import type { GroupMember, GroupRecordRouter } from "./group-record-router.ts";
 import type { RawRecord } from "./records.ts";
 
 type RecordOf<Kind> = Extract<RawRecord, { readonly kind: Kind }>;
@@ -20,7 +20,7 @@ type Proposed = Extract<RecordOf<"request">, { readonly step: "proposed" }>;
 
 /** A try that has not ended. */
 interface OpenAttempt {
-  readonly tried: RequestAttempt;
+  readonly attempt: RequestAttempt;
   readonly method: string;
   /** Undefined until we know whose try it is. */
   request?: ServiceRequest;
@@ -40,7 +40,7 @@ export class RequestLedger {
   /** How many times a node has started again. */
   restarts = 0;
   readonly groups = new Map<string, ServiceGroup>();
-  readonly #members: Groups;
+  readonly #members: GroupRecordRouter;
   readonly #shown: string;
   readonly #began: number;
   readonly #gob = new GobDecoder();
@@ -59,7 +59,7 @@ export class RequestLedger {
   #hasStarts = false;
 
   /** `began` is the time of the test's first record. The trace has the group `shown`. */
-  constructor(members: Groups, shown: string, began: number) {
+  constructor(members: GroupRecordRouter, shown: string, began: number) {
     [this.#members, this.#shown, this.#began] = [members, shown, began];
   }
 
@@ -70,7 +70,7 @@ export class RequestLedger {
     return { requests, end: this.#end ?? this.#now, hasStarts: this.#hasStarts };
   }
 
-  /** Takes a record after `Groups` has seen it. Returns what the trace shows of it. */
+  /** Takes a record after `GroupRecordRouter` has seen it. Returns what the trace shows of it. */
   take(record: RawRecord): readonly ServiceFact[] {
     if (this.#size > largestLedger) return [];
     if (record.kind === "position") this.#statement = record.statement;
@@ -99,8 +99,8 @@ export class RequestLedger {
       this.#groupOf(group).turns.push({ node, time, term: event.term, isLeader });
     }
     const action = event.kind === "requested" ? event.requests[0]?.id : undefined;
-    const tried = this.#traced.get((event.kind === "answered" ? event.action : action) ?? "");
-    if (tried !== undefined) tried.seq = event.seq + 1;
+    const attempt = this.#traced.get((event.kind === "answered" ? event.action : action) ?? "");
+    if (attempt !== undefined) attempt.seq = event.seq + 1;
   }
 
   #note(record: RawRecord): void {
@@ -158,12 +158,12 @@ export class RequestLedger {
     const statement = this.#statement;
     if (record.step === "proposed") return this.#propose(record);
     if (record.step === "asked") this.#ask(record.id, record);
-    if (record.step === "entered" && open) open.tried.goroutine = record.goroutine;
-    if (record.step === "left" && open) open.tried.exit ??= { ...record.exit, statement };
+    if (record.step === "entered" && open) open.attempt.goroutine = record.goroutine;
+    if (record.step === "left" && open) open.attempt.exit ??= { ...record.exit, statement };
     if (record.step === "tried") {
       const request = this.#requests.get(record.request);
       // A sharded clerk also asks the controller where its key is.
-      const isAside = this.#shown !== "" && open?.tried.group.name.startsWith("controller");
+      const isAside = this.#shown !== "" && open?.attempt.group.name.startsWith("controller");
       if (open && request && isAside !== true) this.#add(open, request);
     }
     const request = this.#requests.get(record.id);
@@ -174,8 +174,8 @@ export class RequestLedger {
     // Only a Submit of the test itself is its own try.
     if (open === undefined) return [];
     this.#open.delete(record.id);
-    Object.assign(open.tried, { exit, returned: { time, isOk: true } });
-    return this.#reply(open.tried, values.join(", "), values[0] === "ErrWrongLeader");
+    Object.assign(open.attempt, { exit, returned: { time, isOk: true } });
+    return this.#reply(open.attempt, values.join(", "), values[0] === "ErrWrongLeader");
   }
 
   #ask(id: number, asked: Pick<ServiceRequest, "clerk" | "goroutine" | "method" | "values">) {
@@ -195,8 +195,8 @@ export class RequestLedger {
   }
 
   #openAttempt(id: number, { group, node }: GroupMember, method: string, fields: () => string) {
-    const tried = { id, number: 1, group: this.#groupOf(group), node, time: this.#now, fields };
-    const open: OpenAttempt = { tried: { ...tried, entries: [] }, method };
+    const attempt = { id, number: 1, group: this.#groupOf(group), node, time: this.#now, fields };
+    const open: OpenAttempt = { attempt: { ...attempt, entries: [] }, method };
     this.#open.set(id, open);
     return open;
   }
@@ -204,7 +204,7 @@ export class RequestLedger {
   #add(open: OpenAttempt, request: ServiceRequest): void {
     const { attempts } = request;
     open.request = request;
-    open.tried.number = attempts.push(open.tried) + request.omitted;
+    open.attempt.number = attempts.push(open.attempt) + request.omitted;
     if (attempts.length <= maxAttempts) return void (this.#size += bytesOfRecord);
     const isOver = ({ returned }: RequestAttempt) => returned !== undefined;
     const idle = attempts.findIndex((each) => isOver(each) && each.entries.length === 0);
@@ -216,15 +216,15 @@ export class RequestLedger {
   #follow(record: RecordOf<"arrived" | "answered" | "returned">): readonly ServiceFact[] {
     const open = this.#open.get(record.id);
     if (open === undefined) return [];
-    const { tried, method, request } = open;
+    const { attempt, method, request } = open;
     if (record.kind === "arrived") {
       // Another server, or a controller, has no clerk that we know.
       if (!request)
-        this.#add(open, this.#ask(tried.id, { clerk: 0, goroutine: 0, method, values: [] }));
-      return this.#arrive(open, this.#newest.get(keyOf({ ...tried, group: tried.group.name })));
+        this.#add(open, this.#ask(attempt.id, { clerk: 0, goroutine: 0, method, values: [] }));
+      return this.#arrive(open, this.#newest.get(keyOf({ ...attempt, group: attempt.group.name })));
     }
     if (record.kind === "returned") {
-      tried.returned = { time: this.#now, isOk: record.isOk };
+      attempt.returned = { time: this.#now, isOk: record.isOk };
       this.#open.delete(record.id);
       // A call without a clerk matters only while it waits.
       if (this.#end === undefined && this.#requests.delete(record.id))
@@ -233,18 +233,18 @@ export class RequestLedger {
     }
     if (!record.isOk) return [];
     const reply = this.#valueOf(record.data.bytes);
-    return this.#reply(tried, fieldsTextOf(reply), saysWrongLeader(reply));
+    return this.#reply(attempt, fieldsTextOf(reply), saysWrongLeader(reply));
   }
 
   #arrive(
-    { tried, method, request }: OpenAttempt,
+    { attempt, method, request }: OpenAttempt,
     life: ServerLife | undefined,
   ): readonly ServiceFact[] {
-    if (life !== undefined) tried.life = life;
-    if (tried.group.name !== this.#shown) return [];
-    const { id, node, number, fields } = tried;
+    if (life !== undefined) attempt.life = life;
+    if (attempt.group.name !== this.#shown) return [];
+    const { id, node, number, fields } = attempt;
     const { clerk = 0 } = request ?? {};
-    this.#traced.set(`client-${id}`, tried);
+    this.#traced.set(`client-${id}`, attempt);
     const command = JSON.stringify({
       [method]: fields(),
       ...(clerk !== 0 && { clerk, try: number }),
@@ -252,11 +252,12 @@ export class RequestLedger {
     return [{ kind: "clientCalled", node, id, command }];
   }
 
-  #reply(tried: RequestAttempt, fields: string, isRefusal: boolean): readonly ServiceFact[] {
-    tried.reply = { time: this.#now, fields };
-    const response = tried.group.name === this.#shown ? responseTo(tried, isRefusal) : undefined;
+  #reply(attempt: RequestAttempt, fields: string, isRefusal: boolean): readonly ServiceFact[] {
+    attempt.reply = { time: this.#now, fields };
+    const response =
+      attempt.group.name === this.#shown ? responseTo(attempt, isRefusal) : undefined;
     return response
-      ? [{ kind: "clientAnswered", node: tried.node, id: tried.id, answer: response }]
+      ? [{ kind: "clientAnswered", node: attempt.node, id: attempt.id, answer: response }]
       : [];
   }
 
@@ -273,10 +274,10 @@ export class RequestLedger {
     }
     if (!isLeader) return facts;
     const own = this.#open.get(id);
-    const isSure = own !== undefined && own.tried.life === life;
+    const isSure = own !== undefined && own.attempt.life === life;
     const open = isSure ? own : this.#fittingAttempt(life, command);
     const entry = { index, term, command, request: open?.request, isSure };
-    open?.tried.entries.push(entry);
+    open?.attempt.entries.push(entry);
     addToGroup(this.#groupOf(member.group).proposed, index, entry);
     this.#size += bytesOfRecord;
     return facts;
@@ -284,8 +285,8 @@ export class RequestLedger {
 
   /** A service may hand a request to another goroutine, which calls `Start`. Then only the values tie the two. */
   #fittingAttempt(life: ServerLife | undefined, command: string): OpenAttempt | undefined {
-    const waiting = [...this.#open.values()].filter(({ tried }) => {
-      return tried.life === life && tried.reply === undefined && tried.entries.length === 0;
+    const waiting = [...this.#open.values()].filter(({ attempt }) => {
+      return attempt.life === life && attempt.reply === undefined && attempt.entries.length === 0;
     });
     const fitting = waiting.filter(({ request }) => {
       const values = request?.values.slice(0, 2).filter((value) => value !== "") ?? [];
@@ -293,7 +294,7 @@ export class RequestLedger {
         [",", "}"].some((end) => command.includes(`: ${value}${end}`));
       return values.length > 0 && values.every(isIn);
     });
-    for (const { tried } of waiting) tried.mayHaveEntry = true;
+    for (const { attempt } of waiting) attempt.mayHaveEntry = true;
     return fitting.length === 1 ? fitting[0] : undefined;
   }
 

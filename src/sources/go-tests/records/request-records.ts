@@ -1,4 +1,4 @@
-import type { CodeLine, InsightFields } from "./insight-records.ts";
+import type { CodeLine, RecordFieldReader } from "./insight-records.ts";
 
 /** A step of a request in a lab on top of Raft. `go-request-recorder.ts` writes it. */
 export type RawRequestStep = {
@@ -31,7 +31,7 @@ export type RawRequestStep = {
     }
 );
 
-export function requestStepIn(fields: InsightFields): RawRequestStep | undefined {
+export function decodeRequestStep(fields: RecordFieldReader): RawRequestStep | undefined {
   const [kind, step, id] = ["request", fields.text(), fields.int()] as const;
   const exit = () => ({ file: fields.text(), line: fields.int() });
   switch (step) {
@@ -57,7 +57,7 @@ export function requestStepIn(fields: InsightFields): RawRequestStep | undefined
   }
 }
 
-function textsIn(fields: InsightFields): readonly string[] {
+function textsIn(fields: RecordFieldReader): readonly string[] {
   const texts: string[] = [];
   while (fields.hasMore) texts.push(fields.text());
   return texts;

@@ -53,7 +53,7 @@ export interface RecordedTest {
 }
 
 /** Whether a test failed or a rule was broken. If a rule is broken, a test passes only by luck. */
-export function isWrong(recorded: RecordedTests): boolean {
+export function hasFailureOrBrokenRule(recorded: RecordedTests): boolean {
   return recorded.exitCode !== 0 || hasBrokenRule(recorded);
 }
 

@@ -80,7 +80,7 @@ export function scriptText(script: FaultScript): string {
 }
 
 /** Undefined if the text is no script. */
-export function scriptIn(text: string): FaultScript | undefined {
+export function parseFaultScript(text: string): FaultScript | undefined {
   const script = [...text.matchAll(/([a-z])(\d{0,5})/gi)].flatMap(([, letter, value]) => {
     const kind = Object.keys(letters)
       .filter(isKind)

@@ -2,7 +2,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { CompleteSeed } from "./seed.ts";
 
 /** Seeds run in virtual time until one fails, until `seeds` have run, or until `millis` have passed. */
-export interface Search {
+export interface SeedSearchOptions {
   /** May be `Infinity`, and so may `millis`. */
   readonly seeds: number;
   readonly millis: Millis;

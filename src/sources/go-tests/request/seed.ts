@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { shortTestName } from "../../../rules/lab-check/index.ts";
-import { scriptIn } from "./script.ts";
+import { parseFaultScript } from "./script.ts";
 
 /**
  * Names one run of one test in virtual time. Its text is like `4711hr-k3f9-Figure8Unreliable3C`: the number,
@@ -45,13 +45,13 @@ const seedForm =
   /^(\d{1,15})(h?)(r?)(?:-([\da-z]{4})(?:-([\p{L}\p{N}_]{0,200})(?:-(\w{1,1000}))?)?)?$/u;
 
 /** Reads the text of a seed; undefined if it is none. */
-export function seedIn(text: string): Seed | undefined {
+export function parseSeed(text: string): Seed | undefined {
   const [, number, harsh, race, identity = null, test, script] = seedForm.exec(text.trim()) ?? [];
   if (number === undefined) return undefined;
   if (script !== undefined) {
     const isOfShortTest =
-      `Test${test}` === shortTestName && race === "" && scriptIn(script) !== undefined;
-    return isOfShortTest ? { ...shortSeed(Number(number), script), identity } : undefined;
+      `Test${test}` === shortTestName && race === "" && parseFaultScript(script) !== undefined;
+    return isOfShortTest ? { ...shortTestSeed(Number(number), script), identity } : undefined;
   }
   return {
     number: Number(number),
@@ -62,7 +62,7 @@ export function seedIn(text: string): Seed | undefined {
   };
 }
 
-export function shortSeed(number: number, script: string): Omit<CompleteSeed, "identity"> {
+export function shortTestSeed(number: number, script: string): Omit<CompleteSeed, "identity"> {
   return { number, faults: "harsh", isRace: false, test: shortTestName, script };
 }
 

@@ -46,7 +46,7 @@ async function settingsOf({ go, folder, environment = {}, signal }: RecordOption
 }
 
 /** A sentence for the user if Go has said in this output that it is too old for the lab. */
-export function newerGoIn(output: string): readonly string[] {
+export function goTooOldNotices(output: string): readonly string[] {
   const advice = "Raft Lab downloads nothing: install a newer Go from https://go.dev/dl.";
   // Before 1.21, Go tries to build the lab, and adds this note to the compiler's errors.
   const asked = /^note: module requires Go ([\d.]{1,20})/m.exec(output)?.[1];

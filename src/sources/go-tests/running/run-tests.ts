@@ -1,22 +1,22 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { BuildErrors } from "../output/build-errors.ts";
-import { isPlainInRealTime, type GoLab } from "../lab/lab.ts";
+import { BuildErrorBuffer } from "../output/build-error-buffer.ts";
+import { isUnrecordedInRealTime, type GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay, type Overlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
-import { runProcess, type ProcessRun } from "../lab/run-process.ts";
+import { runProcess, type RunProcessOptions } from "../lab/run-process.ts";
 import { prepareServers, type ServerPrograms } from "./server-processes.ts";
 
 /** The name of the recording, which the tests write into the temporary folder. */
-export const recordingName = "recording";
+export const recordingFileName = "recording";
 
-export type TestConfig = Pick<ProcessRun, "buildFolder" | "environment" | "signal"> & {
+export type TestConfig = Pick<RunProcessOptions, "buildFolder" | "environment" | "signal"> & {
   /** The path of the program `go`. */
   readonly go: string;
   readonly onOutput: (text: string) => void;
 };
 
-export interface Ran {
+export interface GoTestExit {
   readonly exitCode: number | null;
   /** Says what the recording lacks and why, in one sentence for each thing. */
   readonly missing: readonly string[];
@@ -28,19 +28,19 @@ export async function runTests(
   folder: string,
   options: RecordOptions,
   config: TestConfig,
-): Promise<Ran> {
+): Promise<GoTestExit> {
   const { path: overlay, missing } = await realTimeOverlay(lab, folder);
-  const errors = new BuildErrors(config.onOutput);
+  const errors = new BuildErrorBuffer(config.onOutput);
   const onOutput = (text: string): void => errors.take(text);
   const exitCode = await runOnce(lab, folder, options, overlay, { ...config, onOutput });
-  const isBuilt = errors.text === "" || (await stat(join(folder, recordingName))).size > 0;
-  const isPlain = isPlainInRealTime(lab);
+  const isBuilt = errors.text === "" || (await stat(join(folder, recordingFileName))).size > 0;
+  const isPlain = isUnrecordedInRealTime(lab);
   if (isBuilt || isPlain || overlay === undefined || exitCode === null || exitCode === 0) {
     errors.flush();
     // Virtual time is no help if the code does not build.
     return { exitCode, missing: isPlain && !isBuilt ? [] : missing };
   }
-  const own = new BuildErrors(config.onOutput);
+  const own = new BuildErrorBuffer(config.onOutput);
   const onOwnOutput = (text: string): void => own.take(text);
   const again = await runOnce(lab, folder, options, await writePlainOverlay(lab, folder), {
     ...config,
@@ -73,7 +73,7 @@ export const unrecordedRunNotice =
   "Nothing is recorded: each server of this lab is a separate process, so Raft Lab records it only in virtual time (Find a Failure in VS Code, --virtual in the terminal).";
 
 export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
-  if (!isPlainInRealTime(lab)) return writeOverlay(lab, folder);
+  if (!isUnrecordedInRealTime(lab)) return writeOverlay(lab, folder);
   return { path: await writePlainOverlay(lab, folder), missing: [unrecordedRunNotice] };
 }
 

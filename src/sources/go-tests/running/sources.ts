@@ -10,7 +10,7 @@ const listed = `{{if not .Standard}}{{.Dir}}{{range .EmbedFiles}}
 {{.GoMod}}{{end}}{{end}}`;
 
 /** The files and folders from which Go builds the tests of a lab; undefined if Go cannot tell. */
-export async function sourcesOf(
+export async function listBuildSources(
   lab: GoLab,
   config: TestConfig,
 ): Promise<readonly string[] | undefined> {
@@ -30,7 +30,7 @@ export async function sourcesOf(
 }
 
 /** A text that changes when one of the sources changes, or when a folder gets another Go file. */
-export async function stateOf(sources: readonly string[]): Promise<string> {
+export async function fingerprintSources(sources: readonly string[]): Promise<string> {
   const files = await Promise.all(sources.map((path) => filesAt(path)));
   const states = await Promise.all(files.flat().map((path) => stateOfFile(path)));
   return states.join("\n");

@@ -3,13 +3,13 @@ import { basename, join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
 import type { GoLab } from "../lab/lab.ts";
 import type { RecordOptions } from "../request/recording.ts";
-import { runProcess, type Ended } from "../lab/run-process.ts";
+import { runProcess, type ProcessExitStatus } from "../lab/run-process.ts";
 import {
   buildFlags,
   buildServers,
   goTest,
   realTimeOverlay,
-  type Ran,
+  type GoTestExit,
   type TestConfig,
 } from "./run-tests.ts";
 import { prepareServers } from "./server-processes.ts";
@@ -86,7 +86,7 @@ export async function runProgram(
   lab: GoLab,
   folder: string,
   { environment, onOutput, signal }: Omit<TestConfig, "go">,
-): Promise<Ran> {
+): Promise<GoTestExit> {
   const { path, parameters, searchPath, packageName, servers, missing } = program;
   const timeoutMillis = killTimeoutMillis(parameters);
   const begin = performance.now();
@@ -115,7 +115,7 @@ async function folderWith(servers: string, lab: GoLab, folder: string): Promise<
   return testFolder;
 }
 
-function endOf({ code, killedBy, wasTooLong }: Ended): string {
+function endOf({ code, killedBy, wasTooLong }: ProcessExitStatus): string {
   const how =
     killedBy === null ? `exit status ${code}` : `signal: ${signalNames[killedBy] ?? killedBy}`;
   return wasTooLong ? `*** Test killed: ran too long.\n${how}` : how;

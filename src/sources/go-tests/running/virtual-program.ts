@@ -9,26 +9,26 @@ import { probedCode, type ProbedCode } from "../lines/probed-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
-import { newerGoIn } from "./go-environment.ts";
-import { buildFlags, runGo, type Ran, type TestConfig } from "./run-tests.ts";
+import { goTooOldNotices } from "./go-environment.ts";
+import { buildFlags, runGo, type GoTestExit, type TestConfig } from "./run-tests.ts";
 import type { VirtualNotice } from "../request/search.ts";
 import {
   goIdentityHash,
-  shortSeed,
+  shortTestSeed,
   type CompleteSeed,
   type RunnableSeed,
 } from "../request/seed.ts";
 import { sharesLocks } from "../short/shared-locks.ts";
-import { shortOverlayFor } from "../short/short-overlay.ts";
+import { shortTestOverlayFor } from "../short/short-test-overlay.ts";
 import { roundTraceFileName } from "../short/round-trace.ts";
-import { contractText, testerContractOf } from "../short/tester-contract.ts";
+import { contractText, readTesterContract } from "../short/tester-contract.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
-  clientPaceFor,
-  goFile,
+  clientPaceOverlayFor,
   harshNetworkFor,
-  insightFor,
-  stillWorking,
+  insightOverlayFor,
+  readBundledGoFile,
+  realTimeFallbackText,
   virtualEditionFor,
   virtualGoFor,
 } from "../virtual/index.ts";
@@ -44,10 +44,10 @@ export interface VirtualProgram extends Pick<TestProgram, "missing" | "packageNa
   /** The statements that have probes; none if the lab cannot be built with them. */
   readonly statements: readonly ProbedStatement[];
   /** Our own short test. Null in a lab on top of Raft, and with `-race`. */
-  readonly short: ShortBuild | null;
+  readonly short: ShortTestBuild | null;
 }
 
-export type ShortBuild =
+export type ShortTestBuild =
   | { readonly kind: "built"; readonly hasSnapshots: boolean }
   /** `why` completes a sentence. */
   | { readonly kind: "unfit"; readonly why: string };
@@ -119,7 +119,7 @@ export async function buildVirtual(
   };
   const overlay = await joined(lab, { ...recorded, ...edition.replaced }, found.replaced, folder);
   const wantsShort = lab.folder === lab.raftFolder && isRace !== true;
-  let ofShort = wantsShort ? await shortOverlayFor(lab, overlay.replaced, folder) : {};
+  let ofShort = wantsShort ? await shortTestOverlayFor(lab, overlay.replaced, folder) : {};
   const compileWith = async ({ replaced }: ProbedCode) => {
     const file = join(folder, "virtual.json");
     const all = { ...overlay.replaced, ...ofShort, ...replaced, ...added.replaced };
@@ -135,10 +135,10 @@ export async function buildVirtual(
   if (!built.isBuilt) {
     const { isBuilt, output } = await compile(await writePlainOverlay(lab, folder), {});
     if (!isBuilt)
-      return { kind: "failed", output: [output.trimEnd(), ...newerGoIn(output)].join("\n") };
+      return { kind: "failed", output: [output.trimEnd(), ...goTooOldNotices(output)].join("\n") };
   }
-  const contract = await testerContractOf(lab.folder);
-  let short: ShortBuild = { kind: "built", hasSnapshots: contract.takesSnapshots };
+  const contract = await readTesterContract(lab.folder);
+  let short: ShortTestBuild = { kind: "built", hasSnapshots: contract.takesSnapshots };
   if (!built.isBuilt && wantsShort) {
     short = { kind: "unfit", why: `it cannot be built (${reasonIn(built.output)})` };
     ofShort = {};
@@ -150,15 +150,15 @@ export async function buildVirtual(
     built = await compileWith(probed);
   }
   if (!built.isBuilt) {
-    const why = `This lab cannot be built for virtual time (${reasonIn(built.output)}). ${stillWorking(lab)}`;
+    const why = `This lab cannot be built for virtual time (${reasonIn(built.output)}). ${realTimeFallbackText(lab)}`;
     return { kind: "unavailable", why };
   }
-  const pace = lab.folder === lab.raftFolder ? "" : await goFile("network/pace.go");
+  const pace = lab.folder === lab.raftFolder ? "" : await readBundledGoFile("network/pace.go");
   const program = {
     path,
     packageName: posix.join(lab.module, ...relative(lab.root, lab.folder).split(sep)),
     // The run of a seed depends on our faults and on the pace of the clients, too.
-    identity: goIdentityHash(found.identity + (await goFile("network/harsh.go")) + pace),
+    identity: goIdentityHash(found.identity + (await readBundledGoFile("network/harsh.go")) + pace),
     hasHarshFaults: overlay.missing.length === 0,
     missing: [...ofRecorder, ...overlay.missing, ...probed.missing],
     environment: {
@@ -201,10 +201,10 @@ async function joined(
   replaced: Readonly<Record<string, string>>,
   folder: string,
 ) {
-  const insight = await insightFor(lab, own, folder);
+  const insight = await insightOverlayFor(lab, own, folder);
   const all = { ...own, ...insight, ...replaced };
   const harsh = await harshNetworkFor(lab, all, folder);
-  const pace = await clientPaceFor(lab, { ...all, ...harsh.replaced }, folder);
+  const pace = await clientPaceOverlayFor(lab, { ...all, ...harsh.replaced }, folder);
   const hasInsight = Object.keys(insight).length > 0;
   return { replaced: { ...all, ...harsh.replaced, ...pace }, hasInsight, missing: harsh.missing };
 }
@@ -241,12 +241,12 @@ export function completeSeedOf(
   isRace: boolean,
 ): CompleteSeed {
   if (seed.script !== undefined)
-    return { ...shortSeed(seed.number, seed.script), identity: program.identity };
+    return { ...shortTestSeed(seed.number, seed.script), identity: program.identity };
   const faults = program.hasHarshFaults ? seed.faults : "own";
   return { number: seed.number, faults, isRace, identity: program.identity, test: seed.test };
 }
 
-export interface RanSeed extends Ran {
+export interface SeedRunExit extends GoTestExit {
   /** The fingerprint of the schedule, as the program has left it; empty if it has left none. */
   readonly schedule: string;
 }
@@ -258,15 +258,15 @@ export async function runSeed(
   seed: RunnableSeed,
   folder: string,
   config: Omit<TestConfig, "go">,
-): Promise<RanSeed> {
-  const { parameters, environment: own, schedule } = await startOfSeed(program, seed, folder);
+): Promise<SeedRunExit> {
+  const { parameters, environment: own, schedule } = await seedLaunchOptions(program, seed, folder);
   const environment = { ...config.environment, ...own };
   const ran = await runProgram({ ...program, parameters }, lab, folder, { ...config, environment });
   return { ...ran, schedule: await readFile(schedule, "utf8") };
 }
 
 /** How the program is started for a seed. It then writes its fingerprint to the file `schedule` in `folder`. */
-export async function startOfSeed(
+export async function seedLaunchOptions(
   program: VirtualProgram,
   { number, faults, test, script }: RunnableSeed,
   folder: string,

@@ -3,11 +3,11 @@ import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed, Seed } from "../request/seed.ts";
 
 /** What is recorded of a seed, and then read by the rules. With `variables`, the messages are recorded, too. */
-export type Depth = "nothing" | "messages" | "variables";
+export type RecordingDepth = "nothing" | "messages" | "variables";
 
 /** What one run of a seed has cost. */
 export interface SeedCost {
-  readonly depth: Depth;
+  readonly depth: RecordingDepth;
   readonly messages: number;
   readonly running: Millis;
   readonly reading: Millis;
@@ -65,7 +65,7 @@ export class RecordingBudget {
   }
 
   /** How deep the next seed of this kind is read. */
-  depthOf(kind: Kind): Depth {
+  depthOf(kind: Kind): RecordingDepth {
     const { spent, read } = this.#accountOf(kind.test);
     const { seeds, messages, running, reading } = read[kind.faults];
     const { shares, firstSeeds, fewMessages } = this.#plan;
@@ -79,7 +79,7 @@ export class RecordingBudget {
   }
 
   /** The same for a seed that must be read. */
-  readDepthOf({ test, faults }: Kind): Depth {
+  readDepthOf({ test, faults }: Kind): RecordingDepth {
     const { seeds } = this.#accountOf(test).read[faults];
     return (seeds + 1) % variablesEvery === 0 ? "variables" : "messages";
   }

@@ -33,7 +33,7 @@ export function replayNotice(before: PastRun | undefined, now: PastRun): Virtual
 }
 
 /** How long the run with this schedule has taken, in virtual time. */
-export function lengthOf(schedule: string): Millis {
+export function scheduleDurationMillis(schedule: string): Millis {
   return checkpointsIn(schedule).at(-1)?.time ?? 0;
 }
 

@@ -4,8 +4,8 @@ import { isAlreadyExistsError, type ThreadChannel } from "../../../platform/node
 import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed } from "../request/seed.ts";
 import { completeSeedOf } from "../running/virtual-program.ts";
-import { seedTrier, type SeedEnvironment, type TriedSeed } from "./try-seed.ts";
-import { searchTurn, Turns } from "./turns.ts";
+import { createSeedRunner, type SeedEnvironment, type SeedRunResult } from "./try-seed.ts";
+import { scheduleNextSearchRun, TestScheduler } from "./test-scheduler.ts";
 
 /** The part of a search that one core does. */
 export interface SearchWorkerTask extends SeedEnvironment {
@@ -30,17 +30,17 @@ interface Once {
   readonly number: number;
 }
 
-export function endsSearch({ hasFailed, endlessLoop }: TriedSeed): boolean {
+export function endsSearch({ hasFailed, endlessLoop }: SeedRunResult): boolean {
   return hasFailed || endlessLoop !== null;
 }
 
 /** Tries one seed after the other. */
 export async function searchJob(
   worker: SearchWorkerTask,
-  link: Pick<ThreadChannel<TriedSeed>, "send" | "signal">,
+  link: Pick<ThreadChannel<SeedRunResult>, "send" | "signal">,
 ): Promise<void> {
   const { program, isRace, plan } = worker;
-  const trySeed = await seedTrier(worker, link.signal);
+  const trySeed = await createSeedRunner(worker, link.signal);
   const seeds = plan.kind === "share" ? seedsOfShare(worker, plan) : seedsNotTaken(worker, plan);
   for await (const next of seeds) {
     const tried = await trySeed(completeSeedOf(program, next, isRace));
@@ -55,10 +55,10 @@ function* seedsOfShare(
   { worker, workerCount, first, seeds, millis }: Share,
 ): Generator<RunnableSeed, void> {
   const end = performance.now() + millis;
-  const turns = Turns.ofWorker(tests, worker, workerCount);
+  const turns = TestScheduler.ofWorker(tests, worker, workerCount);
   for (let count = 0; count < seeds; count++) {
     const begin = performance.now();
-    const turn = searchTurn(turns);
+    const turn = scheduleNextSearchRun(turns);
     yield { ...turn, number: first + worker + count * workerCount };
     if (performance.now() >= end) return;
     turns.spend(turn.test, performance.now() - begin);

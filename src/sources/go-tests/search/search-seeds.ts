@@ -1,10 +1,10 @@
 import { randomInt } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { runInThread, makeTemporaryFolder } from "../../../platform/node/index.ts";
-import type { Search } from "../request/search.ts";
+import type { SeedSearchOptions } from "../request/search.ts";
 import { defaultWorkerCount } from "./worker-count.ts";
 import { endsSearch, searchJob, type SearchWorkerTask } from "./search-job.ts";
-import type { TriedSeed } from "./try-seed.ts";
+import type { SeedRunResult } from "./try-seed.ts";
 
 /** What all workers of a search have in common. */
 export type SearchEnvironment = Pick<
@@ -14,7 +14,7 @@ export type SearchEnvironment = Pick<
 
 export interface SearchListener {
   readonly signal: AbortSignal;
-  readonly onTried: (tried: TriedSeed) => void;
+  readonly onTried: (tried: SeedRunResult) => void;
 }
 
 /**
@@ -26,7 +26,7 @@ const stopTimeoutMillis = 3000;
 /** Tries seeds in several workers. It ends with the first seed that fails or stops virtual time, and reports it last. */
 export async function searchSeeds(
   environment: SearchEnvironment,
-  search: Search,
+  search: SeedSearchOptions,
   { signal, onTried }: SearchListener,
 ): Promise<void> {
   const { seeds, millis, first = randomSeedNumber(), atOnce = defaultWorkerCount() } = search;
@@ -54,7 +54,7 @@ export async function searchSeeds(
 /** Tries one seed with each test, with the tester's own faults. A failure does not stop the other tests. */
 export async function tryEachTest(
   environment: SearchEnvironment,
-  { thread, atOnce = defaultWorkerCount() }: Pick<Search, "atOnce" | "thread">,
+  { thread, atOnce = defaultWorkerCount() }: Pick<SeedSearchOptions, "atOnce" | "thread">,
   listener: SearchListener,
 ): Promise<void> {
   const plan = { kind: "once", number: randomSeedNumber() } as const;
@@ -70,13 +70,13 @@ export function randomSeedNumber(): number {
 async function runWorkers(
   environment: SearchEnvironment,
   plans: readonly SearchWorkerTask["plan"][],
-  thread: Search["thread"],
+  thread: SeedSearchOptions["thread"],
   listener: SearchListener,
 ): Promise<void> {
   const folder = await makeTemporaryFolder("search");
   const broken = new AbortController();
   const signal = AbortSignal.any([listener.signal, broken.signal]);
-  const onMessage = (tried: TriedSeed): void => {
+  const onMessage = (tried: SeedRunResult): void => {
     if (!signal.aborted) listener.onTried(tried);
   };
   const work = async (plan: SearchWorkerTask["plan"]): Promise<void> => {

@@ -2,11 +2,11 @@ import type { Millis } from "../../../raft/index.ts";
 import { joinCoverage, noCoverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import type { SearchCount } from "../request/search.ts";
-import type { TriedSeed } from "./try-seed.ts";
+import type { SeedRunResult } from "./try-seed.ts";
 import type { CompleteSeed } from "../request/seed.ts";
 
 /** How many seeds had a hint, and the first of them. */
-export interface Hinted {
+export interface HintedSeeds {
   readonly seeds: number;
   readonly first: CompleteSeed;
 }
@@ -15,17 +15,17 @@ export interface Hinted {
 export class SeedTally {
   readonly #order: readonly string[];
   /** The seed of each test that has failed, or else its last one. */
-  readonly #latest = new Map<string, TriedSeed>();
+  readonly #latest = new Map<string, SeedRunResult>();
   readonly #missing = new Set<string>();
   readonly #sums = { seeds: 0, judged: 0, unread: 0, withVariables: 0, harsh: 0, messages: 0 };
   #coverage = noCoverage;
-  #hinted: Hinted | undefined;
+  #hinted: HintedSeeds | undefined;
 
   constructor(tests: readonly string[]) {
     this.#order = tests;
   }
 
-  add(tried: TriedSeed): void {
+  add(tried: SeedRunResult): void {
     const { seed, isJudged, messages, missing } = tried;
     this.#sums.seeds++;
     this.#sums.judged += Number(isJudged);
@@ -50,12 +50,12 @@ export class SeedTally {
   }
 
   /** Undefined if no seed had a hint. */
-  get hinted(): Hinted | undefined {
+  get hinted(): HintedSeeds | undefined {
     return this.#hinted;
   }
 
   /** The failing seed of the first test that has one. */
-  get failure(): TriedSeed | undefined {
+  get failure(): SeedRunResult | undefined {
     return this.#tried.find(({ hasFailed }) => hasFailed);
   }
 
@@ -70,7 +70,7 @@ export class SeedTally {
     return { exitCode: 0, tests, messages, missing, coverage, findings: [], diagnoses: [] };
   }
 
-  get #tried(): readonly TriedSeed[] {
+  get #tried(): readonly SeedRunResult[] {
     return this.#order.flatMap((test) => this.#latest.get(test) ?? []);
   }
 }

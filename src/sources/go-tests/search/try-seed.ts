@@ -3,20 +3,20 @@ import { join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
 import type { Coverage } from "../../../rules/observed/index.ts";
 import { findCorrections, type Corrections } from "../../translation/index.ts";
-import { hasGivenUp, isReported, reportedCoverage } from "../diagnosis/seed-verdict.ts";
+import { hasTesterGivenUp, isReported, reportedCoverage } from "../diagnosis/seed-verdict.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { readStackSource, type StackSource } from "../faults/stack-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { readStudentCode } from "../lab/student-code.ts";
-import { complaintsIn, TesterOutput } from "../output/tester-output.ts";
+import { parseTesterComplaints, TesterOutput } from "../output/tester-output.ts";
 import { followFile } from "../recording/follow-file.ts";
-import { readerFor } from "../recording/service-reader.ts";
+import { createRecordingReader } from "../recording/service-reader.ts";
 import type { InsightSource } from "../records/insight-reader.ts";
 import type { CompleteSeed } from "../request/seed.ts";
-import { recordingName } from "../running/run-tests.ts";
+import { recordingFileName } from "../running/run-tests.ts";
 import { runSeed, type VirtualProgram } from "../running/virtual-program.ts";
-import { RecordingBudget, type Depth } from "./recording-budget.ts";
-import { lengthOf } from "./replay-notice.ts";
+import { RecordingBudget, type RecordingDepth } from "./recording-budget.ts";
+import { scheduleDurationMillis } from "./replay-notice.ts";
 
 /** What one core needs to try seeds. */
 export interface SeedEnvironment {
@@ -28,7 +28,7 @@ export interface SeedEnvironment {
 }
 
 /** A seed that has run to its end. */
-export interface TriedSeed {
+export interface SeedRunResult {
   readonly seed: CompleteSeed;
   /** Whether the tester has failed it, or a rule is broken. */
   readonly hasFailed: boolean;
@@ -72,7 +72,7 @@ const largestRead = 16 * 1024 * 1024;
  * Some seeds of a costly test are not recorded, and the tester alone checks them. If it fails such a seed, the seed
  * runs again and is read. The recorder does not change the run.
  */
-export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortSignal) {
+export async function createSeedRunner(seedEnvironment: SeedEnvironment, signal: AbortSignal) {
   const { lab, program } = seedEnvironment;
   const raft = await readStudentCode([lab.raftFolder], lab.folder);
   const known: Known = {
@@ -82,7 +82,7 @@ export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortS
     source: { raft, all: raft, tests: "", statements: program.statements },
   };
   const budget = new RecordingBudget(lab.folder !== lab.raftFolder);
-  const tryAt = async (seed: CompleteSeed, depth: Depth, onRefused?: () => void) => {
+  const tryAt = async (seed: CompleteSeed, depth: RecordingDepth, onRefused?: () => void) => {
     const folder = await mkdtemp(join(seedEnvironment.folder, "seed-"));
     const begin = performance.now();
     const ran = await runAt(depth, seed, { ...seedEnvironment, folder }, known, signal);
@@ -96,7 +96,7 @@ export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortS
     budget.spend(seed, { depth, messages: tried.messages, running, reading });
     return { tried, needsReading: depth === "nothing" && isSuspect(ran) };
   };
-  return async (seed: CompleteSeed, onRefused?: () => void): Promise<TriedSeed | undefined> => {
+  return async (seed: CompleteSeed, onRefused?: () => void): Promise<SeedRunResult | undefined> => {
     const first = await tryAt(seed, budget.depthOf(seed), onRefused);
     if (first?.needsReading !== true) return first?.tried;
     const again = await tryAt(seed, budget.readDepthOf(seed));
@@ -124,13 +124,13 @@ interface SeedRun {
 }
 
 async function runAt(
-  depth: Depth,
+  depth: RecordingDepth,
   seed: CompleteSeed,
   { lab, program, folder, environment }: SeedEnvironment,
   { code }: Known,
   signal: AbortSignal,
 ): Promise<SeedRun | undefined> {
-  const recording = depth === "nothing" ? null : join(folder, recordingName);
+  const recording = depth === "nothing" ? null : join(folder, recordingFileName);
   if (recording !== null) await writeFile(recording, "");
   const [output, faults] = [new TesterOutput(), new FaultFinder(code)];
   const { exitCode, schedule } = await runSeed(program, lab, seed, folder, {
@@ -157,13 +157,13 @@ async function runAt(
  */
 function isSuspect({ seed: { test, faults: kind }, exitCode, output, faults }: SeedRun): boolean {
   if (exitCode === 0) return false;
-  const isKnown = complaintsIn(output.verdictOf(test) ?? "").length > 0;
+  const isKnown = parseTesterComplaints(output.verdictOf(test) ?? "").length > 0;
   const hasReport = faults.end(test, { isLast: true }).length > 0;
-  return !hasGivenUp(test, kind, output) || !isKnown || hasReport;
+  return !hasTesterGivenUp(test, kind, output) || !isKnown || hasReport;
 }
 
 function isRefusedByTester(ran: Pick<SeedRun, "exitCode" | "output" | "seed">): boolean {
-  return ran.exitCode !== 0 && !hasGivenUp(ran.seed.test, ran.seed.faults, ran.output);
+  return ran.exitCode !== 0 && !hasTesterGivenUp(ran.seed.test, ran.seed.faults, ran.output);
 }
 
 async function checkSeedRun(
@@ -171,10 +171,10 @@ async function checkSeedRun(
   lab: GoLab,
   { corrections, source }: Known,
   signal: AbortSignal,
-): Promise<TriedSeed | undefined> {
+): Promise<SeedRunResult | undefined> {
   const seen = { isBroken: false, rule: "", hasHint: false, hasVariables: false, from: 0, to: 0 };
   let trafficHint: string | undefined;
-  const reader = readerFor(lab, undefined, {
+  const reader = createRecordingReader(lab, undefined, {
     faults,
     corrections,
     source,
@@ -219,7 +219,7 @@ async function checkSeedRun(
     isRead: recording !== null,
     isJudged: isWhole && messages > 0 && endlessLoop === null,
     hasVariables: seen.hasVariables,
-    millis: recording === null ? lengthOf(schedule) : seen.to - seen.from,
+    millis: recording === null ? scheduleDurationMillis(schedule) : seen.to - seen.from,
     messages,
     missing,
     coverage: reportedCoverage(coverage, seed.faults),

@@ -1,7 +1,7 @@
 import type { SearchCount, VirtualNotice } from "../request/search.ts";
 import { seedText, type CompleteSeed } from "../request/seed.ts";
-import type { Hinted } from "./tally.ts";
-import { complaintsIn } from "../output/tester-output.ts";
+import type { HintedSeeds } from "./tally.ts";
+import { parseTesterComplaints } from "../output/tester-output.ts";
 
 export function realTimeNotice(why: string): VirtualNotice {
   return { about: "realTime", text: `${why} So the tests run in real time.` };
@@ -16,7 +16,7 @@ export function memoryNotice(tests: readonly string[]): VirtualNotice {
 }
 
 /** Says that `loop` has stopped virtual time in these tests, and whether they now run in real time. */
-export function neverWaitsNotice(
+export function busyLoopNotice(
   loop: string,
   tests: readonly string[],
   isRun: boolean,
@@ -57,8 +57,8 @@ export const brokenRuleNotice: VirtualNotice = {
 };
 
 /** Undefined unless the tester's `complaint` is about the number of messages or bytes. */
-export function countedNotice(complaint: string): VirtualNotice | undefined {
-  const kinds = complaintsIn(complaint).map(({ kind }) => kind);
+export function messageCountNotice(complaint: string): VirtualNotice | undefined {
+  const kinds = parseTesterComplaints(complaint).map(({ kind }) => kind);
   if (!kinds.includes("tooManyMessages") && !kinds.includes("tooManyBytes")) return undefined;
   return {
     about: "counted",
@@ -74,7 +74,7 @@ export function seedPassedNotice(hadFailed: boolean): VirtualNotice {
 }
 
 /** The failure of a search that did not come again. */
-export const lostFailureNotice: VirtualNotice = {
+export const unreproducedFailureNotice: VirtualNotice = {
   about: "otherRun",
   text: "This seed failed during the search, but passed when it was recorded. So the test depends on something besides its seed, such as a file, or it was ended from outside.",
 };
@@ -83,7 +83,7 @@ export const lostFailureNotice: VirtualNotice = {
 export function nothingFoundNotice(
   count: SearchCount,
   tests: readonly string[],
-  hinted?: Hinted,
+  hinted?: HintedSeeds,
 ): VirtualNotice {
   const left = tests.filter((test) => !count.tests.includes(test));
   const names = left.length > 3 ? `${left.length} of the ${tests.length} tests` : left.join(", ");
@@ -95,7 +95,7 @@ export function nothingFoundNotice(
   return { about: "nothingFound", text: sentences.join(" ") };
 }
 
-function hintedText({ seeds, first }: Hinted): string {
+function hintedText({ seeds, first }: HintedSeeds): string {
   return `${seedsText(seeds)} had a hint, which is not a failure by itself: run seed ${seedText(first)} to read it.`;
 }
 

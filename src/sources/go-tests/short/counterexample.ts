@@ -7,7 +7,7 @@ import {
   type Violation,
 } from "../../../rules/index.ts";
 import { isOnlySymptom } from "../../../rules/observed/index.ts";
-import { joinedSteps } from "./joined-steps.ts";
+import { summarizeSteps } from "./summarize-steps.ts";
 import { linesBeforeEnd, type RoundTrace, type RoundTraceLine } from "./round-trace.ts";
 
 /** Adds what the recording shows to the steps of a short test: the wrong act at its time, and the logs. */
@@ -58,10 +58,10 @@ function withMistake(violation: Violation, trace: RoundTrace, cause: Cause): Vio
   const earlier = isEnd
     ? lines
     : lines.slice(0, lines.findLastIndex((line) => isBefore(line, cause)) + 1);
-  const before = joinedSteps(earlier);
+  const before = summarizeSteps(earlier);
   const after = isEnd
     ? []
-    : [...joinedSteps(lines.slice(earlier.length)), ...violation.steps.slice(-1)];
+    : [...summarizeSteps(lines.slice(earlier.length)), ...violation.steps.slice(-1)];
   return {
     ...violation,
     steps: [...before, sentenceOf(fact), ...after],

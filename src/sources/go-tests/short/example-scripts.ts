@@ -1,5 +1,5 @@
 import { invariant } from "../../../raft/index.ts";
-import { scriptIn, scriptText, type FaultScript } from "../request/script.ts";
+import { parseFaultScript, scriptText, type FaultScript } from "../request/script.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
 
 export function exampleScriptsIn(scope: ScriptScope): readonly FaultScript[] {
@@ -72,7 +72,7 @@ const examples: readonly FaultScript[] = [
   // The lost calls of a leader fail only after it was deposed.
   "N3 W2000 w P1 S1 w S1 c H p900 S1 a",
 ].map((text) => {
-  const script = scriptIn(text.replaceAll(" ", ""));
+  const script = parseFaultScript(text.replaceAll(" ", ""));
   invariant(script !== undefined, "a plot is a script");
   return script;
 });

@@ -10,19 +10,19 @@ import {
 } from "../request/script.ts";
 
 /**
- * The script of a seed. Two of three seeds vary an example script. The third is a free row of reigns: a node wins, gets
+ * The script of a seed. Two of three seeds vary an example script. The third is a random series of leaderships: a node wins, gets
  * commands, meets faults, and is deposed.
  */
 export function generateScript(number: number, scope: ScriptScope): FaultScript {
   const fitting = exampleScriptsIn(scope);
   const example =
     number % 3 === 0 ? undefined : fitting[Math.floor((2 * number) / 3) % fitting.length];
-  const playwright = new Playwright(number, scope, example?.[0]?.value);
-  return example === undefined ? playwright.whole() : playwright.varied(example);
+  const generator = new ScriptGenerator(number, scope, example?.[0]?.value);
+  return example === undefined ? generator.whole() : generator.varied(example);
 }
 
 /** A script that is the same as `played` up to this moment, and has its next faults right then. */
-export function aimedScript(
+export function generateTargetedScript(
   { script, trace }: PlayedRound,
   moment: Millis,
   number: number,
@@ -35,13 +35,13 @@ export function aimedScript(
     Math.max(1, script[begun - 1]?.kind === "submit" ? begun : begun - 1),
   );
   const healed = begun > script.length ? [step("heal"), step("release")] : [];
-  const ending = new Playwright(number, scope, script[0]?.value).ending();
+  const ending = new ScriptGenerator(number, scope, script[0]?.value).ending();
   return [...kept, ...healed, step("untilTime", Math.ceil(moment)), ...ending];
 }
 
 const [subject, leader] = [0, 1];
 
-class Playwright {
+class ScriptGenerator {
   #generator: number;
   readonly #scope: ScriptScope;
   readonly #nodes: number;

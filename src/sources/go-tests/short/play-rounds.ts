@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { runProcess } from "../lab/run-process.ts";
-import { framesIn, parseGoroutineHeader } from "../output/goroutines.ts";
-import { standstillIn } from "../output/standstill.ts";
+import { parseGoroutineHeader, parseStackFrames } from "../output/goroutines.ts";
+import { parseStandstillReport } from "../output/standstill.ts";
 import { shortTestName } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
 import { panicMismatch } from "./panic-mismatch.ts";
@@ -44,7 +44,7 @@ const keptOutput = 64 * 1024;
 const unexplainedExit = "its program has ended outside your code";
 
 /** Each call plays in one process, without a recording. A round whose process dies without a reason runs again. */
-export function roundPlayer(
+export function createRoundPlayer(
   { lab, program, environment, folder }: PlayerEnvironment,
   signal: AbortSignal,
 ): RoundPlayer {
@@ -95,12 +95,12 @@ function verdictOn(trace: RoundTrace, output: string, exitCode: number | null, f
   if (end === "passed" || end === "stalled") return { violation: "", mismatch: "" };
   if (end !== "open") return { violation: end, mismatch: "" };
   const printed = output.split("\n");
-  if (standstillIn(printed) !== undefined)
+  if (parseStandstillReport(printed) !== undefined)
     return { violation: "", mismatch: "a loop that never waits stops virtual time" };
   const mismatch = panicMismatch(trace, output);
   if (mismatch !== "") return { violation: "", mismatch };
   const stack = printed.findIndex((line) => parseGoroutineHeader(line) !== undefined);
-  const own = framesIn(printed.slice(stack + 1)).find(
+  const own = parseStackFrames(printed.slice(stack + 1)).find(
     ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),
   );
   if (own !== undefined)

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
 import type { Violation, ViolationKind } from "../../../rules/index.ts";
 import { violationKinds } from "../../../trace/index.ts";
-import { actVerbs, joinedSteps, type RoutineAct } from "./joined-steps.ts";
+import { routineEventVerbs, summarizeSteps, type RoutineEvent } from "./summarize-steps.ts";
 
 /** The name of the file into which `virtual/go/short` writes what happens. */
 export const roundTraceFileName = "story";
@@ -27,7 +27,7 @@ export interface RoundTraceLine {
   readonly steps: number;
   /** Empty for an act, and for a line that only marks a moment. */
   readonly text: string;
-  readonly act?: RoutineAct;
+  readonly act?: RoutineEvent;
 }
 
 const ends = [
@@ -43,9 +43,9 @@ export async function readRoundTraces(folder: string): Promise<readonly RoundTra
   return text.split(/^(?=round\t)/m).map(traceOf);
 }
 
-/** Undefined if the round shows no violation. `exitOutput` are those of a program that has ended by itself. */
+/** Undefined if the round shows no violation. `exitOutput` is the last output of a program that has ended by itself. */
 export function findViolation(trace: RoundTrace, exitOutput: string): Violation | undefined {
-  const steps = sentencesOf(trace);
+  const steps = formatRoundSteps(trace);
   if (trace.end === "open")
     return {
       kind: "panic",
@@ -59,17 +59,17 @@ export function findViolation(trace: RoundTrace, exitOutput: string): Violation 
 }
 
 /** The steps of a round. How it has ended is a step of its own. */
-export function sentencesOf(trace: RoundTrace): readonly string[] {
+export function formatRoundSteps(trace: RoundTrace): readonly string[] {
   const before = linesBeforeEnd(trace);
-  return [...joinedSteps(before), ...joinedSteps(trace.lines.slice(before.length))];
+  return [...summarizeSteps(before), ...summarizeSteps(trace.lines.slice(before.length))];
 }
 
 export function linesBeforeEnd({ end, lines }: RoundTrace): readonly RoundTraceLine[] {
   return end === "open" ? lines : lines.slice(0, -1);
 }
 
-function actIn([name, node, number, command = ""]: readonly string[]): RoutineAct | undefined {
-  const verb = actVerbs.find((each) => each === name);
+function actIn([name, node, number, command = ""]: readonly string[]): RoutineEvent | undefined {
+  const verb = routineEventVerbs.find((each) => each === name);
   return verb && { verb, node: Number(node), number: Number(number), command };
 }
 

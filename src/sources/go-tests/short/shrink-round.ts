@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { PlayedRound, Round, RoundPlayer } from "./play-rounds.ts";
 import { scriptStep, scriptText, type FaultScript, type ScriptStep } from "../request/script.ts";
-import { sentencesOf } from "./round-trace.ts";
+import { formatRoundSteps } from "./round-trace.ts";
 
 /** Without a step, another node may win an election. So each smaller script gets this many seeds. */
 const seedsOfScript = 10;
@@ -16,7 +16,7 @@ const seedsOfFrequent = 4;
  * A long script may show by luck what one of the `examples` shows in a few steps. A script that fails often is never
  * given up for one that needs luck: after an edit, each seed gives another run.
  */
-export async function shrunkRound(
+export async function shrinkRound(
   found: PlayedRound,
   play: RoundPlayer,
   millis: Millis,
@@ -97,7 +97,7 @@ function sizeOf({ script, trace }: PlayedRound): number {
   const acts = trace.lines.filter(({ act }) => act !== undefined).length;
   return (
     100 * trace.faults +
-    20 * sentencesOf(trace).length +
+    20 * formatRoundSteps(trace).length +
     5 * acts +
     5 * script.length +
     trace.requests

@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { goFileText } from "../lab/go-package.ts";
-import { closing, codeOnly } from "../lab/go-source.ts";
+import { blankCommentsAndStrings, findClosingBracket } from "../lab/go-source.ts";
 
 /** How the student's own tester uses a Raft. A service that asks for more would see a violation in a correct one. */
 export interface TesterContract {
@@ -16,17 +16,17 @@ export interface TesterContract {
   readonly isStrict: boolean;
 }
 
-export async function testerContractOf(folder: string): Promise<TesterContract> {
+export async function readTesterContract(folder: string): Promise<TesterContract> {
   const names = (await readdir(folder)).filter((name) => name.endsWith(".go"));
   const texts = await Promise.all(names.map((name) => goFileText(join(folder, name))));
   // In each edition, the file that makes the nodes also reads their applyCh.
-  return testerContractIn(
-    texts.filter((text) => /= ?(?:raft\.)?Make\(/.test(codeOnly(text))).join("\n"),
+  return parseTesterContract(
+    texts.filter((text) => /= ?(?:raft\.)?Make\(/.test(blankCommentsAndStrings(text))).join("\n"),
   );
 }
 
-export function testerContractIn(tester: string): TesterContract {
-  const code = codeOnly(tester);
+export function parseTesterContract(tester: string): TesterContract {
+  const code = blankCommentsAndStrings(tester);
   const capacity = /\bmake\(chan [\w.]{0,40}ApplyMsg, ?(\w{1,40})/.exec(code)?.[1] ?? "0";
   const call = code.indexOf(".Snapshot(");
   // The function that takes the snapshots, up to that call.
@@ -34,7 +34,8 @@ export function testerContractIn(tester: string): TesterContract {
   const readsApplyCh = (from: number) =>
     ["range ", "<-"].some((each) => code.slice(from, call).includes(each));
   const literal = code.lastIndexOf("go func(", call);
-  const isInLiteral = literal >= start && closing(code, code.indexOf("{", literal)) > call;
+  const isInLiteral =
+    literal >= start && findClosingBracket(code, code.indexOf("{", literal)) > call;
   const snapshotsAside =
     /\bgo [\w.[\]]{1,60}\.Snapshot\(/.test(code) ||
     (call !== -1 && isInLiteral && !readsApplyCh(literal));

@@ -1,8 +1,13 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { closing, codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
+import {
+  blankCommentsAndStrings,
+  findClosingBracket,
+  goFunctionsIn,
+  Insertions,
+} from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { goFile } from "./go-file.ts";
+import { readBundledGoFile } from "./go-file.ts";
 
 type Replaced = Readonly<Record<string, string>>;
 
@@ -10,7 +15,7 @@ type Replaced = Readonly<Record<string, string>>;
  * Makes the seeds of a lab on top of Raft cheap; `network/pace.go` says how. Returns entries to be laid over
  * `replaced`, the `Replace` of the overlay so far. The copies are written into `folder`.
  */
-export async function clientPaceFor(
+export async function clientPaceOverlayFor(
   lab: Pick<GoLab, "folder" | "module" | "raftFolder" | "root">,
   replaced: Replaced,
   folder: string,
@@ -19,7 +24,7 @@ export async function clientPaceFor(
   const textOf = (path: string) => readFile(replaced[path] ?? path, "utf8");
   const network = join(lab.root, "labrpc", "labrpc.go");
   const texts = new Map([
-    [join(lab.root, "labrpc", "raftlab_pace.go"), await goFile("network/pace.go")],
+    [join(lab.root, "labrpc", "raftlab_pace.go"), await readBundledGoFile("network/pace.go")],
     [network, (await textOf(network)).replace(recordedCall, "$& raftlabSlowsRetries($1);")],
   ]);
   for (const path of await testerFilesOf(lab)) {
@@ -58,7 +63,7 @@ const demandsEnough = /\bif [\w.()]{1,80} <=? [^{\n]{1,80}\{[^{}]{0,400}Fatal/;
  * Every line keeps its line number. Undefined if the file has neither.
  */
 export function withClientPace(text: string, module: string): string | undefined {
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   for (const { body, end } of goFunctionsIn(code)) {
     const inside = code.slice(body, end);
@@ -66,11 +71,11 @@ export function withClientPace(text: string, module: string): string | undefined
     for (const found of inside.matchAll(/\btime\.Sleep\(/g)) {
       const open = body + found.index + found[0].length - 1;
       insertions.add(open + 1, "raftlabPace.RaftLabSleeps(");
-      insertions.add(closing(code, open), ")");
+      insertions.add(findClosingBracket(code, open), ")");
     }
     for (const found of inside.matchAll(openLoop)) {
       const open = body + found.index + found[0].length - 1;
-      const isOfClient = operation.test(code.slice(open, closing(code, open)));
+      const isOfClient = operation.test(code.slice(open, findClosingBracket(code, open)));
       if (isOfClient) insertions.add(open + 1, " raftlabPace.RaftLabRound();");
     }
   }

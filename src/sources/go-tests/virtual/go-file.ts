@@ -6,6 +6,6 @@ import { join } from "node:path";
  *
  * A bundle has no such folder. There, `build.ts` replaces this module by one that holds the texts.
  */
-export function goFile(name: string): Promise<string> {
+export function readBundledGoFile(name: string): Promise<string> {
   return readFile(join(import.meta.dirname, "go", name), "utf8");
 }

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
+import { blankCommentsAndStrings, goFunctionsIn, Insertions } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { goFile } from "./go-file.ts";
+import { readBundledGoFile } from "./go-file.ts";
 
 export interface HarshNetwork {
   /** Entries for `Replace`, to be laid over those of the recorder. */
@@ -28,7 +28,7 @@ export async function harshNetworkFor(
   if (text === undefined) return { replaced: {}, missing: [noFaults] };
   const [copy, faults] = [join(folder, "harsh-labrpc.go"), join(folder, "harsh.go")];
   await writeFile(copy, text);
-  await writeFile(faults, await goFile("network/harsh.go"));
+  await writeFile(faults, await readBundledGoFile("network/harsh.go"));
   const replaced = { [network]: copy, [join(lab.root, "labrpc", "raftlab_harsh.go")]: faults };
   return { replaced, missing: [] };
 }
@@ -41,7 +41,7 @@ const fields = [/\.mu\.Lock\(\)/, /\.enabled\[/, /\.connections\[/, /\.servers\[
  * was held, so the recording shows what the nodes saw. Every line keeps its line number.
  */
 export function withHarshFaults(text: string): string | undefined {
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   const call = goFunctionsIn(code).find(
     ({ type, name }) => type === "ClientEnd" && name === "Call",
   );

@@ -1,8 +1,8 @@
-export { goFile } from "./go-file.ts";
-export { keepingFolder } from "./patch-cache.ts";
+export { readBundledGoFile } from "./go-file.ts";
+export { patchCacheFolder } from "./patch-cache.ts";
 export { virtualGoFor } from "./virtual-go.ts";
-export { stillWorking, virtualEditionFor } from "./virtual-edition.ts";
+export { realTimeFallbackText, virtualEditionFor } from "./virtual-edition.ts";
 export { memoryTestsAmong } from "./memory-tests.ts";
-export { insightFor } from "./insight-patch.ts";
+export { insightOverlayFor } from "./insight-patch.ts";
 export { harshNetworkFor } from "./harsh-network.ts";
-export { clientPaceFor } from "./client-pace.ts";
+export { clientPaceOverlayFor } from "./client-pace.ts";

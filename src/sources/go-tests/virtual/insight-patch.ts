@@ -1,17 +1,23 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { goFileText } from "../lab/go-package.ts";
-import { closing, codeOnly, goFunctionsIn, Insertions, type GoFunction } from "../lab/go-source.ts";
+import {
+  blankCommentsAndStrings,
+  findClosingBracket,
+  goFunctionsIn,
+  Insertions,
+  type GoFunction,
+} from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { isPersister } from "../instrument/service-calls.ts";
-import { goFile } from "./go-file.ts";
+import { readBundledGoFile } from "./go-file.ts";
 
 /**
  * Adds the code that records prints, variables and lines. It sleeps until `RAFTLAB_INSIGHT=1` wakes it, so one
  * program serves the search and the replay. `replaced` is the recorder's overlay. Returns the entries that
  * must be laid over it, with copies in `folder`; none if the lab is not recorded.
  */
-export async function insightFor(
+export async function insightOverlayFor(
   lab: Pick<GoLab, "root" | "raftFolder" | "module">,
   replaced: Readonly<Record<string, string>>,
   folder: string,
@@ -21,7 +27,7 @@ export async function insightFor(
   if (recorder === undefined) return {};
   const texts = new Map([[join(network, "labrpc.go"), withPositions(await goFileText(recorder))]]);
   for (const name of insightFiles) {
-    texts.set(join(network, `raftlab-${name}.go`), await goFile(`insight/${name}.go`));
+    texts.set(join(network, `raftlab-${name}.go`), await readBundledGoFile(`insight/${name}.go`));
   }
   for (const name of await readdir(lab.raftFolder)) {
     if (!name.endsWith(".go") || name.endsWith("_test.go")) continue;
@@ -53,7 +59,7 @@ const insightFiles = [
 
 /** Takes labrpc.go with the recorder in it, and adds the calls of `positions.go`, `lives.go` and `services.go`. */
 function withPositions(text: string): string {
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   for (const { self, type, name, parameters, body } of goFunctionsIn(code)) {
     const last = parameters.at(-1)?.name;
@@ -72,7 +78,7 @@ function withPositions(text: string): string {
   }
   for (const { index } of code.matchAll(/\bmake\(chan replyMsg\b/g)) {
     insertions.add(index, "raftlabMadeInStep(");
-    insertions.add(closing(code, index + "make".length) + 1, ")");
+    insertions.add(findClosingBracket(code, index + "make".length) + 1, ")");
   }
   return insertions.toString();
 }
@@ -83,7 +89,7 @@ function withPositions(text: string): string {
  * Undefined if the file needs no call.
  */
 export function patchForInsight(text: string, module: string): string | undefined {
-  const code = codeOnly(text);
+  const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   for (const each of goFunctionsIn(code)) {
     const { self, type, hasPointer, name, body } = each;
@@ -104,7 +110,7 @@ const alias = "raftlabInsight";
 function addToMake({ parameters, body }: GoFunction, insertions: Insertions, code: string): void {
   const persister = parameters[2];
   if (persister === undefined || persister.name === "_" || !isPersister(persister.type)) return;
-  const begin = closing(code, code.indexOf("(", code.lastIndexOf("\nfunc", body))) + 1;
+  const begin = findClosingBracket(code, code.indexOf("(", code.lastIndexOf("\nfunc", body))) + 1;
   const result = code.slice(begin, body).trim();
   const named = /^\(([a-zA-Z]\w*) [\w.*]+\)$/.exec(result)?.[1];
   if (named === undefined) {

@@ -1,5 +1,5 @@
 import { readPackage } from "../lab/go-package.ts";
-import { codeOnly, goFunctionsIn } from "../lab/go-source.ts";
+import { blankCommentsAndStrings, goFunctionsIn } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 
 /**
@@ -12,7 +12,7 @@ export async function memoryTestsAmong(
 ): Promise<readonly string[]> {
   if (lab.shape === "oneProcess") return [];
   const own = await readPackage(lab.folder);
-  const code = codeOnly(`${own.text}\n${own.tests}`);
+  const code = blankCommentsAndStrings(`${own.text}\n${own.tests}`);
   const functions = goFunctionsIn(code);
   const measuring = new Set(["MemSize"]);
   for (const called of measuring) {

@@ -8,7 +8,7 @@ import {
   type ParsedFunction,
 } from "../lab/go-declarations.ts";
 import { parseFolders } from "../lab/go-package.ts";
-import { childAs, codeOf, goTokensIn, type GoFiles } from "../lab/go-syntax.ts";
+import { childByField, codeOf, goTokensIn, type GoFiles } from "../lab/go-syntax.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { serverFoldersOf } from "../lab/server-programs.ts";
 import { isPersister } from "../instrument/service-calls.ts";
@@ -96,7 +96,7 @@ function runningLater<Each extends ParsedFunction>(functions: readonly Each[]): 
     ),
   );
   for (const { node } of reached) {
-    const words = new Set(goTokensIn(childAs(node, "body")).map(({ text }) => text));
+    const words = new Set(goTokensIn(childByField(node, "body")).map(({ text }) => text));
     // Nothing can call the function `init`, so that word means a method.
     words.delete("init");
     for (const each of functions) if (words.has(each.name)) reached.add(each);
@@ -112,7 +112,7 @@ function changingMethodsIn(functions: readonly ParsedFunction[]): ReadonlySet<st
   const known = { packages: new Set<string>(), generators: new Set<string>(), methods };
   const own = functions.filter(({ hasPointer, self, node }) => {
     if (!hasPointer) return false;
-    return variableChangesIn(childAs(node, "body"), known).some(({ text }) => text === self);
+    return variableChangesIn(childByField(node, "body"), known).some(({ text }) => text === self);
   });
   return new Set([...methods, ...own.map(({ name }) => name)]);
 }

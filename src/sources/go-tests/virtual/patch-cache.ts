@@ -6,7 +6,10 @@ import { isAbsolute, join } from "node:path";
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The folder that keeps the patch of one Go, and the note that it has proved itself. It may be deleted. */
-export async function keepingFolder(identity: string, environment: Environment): Promise<string> {
+export async function patchCacheFolder(
+  identity: string,
+  environment: Environment,
+): Promise<string> {
   const folder = join(cacheOfUser(environment), "raft-lab", "virtual-time", identity);
   await mkdir(folder, { recursive: true });
   return folder;
@@ -42,7 +45,7 @@ export async function savePatch(
 }
 
 /** Gives Go's folder a second path, inside `folder`. */
-export async function linkTo(goRoot: string, folder: string, name: string): Promise<string> {
+export async function linkGoRoot(goRoot: string, folder: string, name: string): Promise<string> {
   const link = join(folder, name);
   // On Windows, a junction needs no special rights.
   await symlink(goRoot, link, "junction").catch(async (error: unknown) => {

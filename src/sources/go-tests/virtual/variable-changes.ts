@@ -1,9 +1,9 @@
 import { namesDeclaredBy } from "../lab/go-declarations.ts";
 import {
-  childAs,
+  ancestorNodes,
+  childByField,
   codeOf,
   namedChildren,
-  nodesAround,
   nodesWithin,
   type GoNode,
 } from "../lab/go-syntax.ts";
@@ -42,14 +42,14 @@ function changedBy(node: GoNode, known: KnownNames): readonly (GoNode | undefine
   if (["inc_statement", "dec_statement", "send_statement"].includes(node.type)) return [first];
   if (node.type === "unary_expression") {
     // Whoever gets the address may write to it, but `atomic.LoadInt32(&level)` does not.
-    const isLoaded = codeOf(childAs(node.parent?.parent, "function")).includes(".Load");
+    const isLoaded = codeOf(childByField(node.parent?.parent, "function")).includes(".Load");
     return first?.type === "<-" || (first?.type === "&" && !isLoaded) ? [second] : [];
   }
   if (node.type !== "call_expression") return [];
   if (["delete", "clear", "copy", "close"].includes(first?.text ?? "")) {
     return namedChildren(second).slice(0, 1);
   }
-  const [receiver, method] = [childAs(first, "operand"), childAs(first, "field")];
+  const [receiver, method] = [childByField(first, "operand"), childByField(first, "field")];
   const isGenerator = known.generators.has(variableOf(receiver, known)?.text ?? "");
   return isGenerator || known.methods.has(method?.text ?? "") ? [receiver] : [];
 }
@@ -58,10 +58,10 @@ function changedBy(node: GoNode, known: KnownNames): readonly (GoNode | undefine
 function variableOf(operand: GoNode | undefined, known: KnownNames): GoNode | undefined {
   if (operand === undefined || operand.type === "identifier") return operand;
   const isBracketed = operand.type === "parenthesized_expression";
-  const inner = isBracketed ? namedChildren(operand)[0] : childAs(operand, "operand");
+  const inner = isBracketed ? namedChildren(operand)[0] : childByField(operand, "operand");
   const isOfPackage =
     operand.type === "selector_expression" && known.packages.has(inner?.text ?? "");
-  return isOfPackage ? childAs(operand, "field") : variableOf(inner, known);
+  return isOfPackage ? childByField(operand, "field") : variableOf(inner, known);
 }
 
 const scopes = /^block$|^(?:if|for)_|switch_|_case$|^func|^method_/;
@@ -71,6 +71,6 @@ function localsOf(node: GoNode) {
   const isShort = node.children[1]?.type === ":=";
   if (!isShort && !/^var_spec$|parameter_declaration$/.test(node.type)) return [];
   const names = isShort ? namedChildren(node.children[0]) : namesDeclaredBy(node);
-  const scope = nodesAround(node).find(({ type }) => scopes.test(type)) ?? node;
+  const scope = ancestorNodes(node).find(({ type }) => scopes.test(type)) ?? node;
   return names.map(({ text }) => ({ name: text, from: node.end, to: scope.end }));
 }

@@ -1,8 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isPlainInRealTime, type GoLab } from "../lab/lab.ts";
+import { isUnrecordedInRealTime, type GoLab } from "../lab/lab.ts";
 import type { VirtualNotice } from "../request/search.ts";
-import { inOneProcess } from "./one-process.ts";
+import { patchForSingleProcess } from "./single-process-patch.ts";
 import { sharedVariablesNotice } from "./package-variables.ts";
 
 /** What a lab needs for virtual time besides the patched Go, or why it cannot have virtual time. */
@@ -26,7 +26,7 @@ export type VirtualEdition =
 /**
  * One scheduler must see all nodes. Until 2025 they run in the test's process anyway. The servers of 2026
  * are brought into it, so no program of the servers is built. The copies for that are written into `folder`.
- * `overlay` is the recorder's `Replace`, and `hasOtherTypes` is as in `inOneProcess`.
+ * `overlay` is the recorder's `Replace`, and `hasOtherTypes` is as in `patchForSingleProcess`.
  */
 export async function virtualEditionFor(
   lab: GoLab,
@@ -35,9 +35,12 @@ export async function virtualEditionFor(
   hasOtherTypes = false,
 ): Promise<VirtualEdition> {
   if (lab.shape === "oneProcess") return { kind: "ready", replaced: {}, notices: [] };
-  const found = await inOneProcess(lab, overlay, hasOtherTypes);
+  const found = await patchForSingleProcess(lab, overlay, hasOtherTypes);
   if (found.kind === "unknown") {
-    return { kind: "unavailable", why: `${unknownTester(found.difference)} ${stillWorking(lab)}` };
+    return {
+      kind: "unavailable",
+      why: `${unknownTester(found.difference)} ${realTimeFallbackText(lab)}`,
+    };
   }
   const replaced: Record<string, string> = {};
   for (const [at, [path, text]] of [...found.files].entries()) {
@@ -56,8 +59,8 @@ export async function virtualEditionFor(
 }
 
 /** Says what a lab keeps without virtual time. */
-export function stillWorking(lab: GoLab): string {
-  const works = isPlainInRealTime(lab) ? "The plain tests" : "Recording and the diagnosis";
+export function realTimeFallbackText(lab: GoLab): string {
+  const works = isUnrecordedInRealTime(lab) ? "The plain tests" : "Recording and the diagnosis";
   return `${works} still work, but virtual time, seeds and the debugger do not.`;
 }
 

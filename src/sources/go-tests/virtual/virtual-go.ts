@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { keepingFolder, linkTo, savePatch } from "./patch-cache.ts";
-import { markedText, MissingAnchor, patchLibrary } from "./library-patch.ts";
-import { outputOf } from "./output-of.ts";
-import { flawOfPatch, type VirtualGoProgress } from "./proof.ts";
+import { linkGoRoot, patchCacheFolder, savePatch } from "./patch-cache.ts";
+import { MissingAnchor, patchIdentityText, patchLibrary } from "./library-patch.ts";
+import { captureOutput } from "./capture-output.ts";
+import { selfTestPatch, type VirtualGoProgress } from "./patch-self-test.ts";
 
 export interface VirtualGoConfig {
   /** The path of the program `go`. */
@@ -74,11 +74,11 @@ async function make(config: VirtualGoConfig): Promise<VirtualGo> {
     const flaw = `Raft Lab does not know this version of Go's ${fast.message}`;
     return minor === newestMinor ? unavailable(withGo, flaw) : unfit(withGo, flaw);
   }
-  const identity = `go${version}-${system}-${digestOf(markedText(fast))}`;
-  const folder = await keepingFolder(identity, { ...process.env, ...own });
+  const identity = `go${version}-${system}-${digestOf(patchIdentityText(fast))}`;
+  const folder = await patchCacheFolder(identity, { ...process.env, ...own });
   // A Go that another Go has downloaded lies among the modules, and refuses to replace files there.
   const isDownloaded = moduleCache !== "" && root.startsWith(join(moduleCache, sep));
-  const GOROOT = isDownloaded ? await linkTo(root, folder, `go-${digestOf(root)}`) : root;
+  const GOROOT = isDownloaded ? await linkGoRoot(root, folder, `go-${digestOf(root)}`) : root;
   const environment = { RAFTLAB_MODULE: lab.module, ...(isDownloaded && { GOROOT }) };
   const note = join(folder, isRace ? "proved-with-race" : "proved");
   // If only the shortcut does not fit this Go, the same runs are made more slowly.
@@ -96,7 +96,7 @@ async function make(config: VirtualGoConfig): Promise<VirtualGo> {
     signal?.throwIfAborted();
     const replaced = await savePatch(await variant.patch(), folder, GOROOT);
     const proof = { go, isRace, replaced, signal, onProgress };
-    const flaw = await flawOfPatch({ ...proof, environment: { ...own, ...environment } });
+    const flaw = await selfTestPatch({ ...proof, environment: { ...own, ...environment } });
     if (flaw === undefined) {
       await writeFile(variant.note, "");
       return { kind: "ready", replaced, identity, environment };
@@ -122,13 +122,16 @@ async function factsOf(
   signal: AbortSignal | undefined,
 ) {
   const names = ["GOVERSION", "GOOS", "GOARCH", "GOROOT", "GOMODCACHE"];
-  const { isOk, output } = await outputOf(go, ["env", ...names], tmpdir(), { environment, signal });
+  const { isOk, output } = await captureOutput(go, ["env", ...names], tmpdir(), {
+    environment,
+    signal,
+  });
   // Warnings come before the values.
   const values = output.split(/\r?\n/).slice(-names.length - 1);
-  const [fullVersion = "", os, processor, root = "", moduleCache = ""] = values;
+  const [fullVersion = "", os, architecture, root = "", moduleCache = ""] = values;
   const version = /go(\d{1,3}\.[\w.]{1,20})/.exec(fullVersion)?.[1];
   if (!isOk || version === undefined) throw new Error(`${go} does not report its version`);
-  return { version, system: `${os}-${processor}`, root, moduleCache };
+  return { version, system: `${os}-${architecture}`, root, moduleCache };
 }
 
 function digestOf(text: string): string {

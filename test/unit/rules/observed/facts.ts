@@ -8,7 +8,7 @@ import {
   type Request,
 } from "../../../../src/rules/observed/index.ts";
 import type { NodeLogLookup } from "../../../../src/rules/observed/model/observed-cluster.ts";
-import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
+import { parseTesterComplaints } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 const noLeader = "config.go:127: expected one leader, got none";
 
@@ -30,7 +30,7 @@ export function findingsIn(
       name: "TestReElection3A",
       hasFailed: true,
       text: complaint,
-      complaints: complaintsIn(complaint),
+      complaints: parseTesterComplaints(complaint),
     },
   ];
   for (const [seq, fact] of all.entries()) {

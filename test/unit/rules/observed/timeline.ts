@@ -9,7 +9,7 @@ import {
   type Reply,
   type Request,
 } from "../../../../src/rules/observed/index.ts";
-import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
+import { parseTesterComplaints } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 /** Facts with their times, in any order. */
 export type Timeline = readonly ClusterFact[];
@@ -34,7 +34,7 @@ export function foundBy(
     (node) => logs.get(node),
   );
   const [name, text] = ["TestStory3B", complaint ?? ""];
-  const verdict = { hasFailed: complaint !== null, text, complaints: complaintsIn(text) };
+  const verdict = { hasFailed: complaint !== null, text, complaints: parseTesterComplaints(text) };
   const facts: Timeline = [
     { kind: "testBegan", time: 0, name },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", time: 0, node, members: 3 }) as const),

@@ -11,7 +11,7 @@ import {
 } from "vscode";
 import { argumentFields } from "../../../../commands/index.ts";
 import { isLabPassing, testsWithoutResult } from "../../../../rules/lab-check/index.ts";
-import { checkMinutes } from "../../../../sources/go-tests/index.ts";
+import { defaultCheckMinutes } from "../../../../sources/go-tests/index.ts";
 import type { LabResultRequest } from "../../../../views/lab-result/index.ts";
 import type { LabChecked } from "../../ui/api.ts";
 import type { CommandId } from "../../ui/manifest.ts";
@@ -31,11 +31,11 @@ import { reportTestVerdicts } from "./test-verdicts.ts";
 
 export type CheckMode = Omit<CheckRequest, "go">;
 
-export const defaultCheckMode: CheckMode = { way: "own", millis: checkMinutes * 60_000 };
+export const defaultCheckMode: CheckMode = { way: "own", millis: defaultCheckMinutes * 60_000 };
 
 /** Reads `{ way, minutes }` from the arguments of a command. */
 export function parseCheckMode(raw: unknown): CheckMode | Refused {
-  const { way = "own", minutes = checkMinutes } = argumentFields(raw);
+  const { way = "own", minutes = defaultCheckMinutes } = argumentFields(raw);
   if (way !== "own" && way !== "race" && way !== "real")
     return refuse(l10n.t('The argument "way" must be "own", "race" or "real".'));
   if (typeof minutes !== "number" || !Number.isFinite(minutes) || minutes <= 0)

@@ -36,9 +36,9 @@ async function labFor(context: TestContext) {
 /** Each run ends while the one before it is being written. */
 async function finish(shared: SharedCheck, runs: readonly EndedRun[]) {
   for (const run of runs) {
-    const keeping = shared.save();
+    const saveResult = shared.save();
     shared.change((check) => withRun(check, run));
-    await keeping;
+    await saveResult;
   }
   return await shared.close();
 }

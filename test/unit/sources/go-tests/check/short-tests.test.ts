@@ -8,8 +8,8 @@ import {
   type LabCheckResult,
 } from "../../../../../src/rules/lab-check/index.ts";
 import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
-import { mismatchOf } from "../../../../../src/sources/go-tests/check/short-fit.ts";
-import type { ShortRunner } from "../../../../../src/sources/go-tests/check/short-runner.ts";
+import { findFeatureMismatch } from "../../../../../src/sources/go-tests/check/short-test-compatibility.ts";
+import type { ShortTestRunner } from "../../../../../src/sources/go-tests/check/short-test-runner.ts";
 import { ShortTests } from "../../../../../src/sources/go-tests/check/short-tests.ts";
 import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
 import {
@@ -32,7 +32,7 @@ type Raft = (round: Round, at: number) => End;
 const unsaved = causeIn("RequestVote", "vote-is-saved");
 const { signal } = new AbortController();
 
-function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): ShortRunner {
+function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): ShortTestRunner {
   const violationOf = (end: End) => (end === "passed" || end === "stalled" ? null : end);
   return {
     identity: "k3f9",
@@ -55,7 +55,7 @@ function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): S
   };
 }
 
-function running(runner: ShortRunner, more: Partial<LabCheck> = {}) {
+function running(runner: ShortTestRunner, more: Partial<LabCheck> = {}) {
   const shared = new SharedCheck("", checkOf([], [], { short: shortRecordOf([]), ...more }));
   const updates: LabCheckResult[] = [];
   const result = () => labResultOf(shared.check);
@@ -69,7 +69,7 @@ function running(runner: ShortRunner, more: Partial<LabCheck> = {}) {
   return { tests, shared, updates, result };
 }
 
-async function searched(runner: ShortRunner, times = 1) {
+async function searched(runner: ShortTestRunner, times = 1) {
   const check = running(runner);
   for (let turn = 0; turn < times; turn++) {
     await check.tests.search(signal);
@@ -119,12 +119,12 @@ test("a failure that needs no fault is a bug, and leaves the earlier ones alone"
 });
 
 test("the tests do not fit only if each fixed run fails in a way that our service may cause", async () => {
-  const mismatch = (raft: Raft) => mismatchOf("commands", runnerOf(raft));
+  const mismatch = (raft: Raft) => findFeatureMismatch("commands", runnerOf(raft));
   assert.match(await mismatch(() => "outOfOrder"), /always fails \("It skips\."\)/);
   assert.equal(await mismatch(({ number }) => (number < 4 ? "outOfOrder" : "passed")), "");
   assert.deepEqual([await mismatch(() => "twoLeaders"), await mismatch(() => "hang")], ["", ""]);
   assert.equal(await mismatch(failsWith("snapshots")), "");
-  assert.notEqual(await mismatchOf("snapshots", runnerOf(failsWith("snapshots"))), "");
+  assert.notEqual(await findFeatureMismatch("snapshots", runnerOf(failsWith("snapshots"))), "");
 });
 
 test("a failure that does not come again in a process of its own is no bug", async () => {
@@ -165,7 +165,7 @@ test("the first process plays each example script of the written parts, and noth
 
 test("the rules read their own example scripts, even if each process ends with a violation", async () => {
   const scripts: Round["script"][] = [];
-  const read: ShortRunner["read"] = ({ script }) => {
+  const read: ShortTestRunner["read"] = ({ script }) => {
     scripts.push(script);
     return Promise.resolve(undefined);
   };
@@ -174,7 +174,7 @@ test("the rules read their own example scripts, even if each process ends with a
 });
 
 /** The verdict on a counterexample with seed 7, which failed in 10 of 50 runs. */
-async function verdictWith(runner: ShortRunner, old = failedShortRun(unsaved)) {
+async function verdictWith(runner: ShortTestRunner, old = failedShortRun(unsaved)) {
   const { tests, result } = running(
     runner,
     failuresToReplay(checkOf([], [], { short: shortRecordOf([old]) })),

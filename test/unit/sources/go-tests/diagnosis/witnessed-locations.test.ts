@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, type Finding, type RuleFoundIn } from "../../../../../src/rules/index.ts";
-import { LinesThatRan } from "../../../../../src/sources/go-tests/diagnosis/lines-that-ran.ts";
+import { ExecutedLines } from "../../../../../src/sources/go-tests/diagnosis/executed-lines.ts";
 import { clueLocations } from "../../../../../src/sources/go-tests/diagnosis/witnessed-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import type { ProbedStatement } from "../../../../../src/sources/go-tests/lines/probed-statement.ts";
 import { withProbes } from "../../../../../src/sources/go-tests/lines/probes.ts";
-import type { RawAct } from "../../../../../src/sources/go-tests/records/insight-records.ts";
+import type { RawSideEffect } from "../../../../../src/sources/go-tests/records/insight-records.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
 import {
   formatSourceLocation,
@@ -68,7 +68,7 @@ const siteOf = (label: string) => statements.findIndex(({ line }) => line === li
 
 /** A run of node 0, in which all lines but these have run. */
 function runWithout(...skipped: readonly string[]) {
-  const lines = new LinesThatRan(statements);
+  const lines = new ExecutedLines(statements);
   const firstRuns = [...statements.keys()].filter((site) => !skipped.map(siteOf).includes(site));
   lines.takeRecord({ kind: "position", statement: 1, step: 1, firstRuns });
   let seq = 0;
@@ -81,7 +81,7 @@ function runWithout(...skipped: readonly string[]) {
   start();
   return {
     start,
-    act: (act: RawAct["act"], label: string, step = 1) => {
+    act: (act: RawSideEffect["act"], label: string, step = 1) => {
       lines.takeRecord({ kind: "acted", act, node: 0, step, sites: [siteOf(label)] });
     },
     write: (label: string, name: string, value: string) => {

@@ -311,7 +311,7 @@ test("a wait under the lock is the likely cause if the tester fails the test for
   assert.deepEqual([endingAt(1000).texts, endingAt(9000).texts], [texts, []]);
 });
 
-test("a node that waits for the processor with the lock held is not accused", () => {
+test("a node that waits for the CPU with the lock held is not reported", () => {
   assert.deepEqual(checked(dumps(20, [tester, stack(2, "runnable", ["applier apply"])])), nothing);
 });
 
@@ -395,7 +395,7 @@ longTest("a goroutine may wait at a lock for good while its node goes on calling
   assert(checked(dumps(22, waiting), { source: leaky }).isHopeless);
 });
 
-test("a node that the tester has killed is not accused, unless Kill itself hangs", () => {
+test("a node that the tester has killed is not reported, unless Kill itself hangs", () => {
   const crashed = { kind: "crashed", node: 1, time: 0 } as const;
   assert.deepEqual(checked([crashed, ...dumps(99, circle.slice(1))]), nothing);
   const killing = [locking(1, "Kill kill", "testing.tRunner"), ...circle.slice(1)];

@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { codeOnly, goFunctionsIn } from "../../../../../src/sources/go-tests/lab/go-source.ts";
+import {
+  blankCommentsAndStrings,
+  goFunctionsIn,
+} from "../../../../../src/sources/go-tests/lab/go-source.ts";
 import {
   patchHarness,
   patchNetwork,
@@ -13,7 +16,7 @@ const lab = join(import.meta.dirname, "../../../../recorder/lab");
 const network = await readFile(join(lab, "labrpc/labrpc.go"), "utf8");
 
 test("functions are found by their headers, and comments and strings do not count", () => {
-  const code = codeOnly(
+  const code = blankCommentsAndStrings(
     `
 // func no() {
 /* func neither() { */

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { codeOnly, Insertions } from "../../../../../src/sources/go-tests/lab/go-source.ts";
+import {
+  blankCommentsAndStrings,
+  Insertions,
+} from "../../../../../src/sources/go-tests/lab/go-source.ts";
 import {
   addServiceCalls,
   persisterFieldIn,
@@ -9,7 +12,7 @@ import {
 function patched(header: string): string {
   const text = `package raft\n${header} {}`;
   const insertions = new Insertions(text);
-  addServiceCalls(insertions, codeOnly(text), "disk");
+  addServiceCalls(insertions, blankCommentsAndStrings(text), "disk");
   return insertions.toString().slice("package raft\n".length);
 }
 

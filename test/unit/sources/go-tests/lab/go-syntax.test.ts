@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  childAs,
+  childByField,
   nodesWithin,
   parseGo,
 } from "../../../../../src/sources/go-tests/lab/go-syntax.ts";
@@ -11,7 +11,7 @@ async function functionsIn(text: string) {
   const { root, hasErrors } = await parseGo(text);
   const found = nodesWithin(root).filter(({ type }) => /^(function|method)_declaration/.test(type));
   const names = found.map((node) => {
-    const name = childAs(node, "name");
+    const name = childByField(node, "name");
     return `${text.slice(name?.start, name?.end)} ${node.line}-${node.lastLine}`;
   });
   return { names, hasErrors };

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { newerGoIn } from "../../../../../src/sources/go-tests/running/go-environment.ts";
+import { goTooOldNotices } from "../../../../../src/sources/go-tests/running/go-environment.ts";
 import { acceptsGoModVersion } from "../../../../../src/sources/go-tests/lab/go.ts";
 import { TesterOutput } from "../../../../../src/sources/go-tests/output/tester-output.ts";
 
@@ -17,7 +17,7 @@ test("if an older Go has tried and the build has failed, the version is named", 
   const of = (note: string) => {
     const output = new TesterOutput();
     output.add(`# lab/raft\n./raft.go:9:2: undefined: min\n${note}FAIL\tlab/raft [build failed]\n`);
-    return newerGoIn(output.exitOutput).join();
+    return goTooOldNotices(output.exitOutput).join();
   };
   assert.match(of("note: module requires Go 1.21\n"), /this lab asks for Go 1\.21, and this Go is/);
   assert.equal(of(""), "");

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findLab, obstacleIn } from "../../../../../src/sources/go-tests/index.ts";
+import { findLab, findRecordingObstacle } from "../../../../../src/sources/go-tests/index.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -68,13 +68,16 @@ test("a lab that cannot be recorded is told why", async (t) => {
   for (const [files, tests, cause] of cases) {
     const folder = join(await folderWith(t, files), tests);
     assert.equal(await findLab(folder), undefined);
-    assert.match((await obstacleIn(folder)) ?? "", cause);
+    assert.match((await findRecordingObstacle(folder)) ?? "", cause);
   }
 });
 
 test("a folder without tests is no lab, and has no obstacle", async (t) => {
   const folder = join(await folderWith(t, labFiles('import "labrpc"')), "src");
-  assert.deepEqual([await findLab(folder), await obstacleIn(folder)], [undefined, undefined]);
+  assert.deepEqual(
+    [await findLab(folder), await findRecordingObstacle(folder)],
+    [undefined, undefined],
+  );
 });
 
 /** A package with tests in a lab of 2025. It imports the network and these packages. */
@@ -117,5 +120,5 @@ test("a service without Raft is told why it is not recorded", async (t) => {
     ...serviceFiles("kvsrv"),
   };
   const root = join(await folderWith(t, files), "src");
-  assert.match((await obstacleIn(join(root, "kvsrv"))) ?? "", /does not use Raft/);
+  assert.match((await findRecordingObstacle(join(root, "kvsrv"))) ?? "", /does not use Raft/);
 });

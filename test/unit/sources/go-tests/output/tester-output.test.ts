@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  isUnsafeVerdict,
+  isSafetyViolationVerdict,
   TesterOutput,
 } from "../../../../../src/sources/go-tests/output/tester-output.ts";
 
@@ -72,7 +72,7 @@ test("under harsh faults, a verdict counts only if no delay can explain it", () 
     "too many RPCs (90) for 10 entries",
     "",
   ];
-  assert.deepEqual([...unsafe, ...late].filter(isUnsafeVerdict), unsafe);
+  assert.deepEqual([...unsafe, ...late].filter(isSafetyViolationVerdict), unsafe);
 });
 
 test("the last words of a test that virtual time has ended are the reason, and not the stack", () => {

@@ -95,7 +95,7 @@ test("a recording that was read whole has no rule that could not be checked", ()
   assert(judged.includes("entries-are-saved"));
 });
 
-test("what cannot be decoded is counted and quoted, and the rules that miss it accuse nobody", () => {
+test("what cannot be decoded is counted and quoted, and the rules that miss it report nothing", () => {
   const names = { call: /^request of/, answered: /^reply of/, saved: /^saved state/ };
   for (const [kind, name] of Object.entries(names)) {
     const findings: Finding[] = [];

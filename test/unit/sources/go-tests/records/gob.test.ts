@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { deepestValue, GobDecoder } from "../../../../../src/sources/go-tests/records/gob.ts";
+import { GobDecoder, maxGobDepth } from "../../../../../src/sources/go-tests/records/gob.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 /** Written by Go 1.19: a struct with entries, a number, a list, a text and bytes. */
@@ -147,6 +147,6 @@ test("a value is read up to the stated depth, and no deeper", () => {
     const size = (value.length / 2).toString(16).padStart(4, "0");
     return valuesOf(Buffer.from(`${opType}fe${size}${value}`, "hex"));
   };
-  assert.equal(JSON.stringify(listOf(deepestValue)).split("Next").length - 1, deepestValue);
-  assert.equal(listOf(deepestValue + 1), undefined);
+  assert.equal(JSON.stringify(listOf(maxGobDepth)).split("Next").length - 1, maxGobDepth);
+  assert.equal(listOf(maxGobDepth + 1), undefined);
 });

@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Finding, IndexVariable } from "../../../../../src/rules/index.ts";
-import { Diagnoses } from "../../../../../src/sources/go-tests/diagnosis/diagnoses.ts";
-import { Groups } from "../../../../../src/sources/go-tests/records/groups.ts";
+import { DiagnosisBuilder } from "../../../../../src/sources/go-tests/diagnosis/diagnosis-builder.ts";
+import { GroupRecordRouter } from "../../../../../src/sources/go-tests/records/group-record-router.ts";
 import { IndexCounting } from "../../../../../src/sources/translation/index-counting.ts";
 import type { RawInsight } from "../../../../../src/sources/go-tests/records/insight-records.ts";
 import { QuotedVariables } from "../../../../../src/sources/go-tests/diagnosis/quoted-variables.ts";
@@ -191,7 +191,7 @@ test("a limit that is reached is said, and no variable keeps an old value after 
 });
 
 test("in a lab on top of Raft, a life that is over still prints, but has no variables", () => {
-  const groups = new Groups("", false);
+  const groups = new GroupRecordRouter("", false);
   const take = (happening: RawInsight | Extract<RawRecord, { kind: "member" | "control" }>) =>
     groups.take({ ...happening, process: 1, micros: 0 }).map((each) => each.happening);
   const stamp = { process: 1, micros: 0 };
@@ -257,7 +257,7 @@ test("a quote has the variables that a finding is about, as they were at its mom
 
 test("a diagnosis quotes the variables at its cause, or else those of the leader at the end", () => {
   const diagnosed = (finding?: Finding) => {
-    const diagnoses = new Diagnoses(code);
+    const diagnoses = new DiagnosisBuilder(code);
     const cluster = { time: 0, node: null } as const;
     diagnoses.take({ ...cluster, seq: 0, kind: "testBegan", name: "T" });
     diagnoses.take(variablesAt(1, ofLeader));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { SearchCount } from "../../../../../src/sources/go-tests/index.ts";
 import {
-  countedNotice,
+  messageCountNotice,
   nothingFoundNotice,
   seedPassedNotice,
 } from "../../../../../src/sources/go-tests/search/virtual-notices.ts";
@@ -63,7 +63,7 @@ test("a seed that passes proves nothing, whether or not it failed before", () =>
 });
 
 test("a count of messages that is too high may be the seed's doing, and no other failure is excused", () => {
-  assert.match(countedNotice("too many RPCs (45)")?.text ?? "", /run the test in real time/);
-  assert.equal(countedNotice("too many RPC bytes")?.about, "counted");
-  assert.equal(countedNotice("one(7) failed to reach agreement"), undefined);
+  assert.match(messageCountNotice("too many RPCs (45)")?.text ?? "", /run the test in real time/);
+  assert.equal(messageCountNotice("too many RPC bytes")?.about, "counted");
+  assert.equal(messageCountNotice("one(7) failed to reach agreement"), undefined);
 });

@@ -5,14 +5,14 @@ import {
   realTimeWorkerCount,
 } from "../../../../../src/sources/go-tests/search/worker-count.ts";
 
-const large = { processors: 16, memoryMegabytes: 32_768, isElectron: false };
+const large = { cpus: 16, memoryMegabytes: 32_768, isElectron: false };
 
-test("with enough memory, a search uses every processor, and half of them in real time", () => {
+test("with enough memory, a search uses every CPU, and half of them in real time", () => {
   assert.equal(defaultWorkerCount(large), 16);
   assert.equal(realTimeWorkerCount(large), 8);
 });
 
-test("sixteen processors with 4 GB get four workers, also in real time", () => {
+test("sixteen CPUs with 4 GB get four workers, also in real time", () => {
   const small = { ...large, memoryMegabytes: 4096 };
   assert.equal(defaultWorkerCount(small), 4);
   assert.equal(realTimeWorkerCount(small), 4);
@@ -24,7 +24,7 @@ test("desktop VS Code gets six workers at most, however much memory the computer
 
 test("the smallest computer still gets a worker", () => {
   assert.equal(defaultWorkerCount({ ...large, memoryMegabytes: 256 }), 1);
-  assert.equal(realTimeWorkerCount({ ...large, processors: 1 }), 1);
+  assert.equal(realTimeWorkerCount({ ...large, cpus: 1 }), 1);
 });
 
 test("the limit of a container counts, and no limit is not taken for no memory", (context) => {

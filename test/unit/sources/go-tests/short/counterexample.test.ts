@@ -8,9 +8,9 @@ import type {
 } from "../../../../../src/rules/index.ts";
 import { withMistakeAndLogs } from "../../../../../src/sources/go-tests/short/counterexample.ts";
 import {
-  joinedSteps,
-  type RoutineAct,
-} from "../../../../../src/sources/go-tests/short/joined-steps.ts";
+  summarizeSteps,
+  type RoutineEvent,
+} from "../../../../../src/sources/go-tests/short/summarize-steps.ts";
 import {
   findViolation,
   type RoundTrace,
@@ -26,7 +26,7 @@ import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 function act(
   time: number,
   node: number,
-  verb: RoutineAct["verb"],
+  verb: RoutineEvent["verb"],
   number = 0,
   command = "",
 ): RoundTraceLine {
@@ -40,7 +40,7 @@ test("undisturbed work is one step, with only the last snapshot of each node", (
     act(at, 1, "snapshots", at + 1),
     act(at, 0, "snapshots", at + 1),
   ]);
-  assert.deepEqual(joinedSteps([act(0, 0, "leads", 1), ...work]), [
+  assert.deepEqual(summarizeSteps([act(0, 0, "leads", 1), ...work]), [
     "Node 0 leads term 1, receives A, B and C from a client, and applies A, B and C as entries 1 to 3. Nodes 0 and 1 take a snapshot up to entry 3.",
   ]);
 });
@@ -53,7 +53,7 @@ test("no act moves past a fault", () => {
     act(9, 2, "reboots"),
     act(9, 1, "reboots"),
   ];
-  assert.deepEqual(joinedSteps(lines), [
+  assert.deepEqual(summarizeSteps(lines), [
     "Node 0 receives A from a client, is cut off, and receives B from a client.",
     "Nodes 1 and 2 crash and restart.",
   ]);

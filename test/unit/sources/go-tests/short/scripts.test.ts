@@ -1,10 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { scriptIn, scriptText } from "../../../../../src/sources/go-tests/request/script.ts";
-import { seedIn, seedText } from "../../../../../src/sources/go-tests/request/seed.ts";
+import {
+  parseFaultScript,
+  scriptText,
+} from "../../../../../src/sources/go-tests/request/script.ts";
+import { parseSeed, seedText } from "../../../../../src/sources/go-tests/request/seed.ts";
 import { generateScript } from "../../../../../src/sources/go-tests/short/generate-script.ts";
 import { sharesLocks } from "../../../../../src/sources/go-tests/short/shared-locks.ts";
-import { testerContractIn } from "../../../../../src/sources/go-tests/short/tester-contract.ts";
+import { parseTesterContract } from "../../../../../src/sources/go-tests/short/tester-contract.ts";
 
 function scriptsWith(hasCrashes: boolean, hasSnapshots: boolean) {
   return Array.from({ length: 500 }, (_, number) =>
@@ -15,9 +18,9 @@ function scriptsWith(hasCrashes: boolean, hasSnapshots: boolean) {
 test("a seed carries its whole script", () => {
   for (const script of scriptsWith(true, true)) {
     const text = `17-k3f9-RaftLabShort-${scriptText(script)}`;
-    const seed = seedIn(text) ?? assert.fail(text);
+    const seed = parseSeed(text) ?? assert.fail(text);
     assert.deepEqual(
-      [seedText(seed), seed.faults, scriptIn(seed.script ?? "")],
+      [seedText(seed), seed.faults, parseFaultScript(seed.script ?? "")],
       [text, "harsh", script],
     );
   }
@@ -25,10 +28,10 @@ test("a seed carries its whole script", () => {
 
 test("a seed with a script that cannot be played is refused", () => {
   for (const script of ["wS1", "N4w", "N33", "N3wN5", "N3x", "N3S999999", "N3_"]) {
-    assert.equal(seedIn(`17-k3f9-RaftLabShort-${script}`), undefined, script);
+    assert.equal(parseSeed(`17-k3f9-RaftLabShort-${script}`), undefined, script);
   }
-  assert.equal(seedIn("17-k3f9-Rejoin3B-N3w"), undefined);
-  assert.equal(seedIn("17r-k3f9-RaftLabShort-N3w"), undefined);
+  assert.equal(parseSeed("17-k3f9-Rejoin3B-N3w"), undefined);
+  assert.equal(parseSeed("17r-k3f9-RaftLabShort-N3w"), undefined);
 });
 
 test("scripts have no crash and no snapshot while these parts are not written", () => {
@@ -52,9 +55,15 @@ test("the contract is read from the tester's code, and not from its comments", (
     "if m.CommandIndex != c.applied[i]+1 {}",
     "go c.nodes[i].Snapshot(index, data)",
   ];
-  assert.deepEqual(Object.values(testerContractIn(code.join("\n"))), [20, true, true, true, true]);
+  assert.deepEqual(Object.values(parseTesterContract(code.join("\n"))), [
+    20,
+    true,
+    true,
+    true,
+    true,
+  ]);
   const comments = code.map((line) => `// ${line}\n`).join("");
-  assert.deepEqual(Object.values(testerContractIn(comments)), [0, false, false, false, false]);
+  assert.deepEqual(Object.values(parseTesterContract(comments)), [0, false, false, false, false]);
 });
 
 test("a send may block during Snapshot only if the tester's reader of applyCh calls it itself", () => {
@@ -64,7 +73,7 @@ test("a send may block during Snapshot only if the tester's reader of applyCh ca
     `func start() {\ngo func() {\n${loop}\n${call}\n}\n}()\n}`,
     `func read() {\n${loop}\ngo func(index int) {\n${call}\n}(1)\n}\n}`,
     `func read() {\n${loop}\ngo take()\n}\n}\nfunc take() {\n${call}\n}`,
-  ].map(testerContractIn);
+  ].map(parseTesterContract);
   assert.deepEqual(
     contracts.map(({ buffer, snapshotsAside }) => `${buffer} ${snapshotsAside}`),
     ["0 false", "0 false", "0 true", "1000 false"],

@@ -1,8 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { scriptIn, scriptText } from "../../../../../src/sources/go-tests/request/script.ts";
+import {
+  parseFaultScript,
+  scriptText,
+} from "../../../../../src/sources/go-tests/request/script.ts";
 import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
-import { shrunkRound } from "../../../../../src/sources/go-tests/short/shrink-round.ts";
+import { shrinkRound } from "../../../../../src/sources/go-tests/short/shrink-round.ts";
 
 /** This Raft fails at a restart after a commit. With the seed 1, any restart is enough. */
 function played({ number, script }: Round): PlayedRound {
@@ -19,8 +22,8 @@ function play(rounds: readonly Round[]) {
 }
 
 async function shrunk(text: string): Promise<string> {
-  const found = played({ number: 1, script: scriptIn(text) ?? assert.fail(text) });
-  return scriptText((await shrunkRound(found, play, Infinity))?.script ?? []);
+  const found = played({ number: 1, script: parseFaultScript(text) ?? assert.fail(text) });
+  return scriptText((await shrinkRound(found, play, Infinity))?.script ?? []);
 }
 
 test("shrinking keeps a step without which only a lucky seed fails", async () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  clientPaceFor,
+  clientPaceOverlayFor,
   withClientPace,
 } from "../../../../../src/sources/go-tests/virtual/client-pace.ts";
 
@@ -36,5 +36,5 @@ test("a test that demands enough of something is left as it is", () => {
 
 test("nothing changes in the Raft lab itself", async () => {
   const lab = { folder: "src/raft", raftFolder: "src/raft", root: "src", module: "lab" };
-  assert.deepEqual(await clientPaceFor(lab, {}, "unused"), {});
+  assert.deepEqual(await clientPaceOverlayFor(lab, {}, "unused"), {});
 });

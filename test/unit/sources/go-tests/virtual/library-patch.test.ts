@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import {
-  markedText,
   MissingAnchor,
+  patchIdentityText,
   patchLibrary,
 } from "../../../../../src/sources/go-tests/virtual/library-patch.ts";
 
@@ -97,7 +97,7 @@ test("a Go that would still choose the key by chance is refused", async () => {
 });
 
 test("the patch of a Go before 1.27 stays as it was released, so its seeds keep their mark", async () => {
-  const text = markedText(await patched(keyInRuntime));
+  const text = patchIdentityText(await patched(keyInRuntime));
   assert.equal(
     createHash("sha256").update(text).digest("hex").slice(0, 12),
     "94a91ae77840",

@@ -27,7 +27,7 @@ func raftlabBeforeControl(what string, values []interface{}) {
 	}
 }
 
-// Is called at the beginning of the recorder's RaftLabMember. groups.ts gives the groups the same names.
+// Is called at the beginning of the recorder's RaftLabMember. group-record-router.ts gives the groups the same names.
 func raftlabBeforeMember(ends []*ClientEnd, me int, persister interface{}) {
 	if raftlabDebugger == nil || len(ends) == 0 {
 		return

@@ -1,4 +1,4 @@
-// Uses every source of randomness that a lab has, and prints a digest of what happened. proof.ts runs it.
+// Uses every source of randomness that a lab has, and prints a digest of what happened. patch-self-test.ts runs it.
 package proof
 
 import (

@@ -120,7 +120,7 @@ func (round *raftlabRound) log(kind string, format string, values ...interface{}
 	round.write(kind, raftlabOneField.Replace(fmt.Sprintf(format, values...)))
 }
 
-// A routine act has no sentence yet, because short/joined-steps.ts joins it with others.
+// A routine act has no sentence yet, because short/summarize-steps.ts joins it with others.
 func (round *raftlabRound) logAct(kind string, node int, verb string, number int, command interface{}) {
 	round.write(kind, fmt.Sprintf("\t%s\t%d\t%d\t%s", verb, node, number, raftlabOneField.Replace(raftlabCommandName(command))))
 }

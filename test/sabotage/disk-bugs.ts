@@ -88,7 +88,7 @@ export const diskBugs: readonly Bug[] = [
     id: "M66",
     file: "sources/live/wal/wal-file.ts",
     find: 'return { kind: "missing" };',
-    replace: "return WalFile.make(path, owner).then(() => WalFile.open(path, owner));",
+    replace: "return WalFile.createIfMissing(path, owner).then(() => WalFile.open(path, owner));",
     caughtBy: [
       sentence(
         "sources/live/wal-file.test.ts",

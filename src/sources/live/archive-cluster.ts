@@ -16,10 +16,11 @@ class NotAFolder extends Error {
 }
 
 /** The names of the files that a cluster writes into its folder. We move only these, and their conflict copies. */
-const ours =
+const clusterFilePattern =
   /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|crashed|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
 
-const ourStems = /^(?:cluster|kept-runs|node\d{1,4}|(?:127\.0\.0\.1|localhost)_\d{1,5})/;
+const clusterFileStemPattern =
+  /^(?:cluster|kept-runs|node\d{1,4}|(?:127\.0\.0\.1|localhost)_\d{1,5})/;
 
 /**
  * Moves the files and the runs of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is
@@ -35,8 +36,11 @@ export async function archiveCluster(folder: string, signal?: AbortSignal): Prom
   const names = entries
     .filter((entry) => {
       const name =
-        (hasCluster ? conflictOriginalOf(entry.name, ourStems) : undefined) ?? entry.name;
-      return entry.isDirectory() ? name === storyFolderName : entry.isFile() && ours.test(name);
+        (hasCluster ? conflictOriginalOf(entry.name, clusterFileStemPattern) : undefined) ??
+        entry.name;
+      return entry.isDirectory()
+        ? name === storyFolderName
+        : entry.isFile() && clusterFilePattern.test(name);
     })
     .map(({ name }) => name)
     .toSorted((one, other) => Number(other === "cluster.json") - Number(one === "cluster.json"));

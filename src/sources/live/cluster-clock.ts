@@ -5,7 +5,7 @@ import type { Millis } from "../../raft/index.ts";
 const sliceMillis = 4;
 
 /** If a timer is late by more than this, the machine slept, or our process was stopped for a while. */
-const lapseMillis = 500;
+const suspendThresholdMillis = 500;
 
 /**
  * The clock of a live cluster. It follows real time, but a user can slow it down or pause it. It also
@@ -65,7 +65,7 @@ export class ClusterClock {
     if (this.#closed) return;
     if (!this.#inTurn) this.#advanceTime();
     try {
-      this.#do(act);
+      this.#runInTurn(act);
     } finally {
       this.#arm();
     }
@@ -96,7 +96,7 @@ export class ClusterClock {
 
   #advanceTime(): void {
     const real = performance.now();
-    const lapsed = this.#timerDue !== undefined && real > this.#timerDue + lapseMillis;
+    const lapsed = this.#timerDue !== undefined && real > this.#timerDue + suspendThresholdMillis;
     const until = lapsed && this.#timerDue !== undefined ? this.#timerDue : real;
     const passed = Math.max(until - this.#realNow, 0) * this.#speed;
     // Round to microseconds. More digits would only make a trace harder to read.
@@ -112,7 +112,7 @@ export class ClusterClock {
       do {
         const due = this.#schedule.take(this.#now);
         if (due === undefined) break;
-        this.#do(due.act);
+        this.#runInTurn(due.act);
       } while (!this.#isStopped() && performance.now() < end);
     } finally {
       // Even if the code of one node throws, the clock must go on for the other nodes.
@@ -121,7 +121,7 @@ export class ClusterClock {
   }
 
   /** Calls `act` within a turn, so that the time does not change meanwhile. */
-  #do(act: () => void): void {
+  #runInTurn(act: () => void): void {
     const before = this.#inTurn;
     this.#inTurn = true;
     try {

@@ -39,7 +39,7 @@ export type ClusterFileContents =
 export const clusterFileName = "cluster.json";
 
 /** The maximum number of nodes that a cluster may have. */
-export const largestSize = memberLimit;
+export const maxClusterSize = memberLimit;
 
 /** In bytes. The file never forgets a node that has left, so there must be room for every possible id. */
 const lengthLimit = 1024 * 1024;
@@ -65,7 +65,7 @@ const fileSchema = v.strictObject({
   members: v.pipe(
     membersSchema,
     v.minLength(1, "a cluster has at least one node"),
-    v.maxLength(largestSize, `a cluster has at most ${largestSize} nodes`),
+    v.maxLength(maxClusterSize, `a cluster has at most ${maxClusterSize} nodes`),
   ),
   // If the founders are missing, the members have never changed. Then the founders are the members.
   founders: v.exactOptional(v.array(v.string())),

@@ -19,12 +19,12 @@ import { Roster } from "./roster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { TimeSlicer, withLfEnds } from "../../platform/index.ts";
 import { logLine, storageText } from "./raftos/raftos-format.ts";
-import { lags } from "./raftos/raftos-storage-file.ts";
+import { isOlderStorage } from "./raftos/raftos-storage-file.ts";
 import { findIndexMatchingState } from "./raftos/raftos-state-file.ts";
 import { readSnapshot } from "./wal/snapshot-file.ts";
 import { walWithSnapshot } from "./wal/wal-and-snapshot.ts";
 import { readWal } from "./wal/read-wal.ts";
-import type { LogFileBeginning } from "./wal-follower.ts";
+import type { LogFileBeginning } from "./wal-subscriber.ts";
 import type { WalOwner } from "./wal/wal.ts";
 
 /** A file of a node that does not hold what it should. */
@@ -95,19 +95,19 @@ export interface CompareOptions {
 export async function compareFiles(options: CompareOptions): Promise<readonly FileDifference[]> {
   const found: FileDifference[] = [];
   const logs: ComparedLog[] = [];
-  const pace = new TimeSlicer(() => options.signal.throwIfAborted());
+  const slicer = new TimeSlicer(() => options.signal.throwIfAborted());
   for (const node of options.nodes) {
     options.signal.throwIfAborted();
-    const { differences, saved } = await compareNode(node, options, pace);
+    const { differences, saved } = await compareNode(node, options, slicer);
     found.push(...differences);
     if (saved !== undefined) logs.push({ ...node, log: saved.log });
   }
-  found.push(...(await compareLogs(logs, options.folder, pace)));
+  found.push(...(await compareLogs(logs, options.folder, slicer)));
   return found;
 }
 
 /** The names of the files in a cluster's folder that do not hold what their nodes wrote. */
-export async function editedIn(folder: string): Promise<readonly string[]> {
+export async function findEditedFiles(folder: string): Promise<readonly string[]> {
   const found = await readClusterFile(folder);
   if (found.kind !== "cluster") return [];
   const { members, addressOf } = new Roster(folder, found.file);
@@ -125,7 +125,7 @@ interface NodeComparison {
 async function compareNode(
   { member, running }: ComparedNode,
   { folder, cluster, addressOf, signal }: CompareOptions,
-  pace: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<NodeComparison> {
   const paths = pathsOf(folder, member);
   const differences: FileDifference[] = [];
@@ -143,7 +143,7 @@ async function compareNode(
   const state = (await read(paths.stateMachine))?.toString("latin1");
   const log = await read(paths.log);
   const storage = (await read(paths.storage))?.toString("latin1");
-  const truth = await readTruth(paths, { node: member.id, cluster }, { differs, signal });
+  const truth = await readRecoveredState(paths, { node: member.id, cluster }, { differs, signal });
   if (truth === undefined) return { differences, saved: undefined };
 
   const { saved, logFile } = truth;
@@ -155,9 +155,9 @@ async function compareNode(
     const committed = running?.committed ?? null;
     const written = { log: saved.log, logFile, committed };
     const difference = await logDifference(
-      await normalizeLineEnds(log ?? Buffer.alloc(0), pace),
+      await normalizeLineEnds(log ?? Buffer.alloc(0), slicer),
       written,
-      pace,
+      slicer,
     );
     if (difference !== undefined) {
       differs(paths.log, log === undefined ? { kind: "gone" } : difference);
@@ -166,13 +166,13 @@ async function compareNode(
   const { currentTerm: term, votedFor } = saved;
   const vote = votedFor === null ? null : addressOf(votedFor);
   const expected = { term, votedFor: vote };
-  const isBehind = running !== null && lags(storage, expected);
+  const isBehind = running !== null && isOlderStorage(storage, expected);
   if (storage !== storageText(expected) && !isBehind) {
     const other = { kind: "otherVote", ...expected } as const;
     differs(paths.storage, storage === undefined ? { kind: "gone" } : other);
   }
   if (!isTakenSince) {
-    const held = state === undefined ? 0 : await findIndexMatchingState(state, saved, pace);
+    const held = state === undefined ? 0 : await findIndexMatchingState(state, saved, slicer);
     if (held === undefined) {
       differs(paths.stateMachine, { kind: "noState" });
     } else if (held < lastCommand(saved, running?.lastApplied ?? 0)) {
@@ -182,7 +182,7 @@ async function compareNode(
   return { differences, saved };
 }
 
-interface Truth {
+interface RecoveredState {
   readonly saved: Persistent;
   readonly logFile: LogFileBeginning;
 }
@@ -196,11 +196,11 @@ interface Reader {
  * Reads the wal, then the snapshot. A node writes the snapshot first, so this order never finds a wal that
  * is newer than its snapshot.
  */
-async function readTruth(
+async function readRecoveredState(
   paths: NodePaths,
   owner: WalOwner,
   { differs, signal }: Reader,
-): Promise<Truth | undefined> {
+): Promise<RecoveredState | undefined> {
   let path = paths.wal;
   try {
     const recovery = await readWal(path, owner, () => signal.throwIfAborted());
@@ -241,7 +241,7 @@ async function bytesOf(path: string): Promise<Buffer | undefined> {
 }
 
 /** The bytes of a `.log` with our line ends. */
-async function normalizeLineEnds(file: Buffer, pace: TimeSlicer): Promise<Buffer> {
+async function normalizeLineEnds(file: Buffer, slicer: TimeSlicer): Promise<Buffer> {
   if (!file.includes("\r")) return file;
   const pieces = Array.from({ length: Math.ceil(file.length / chunkBytes) }, (_, at) =>
     file.subarray(at * chunkBytes, (at + 1) * chunkBytes),
@@ -249,7 +249,7 @@ async function normalizeLineEnds(file: Buffer, pace: TimeSlicer): Promise<Buffer
   const converted: Uint8Array[] = [];
   for await (const piece of withLfEnds(pieces)) {
     converted.push(piece);
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   return Buffer.concat(converted);
 }
@@ -269,10 +269,11 @@ interface WrittenLog {
 async function logDifference(
   file: Buffer,
   { log, logFile, committed }: WrittenLog,
-  pace: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<Difference | undefined> {
   let position = logFile.bytes;
-  if (!(await isBegun(file, logFile, pace))) return { kind: "otherBeginning", upTo: log.start };
+  if (!(await matchesPrefixChecksum(file, logFile, slicer)))
+    return { kind: "otherBeginning", upTo: log.start };
   for (let index = log.start + 1; index <= lastIndex(log); index++) {
     const entry = entryAt(log, index);
     const line = entry === undefined ? "" : logLine(entry);
@@ -285,22 +286,22 @@ async function logDifference(
       return { kind: "otherLine", line: index - logFile.after };
     }
     position += line.length;
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   if (position === file.length) return undefined;
   return { kind: "otherLine", line: lastIndex(log) - logFile.after + 1 };
 }
 
 /** Whether the first bytes of the file, as many as `bytes` says, have this checksum. */
-async function isBegun(
+async function matchesPrefixChecksum(
   file: Buffer,
   { bytes, crc }: LogFileBeginning,
-  pace: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<boolean> {
   let found = 0;
   for (let at = 0; at < bytes; at += chunkBytes) {
     found = crc32(file.subarray(at, Math.min(at + chunkBytes, bytes)), found);
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   return bytes <= file.length && found === crc;
 }
@@ -327,7 +328,7 @@ interface ComparedLog extends ComparedNode {
 async function compareLogs(
   logs: readonly ComparedLog[],
   folder: string,
-  pace: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<readonly FileDifference[]> {
   const committed = (log: ComparedLog): LogIndex => log.running?.committed ?? 0;
   const reference = logs.toSorted((one, other) => committed(other) - committed(one))[0];
@@ -338,7 +339,7 @@ async function compareLogs(
     const until = isRunning ? committed(each) : Math.min(committed(reference), lastIndex(each.log));
     // Entries that a log no longer holds were committed, and a snapshot replaces them.
     for (let index = Math.max(each.log.start, reference.log.start) + 1; index <= until; index++) {
-      if (pace.isOver) await pace.rest();
+      if (slicer.isOver) await slicer.rest();
       const [one, other] = [entryAt(each.log, index), entryAt(reference.log, index)];
       if (other === undefined || (one !== undefined && sameEntry(one, other))) continue;
       // Two entries with the same index and the same term must be equal (§5.3). But a node that is down may

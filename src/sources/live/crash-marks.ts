@@ -10,11 +10,11 @@ import {
 import { fileStem, readClusterFile } from "./cluster-file.ts";
 
 /** The nodes of a folder's cluster that were crashed, and have not started since. */
-export async function crashedIn(folder: string): Promise<readonly Member[]> {
+export async function readCrashedNodes(folder: string): Promise<readonly Member[]> {
   const found = await readClusterFile(folder);
   const members = found.kind === "cluster" ? found.file.members : [];
   const marks = await Promise.all(
-    members.map((each) => toFileResult(lstat(crashMarkOf(folder, each)))),
+    members.map((each) => toFileResult(lstat(crashMarkPath(folder, each)))),
   );
   return members.filter((_, at) => marks[at]?.kind === "found");
 }
@@ -27,6 +27,6 @@ export async function markCrash(path: string, isCrashed: boolean): Promise<void>
 }
 
 /** An empty file, which exists while the node is crashed. */
-export function crashMarkOf(folder: string, member: Member): string {
+export function crashMarkPath(folder: string, member: Member): string {
   return join(folder, `${fileStem(member)}.crashed`);
 }

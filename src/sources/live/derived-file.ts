@@ -2,7 +2,7 @@ import { readdir, rename } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { Notice } from "../../trace/index.ts";
 import { isNotFoundError, readRegular, retryWhileHeld } from "../../platform/node/index.ts";
-import { readFileStamp } from "./file-guard.ts";
+import { readFileStamp } from "./file-change-detector.ts";
 
 // A node writes its derived files from the wal, for people and programs that want to read them. The node
 // itself does not need these files. But it must never overwrite a user's changes in them. So it compares
@@ -26,7 +26,7 @@ export async function moveAside(path: string): Promise<MovedAsideNotice> {
   const taken = new Set((await readdir(folder)).filter((name) => name.startsWith(first)));
   let free = first;
   for (let count = 2; taken.has(free); count++) free = `${first}-${count}`;
-  const keptAs = (await sameAmong(taken, path)) ?? free;
+  const keptAs = (await findIdenticalFile(taken, path)) ?? free;
   await retryWhileHeld(path, () => rename(path, join(folder, keptAs)));
   return { kind: "fileDiffers", file, keptAs };
 }
@@ -38,7 +38,10 @@ const comparedBytes = 1024 * 1024;
  * Finds a file among `names` with the same text as the file at `path`, and returns its name. An empty file
  * never counts as the same, because an editor may be about to fill it.
  */
-async function sameAmong(names: Iterable<string>, path: string): Promise<string | undefined> {
+async function findIdenticalFile(
+  names: Iterable<string>,
+  path: string,
+): Promise<string | undefined> {
   let text: Buffer | undefined;
   const size = (await readFileStamp(path))?.bytes ?? 0;
   if (size === 0 || size > comparedBytes) return undefined;
@@ -73,6 +76,6 @@ export async function moveAsideIfExists(path: string): Promise<MovedAsideNotice 
   }
 }
 
-export function completed(path: string): Notice {
+export function fileCompletedNotice(path: string): Notice {
   return { kind: "fileCompleted", file: basename(path) };
 }

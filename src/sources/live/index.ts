@@ -1,10 +1,10 @@
 // A node's wal is the truth, and its other files are written from it. If a user has changed one of these files,
 // the user's version is kept under another name.
 
-export { editedIn, type Difference } from "./compare-files.ts";
-export { crashedIn } from "./crash-marks.ts";
+export { findEditedFiles, type Difference } from "./compare-files.ts";
+export { readCrashedNodes } from "./crash-marks.ts";
 export { FolderInUse, FolderLost, hasStoppableHolder } from "./folder-lock/folder-lock.ts";
-export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
+export { findClusters, type FoundCluster } from "./find-clusters.ts";
 export type { LiveCluster } from "./live-cluster.ts";
 export type { NodePaths } from "./node-paths.ts";
 export {

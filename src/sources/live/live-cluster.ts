@@ -15,8 +15,8 @@ import {
 import { askedBy, type Asked } from "../../driver/index.ts";
 import { unreachable, type Extensions, type Millis, type NodeId } from "../../raft/index.ts";
 import { Recorder, type ActionId, type Refusal, type TraceEvent } from "../../trace/index.ts";
-import { AppendFile } from "./append-file.ts";
-import { ClientDesk } from "./sockets/client-desk.ts";
+import { AppendOnlyFile } from "./append-only-file.ts";
+import { ClientGateway } from "./sockets/client-gateway.ts";
 import { ClusterClock } from "./cluster-clock.ts";
 import type { ClusterFile } from "./cluster-file.ts";
 import { compareFiles, type FileDifference } from "./compare-files.ts";
@@ -57,14 +57,14 @@ export class LiveCluster implements Cluster {
   readonly #network: LiveNetwork;
   readonly #roster: Roster;
   readonly #nodes: Map<NodeId, LiveNode>;
-  readonly #around: LiveNodeEnvironment;
+  readonly #environment: LiveNodeEnvironment;
   /** The outputs of all nodes since the start, each with the file to which we write it. */
   readonly #nodeOutputs = new Map<
     NodeId,
-    { readonly nodeOutput: NodeOutput; readonly file: AppendFile }
+    { readonly nodeOutput: NodeOutput; readonly file: AppendOnlyFile }
   >();
   readonly #changes: MemberChanges;
-  readonly #desk: ClientDesk;
+  readonly #gateway: ClientGateway;
   readonly #options: LiveClusterOptions;
   readonly #situation: Situation = {
     lifeOf: (id) => this.#nodes.get(id)?.life,
@@ -96,12 +96,12 @@ export class LiveCluster implements Cluster {
         return receiver !== undefined;
       },
     });
-    this.#desk = new ClientDesk(
+    this.#gateway = new ClientGateway(
       (id, action) => this.act(id, action),
       (id) => this.portOf(id),
     );
     const roster = this.#roster;
-    this.#around = {
+    this.#environment = {
       folder,
       cluster: file.cluster,
       founders: roster.founders,
@@ -122,22 +122,22 @@ export class LiveCluster implements Cluster {
       fileFailed,
       network: this.#network,
       portOf: (id: NodeId) => this.#nodes.get(id)?.port ?? null,
-      requested: this.#desk.requested,
+      requested: this.#gateway.requested,
     };
     this.#nodes = new Map(
-      roster.members.map((member) => [member.id, new LiveNode(member, this.#around)]),
+      roster.members.map((member) => [member.id, new LiveNode(member, this.#environment)]),
     );
     for (const member of roster.members) this.#openNodeOutput(member);
     this.subscribe((event) => this.#writeNodeOutput(event));
     this.#changes = new MemberChanges({
-      around: this.#around,
+      environment: this.#environment,
       roster,
       nodes: this.#nodes,
       leader: () => this.#receiver(null),
       arrived: (member) => this.#openNodeOutput(member),
       subscribe: (reader) => this.subscribe(reader),
     });
-    this.subscribe((event) => this.#desk.handleEvent(event));
+    this.subscribe((event) => this.#gateway.handleEvent(event));
     this.subscribe((event) => this.#notifyPeers(event));
     this.subscribe(listener);
   }
@@ -174,7 +174,7 @@ export class LiveCluster implements Cluster {
     // Do not act at once. A listener may ask for an action while a node is in the middle of a step, which
     // we must not disturb. If several actions are requested together, we also do them together.
     if (this.#pendingActions.length === 1)
-      setImmediate(() => this.#clock.act(() => this.#perform()));
+      setImmediate(() => this.#clock.act(() => this.#processPendingActions()));
   }
 
   subscribe(listener: Listener): Unsubscribe {
@@ -229,7 +229,7 @@ export class LiveCluster implements Cluster {
       return { member, running: { committed, lastApplied } };
     });
     await this.settled();
-    const { folder, cluster, addressOf } = this.#around;
+    const { folder, cluster, addressOf } = this.#environment;
     return await compareFiles({ folder, cluster, nodes, addressOf, signal });
   }
 
@@ -254,7 +254,7 @@ export class LiveCluster implements Cluster {
   #openNodeOutput(member: Member): void {
     const nodeOutput = new NodeOutput(member.id, this.#roster.known);
     const path = pathsOf(this.folder, member).nodeOutput;
-    const file = new AppendFile(path, (error) =>
+    const file = new AppendOnlyFile(path, (error) =>
       this.#options.fileFailed(member.id, basename(path), error),
     );
     for (const other of this.#nodeOutputs.values()) other.nodeOutput.addMember(member);
@@ -284,7 +284,7 @@ export class LiveCluster implements Cluster {
     this.#recorder.cluster({ kind: "refused", action, reason });
   }
 
-  #perform(): void {
+  #processPendingActions(): void {
     const asked = this.#pendingActions;
     this.#pendingActions = [];
     let batch: { readonly node: LiveNode; readonly asked: Asked[] } | undefined;
@@ -301,7 +301,7 @@ export class LiveCluster implements Cluster {
       if (reason !== null) {
         this.#refuse(id, reason);
       } else if (action.kind !== "submit") {
-        this.#do(id, action);
+        this.#applyAction(id, action);
       } else if (receiver !== undefined) {
         batch ??= { node: receiver, asked: [] };
         batch.asked.push(askedBy(id, action));
@@ -315,7 +315,7 @@ export class LiveCluster implements Cluster {
     return id === null ? undefined : this.#nodes.get(id);
   }
 
-  #do(id: ActionId, action: Exclude<Action, { kind: "submit" }>): void {
+  #applyAction(id: ActionId, action: Exclude<Action, { kind: "submit" }>): void {
     switch (action.kind) {
       case "transfer":
         return this.#receiver(null)?.driver?.transfer(id, action.to);

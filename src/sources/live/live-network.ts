@@ -23,7 +23,7 @@ export interface LiveNetworkOptions {
   readonly deliver: (id: MessageId, message: Message) => boolean;
 }
 
-interface Flying {
+interface InFlightMessage {
   readonly message: Message;
   /** The text in the socket. */
   text: string;
@@ -42,15 +42,15 @@ interface Flying {
  */
 export class LiveNetwork {
   readonly #options: LiveNetworkOptions;
-  readonly #flying = new Map<MessageId, Flying>();
+  readonly #inFlight = new Map<MessageId, InFlightMessage>();
   /** The messages that are in a socket, by their texts. */
   readonly #texts = new Map<string, MessageFrame>();
   #links: Links = healthyLinks;
   /** For each link: when its newest message arrives. The next message does not overtake it, as over TCP. */
-  readonly #newest = new Map<string, Millis>();
+  readonly #lastArrivalByLink = new Map<string, Millis>();
   /** When the last heartbeats or replies were sent, and how long they take. */
   #beat: { readonly sent: Millis; readonly delay: Millis } = { sent: -1, delay: 0 };
-  #sent = 0;
+  #lastMessageId = 0;
 
   constructor(options: LiveNetworkOptions) {
     this.#options = options;
@@ -63,18 +63,18 @@ export class LiveNetwork {
   send(message: Message, put: (frame: MessageFrame) => boolean): void {
     const { recorder } = this.#options;
     const { from, to } = message;
-    const id = ++this.#sent;
+    const id = ++this.#lastMessageId;
     const isLost = Math.random() < (findLinkFault(this.#links, from, to)?.loss ?? 0);
     const arrival = isLost ? null : this.#arrival(message);
     recorder.node(from, { kind: "sent", id, message, arrival });
     if (arrival === null) return this.#drop(id, "lost");
-    this.#flying.set(id, { message, text: "", arrival, held: false });
+    this.#inFlight.set(id, { message, text: "", arrival, held: false });
     if (!put({ kind: "message", id, message })) this.#drop(id, "down");
   }
 
   /** Call this when a message has gone into a socket as this text. */
   readonly sent = (frame: MessageFrame, text: string): void => {
-    const flying = this.#flying.get(frame.id);
+    const flying = this.#inFlight.get(frame.id);
     if (flying === undefined) return;
     flying.text = text;
     this.#texts.set(text, frame);
@@ -89,28 +89,28 @@ export class LiveNetwork {
 
   /** Takes a message that has come out of a socket. Ignores a message that we have not sent. */
   arrive({ id, message }: MessageFrame): void {
-    const flying = this.#flying.get(id);
+    const flying = this.#inFlight.get(id);
     if (flying?.message !== message || flying.held) return;
     flying.held = true;
     this.#texts.delete(flying.text);
     this.#awaitArrival(id, flying);
   }
 
-  #awaitArrival(id: MessageId, flying: Flying): void {
+  #awaitArrival(id: MessageId, flying: InFlightMessage): void {
     const { clock, deliver } = this.#options;
     const { message } = flying;
     clock.at(Math.max(flying.arrival, clock.now), () => {
       // The message may be gone by now, because its receiver has crashed or a user has dropped it.
-      if (this.#flying.get(id) !== flying) return;
+      if (this.#inFlight.get(id) !== flying) return;
       if (flying.arrival > clock.now) return this.#awaitArrival(id, flying);
       if (this.isCut(message.from, message.to)) return this.#drop(id, "cut");
-      this.#flying.delete(id);
+      this.#inFlight.delete(id);
       if (!deliver(id, message)) this.#drop(id, "down");
     });
   }
 
   isInFlight(id: MessageId): boolean {
-    return this.#flying.has(id);
+    return this.#inFlight.has(id);
   }
 
   /** Drops a message in flight, as a user has asked. */
@@ -120,21 +120,21 @@ export class LiveNetwork {
 
   /** Makes a message in flight arrive twice, as a user has asked. */
   duplicate(id: MessageId, action: ActionId): void {
-    const message = this.#flying.get(id)?.message;
+    const message = this.#inFlight.get(id)?.message;
     if (message === undefined) return;
-    const copy = ++this.#sent;
+    const copy = ++this.#lastMessageId;
     const arrival = this.#arrival(message);
     const { recorder } = this.#options;
     recorder.cluster({ kind: "duplicated", id, copy, arrival, replay: false, action });
     // We make the copy here, so it goes through no socket.
     const flying = { message, text: "", arrival, held: true };
-    this.#flying.set(copy, flying);
+    this.#inFlight.set(copy, flying);
     this.#awaitArrival(copy, flying);
   }
 
   /** Delays a message in flight, as a user has asked. */
   hold(id: MessageId, millis: Millis, action: ActionId): void {
-    const flying = this.#flying.get(id);
+    const flying = this.#inFlight.get(id);
     if (flying === undefined) return;
     const { recorder, clock } = this.#options;
     flying.arrival = Math.max(flying.arrival, clock.now) + millis;
@@ -146,7 +146,7 @@ export class LiveNetwork {
    * in a socket.
    */
   nodeDown(node: NodeId): void {
-    for (const [id, { message, held }] of this.#flying) {
+    for (const [id, { message, held }] of this.#inFlight) {
       const { from, to } = message;
       if (to === node) this.#drop(id, "down");
       else if (from === node && !held) this.#drop(id, "disconnected");
@@ -155,7 +155,7 @@ export class LiveNetwork {
 
   /** Called when the socket of a link breaks. Drops the messages that were in it. */
   disconnected(from: NodeId, to: NodeId): void {
-    for (const [id, { message, held }] of this.#flying) {
+    for (const [id, { message, held }] of this.#inFlight) {
       if (message.from === from && message.to === to && !held) this.#drop(id, "disconnected");
     }
   }
@@ -166,10 +166,13 @@ export class LiveNetwork {
    */
   afterLast(from: NodeId, to: NodeId, callback: () => void): void {
     const { clock, delayMillis } = this.#options;
-    const delay = delayMillis === null ? 0 : within(delayMillis);
-    clock.at(Math.max(clock.now + delay, this.#newest.get(linkName(from, to)) ?? 0), () => {
-      if (!this.isCut(from, to)) callback();
-    });
+    const delay = delayMillis === null ? 0 : randomInRange(delayMillis);
+    clock.at(
+      Math.max(clock.now + delay, this.#lastArrivalByLink.get(linkName(from, to)) ?? 0),
+      () => {
+        if (!this.isCut(from, to)) callback();
+      },
+    );
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
@@ -183,8 +186,8 @@ export class LiveNetwork {
   }
 
   #drop(id: MessageId, reason: DropReason, action?: ActionId): void {
-    this.#texts.delete(this.#flying.get(id)?.text ?? "");
-    this.#flying.delete(id);
+    this.#texts.delete(this.#inFlight.get(id)?.text ?? "");
+    this.#inFlight.delete(id);
     const byUser = action === undefined ? {} : { action };
     this.#options.recorder.cluster({ kind: "dropped", id, reason, ...byUser });
   }
@@ -197,23 +200,23 @@ export class LiveNetwork {
       delayMillis === null ? this.#options.clock.now : this.#fifoArrival(message, delayMillis);
     // Later messages may overtake a message that a user's link fault delays. Otherwise they would still
     // wait behind it after the link fault has ended.
-    return linkFault === undefined ? baseArrival : baseArrival + within(linkFault.delay);
+    return linkFault === undefined ? baseArrival : baseArrival + randomInRange(linkFault.delay);
   }
 
   #fifoArrival(message: Message, delayMillis: Range): Millis {
     const link = linkName(message.from, message.to);
     const drawn = this.#options.clock.now + this.#delay(message, delayMillis);
-    const arrival = Math.max(drawn, this.#newest.get(link) ?? 0);
-    this.#newest.set(link, arrival);
+    const arrival = Math.max(drawn, this.#lastArrivalByLink.get(link) ?? 0);
+    this.#lastArrivalByLink.set(link, arrival);
     return arrival;
   }
 
   /**
    * The heartbeats that leave together also arrive together, and so do the replies to them. Then a cluster
-   * at rest wakes the processor a few times a second, and not for each message.
+   * at rest wakes the CPU a few times a second, and not for each message.
    */
   #delay(message: Message, delayMillis: Range): Millis {
-    const drawn = within(delayMillis);
+    const drawn = randomInRange(delayMillis);
     const isBeat = message.kind === "AppendEntries" && message.entries.length === 0;
     if (!isBeat && message.kind !== "AppendEntriesReply") return drawn;
     const { now } = this.#options.clock;
@@ -224,6 +227,6 @@ export class LiveNetwork {
 
 type Range = NonNullable<Preset["delayMillis"]>;
 
-function within({ min, max }: Range): Millis {
+function randomInRange({ min, max }: Range): Millis {
   return min + Math.floor(Math.random() * (max - min));
 }

@@ -4,7 +4,7 @@ import type { Driver } from "../../driver/index.ts";
 import type { LogIndex, NodeId, RaftState } from "../../raft/index.ts";
 import type { ActionId, Failure } from "../../trace/index.ts";
 import { clusterFileName } from "./cluster-file.ts";
-import { crashMarkOf, markCrash } from "./crash-marks.ts";
+import { crashMarkPath, markCrash } from "./crash-marks.ts";
 import { errorText } from "../../platform/node/index.ts";
 import { openNodeFiles } from "./node-files.ts";
 import type { LiveNodeEnvironment } from "./node-environment.ts";
@@ -21,7 +21,7 @@ type Phase =
  */
 export class LiveNode {
   readonly member: Member;
-  readonly #around: LiveNodeEnvironment;
+  readonly #environment: LiveNodeEnvironment;
   #phase: Phase = { kind: "down" };
   /** The current start, or the last one if the node is not starting. */
   #starting: Promise<void> = Promise.resolve();
@@ -30,10 +30,10 @@ export class LiveNode {
   #closed = false;
   #imported: boolean;
 
-  constructor(member: Member, around: LiveNodeEnvironment) {
+  constructor(member: Member, environment: LiveNodeEnvironment) {
     this.member = member;
-    this.#around = around;
-    this.#imported = around.imported;
+    this.#environment = environment;
+    this.#imported = environment.imported;
   }
 
   get life(): Phase["kind"] {
@@ -81,19 +81,19 @@ export class LiveNode {
 
   async #start(action: ActionId | null, joining?: Joining, staysDown = false): Promise<void> {
     await this.#ending;
-    if (!staysDown) await this.#mark(false);
-    const begun = await this.#begin(joining?.prepare);
+    if (!staysDown) await this.#setCrashMark(false);
+    const begun = await this.#openLife(joining?.prepare);
     if (this.#closed) {
       if (begun.kind === "begun") await begun.life.end();
       this.#phase = { kind: "down" };
       return;
     }
-    this.#around.clock.act(() => {
+    this.#environment.clock.act(() => {
       if (begun.kind === "failed") {
         this.#phase = { kind: "down" };
         const { failure } = begun;
         const failed = { kind: "failed", failure, action: joining?.action ?? action } as const;
-        this.#around.recorder.node(this.member.id, failed);
+        this.#environment.recorder.node(this.member.id, failed);
       } else {
         this.#phase = { kind: "up", life: begun.life };
         begun.life.begin(action, this.#imported);
@@ -117,7 +117,7 @@ export class LiveNode {
 
   /** Called when a peer has come up, so that the node connects to it without delay. */
   peerIsUp(peer: NodeId): void {
-    if (this.#phase.kind === "up") this.#phase.life.peers.isUp(peer);
+    if (this.#phase.kind === "up") this.#phase.life.peers.connectPeer(peer);
   }
 
   /** Called when a peer has been removed from the cluster and will not come back. */
@@ -154,7 +154,7 @@ export class LiveNode {
     return this.close();
   }
 
-  async #begin(
+  async #openLife(
     prepare?: () => Promise<void>,
   ): Promise<
     | { readonly kind: "begun"; readonly life: NodeLife }
@@ -168,9 +168,11 @@ export class LiveNode {
       return { kind: "failed", failure };
     }
     let life: NodeLife | undefined;
-    const opened = await openNodeFiles(member, this.#around, (notice) => life?.notice(notice));
+    const opened = await openNodeFiles(member, this.#environment, (notice) => life?.notice(notice));
     if (opened.kind === "failed") return opened;
-    life = new NodeLife(member, this.#around, opened.files, (isCrash) => this.#lifeEnded(isCrash));
+    life = new NodeLife(member, this.#environment, opened.files, (isCrash) =>
+      this.#lifeEnded(isCrash),
+    );
     try {
       await life.listen();
       return { kind: "begun", life };
@@ -182,9 +184,9 @@ export class LiveNode {
   }
 
   /** The node does not need its mark, so a failure is only reported. */
-  #mark(isCrashed: boolean): Promise<void> {
-    const { folder, fileFailed } = this.#around;
-    const path = crashMarkOf(folder, this.member);
+  #setCrashMark(isCrashed: boolean): Promise<void> {
+    const { folder, fileFailed } = this.#environment;
+    const path = crashMarkPath(folder, this.member);
     return markCrash(path, isCrashed).catch((error: unknown) =>
       fileFailed(this.member.id, basename(path), error),
     );
@@ -192,9 +194,11 @@ export class LiveNode {
 
   #lifeEnded(isCrash = false): void {
     if (this.#phase.kind !== "up") return;
-    this.#ending = this.#phase.life.end().then(() => (isCrash ? this.#mark(true) : undefined));
+    this.#ending = this.#phase.life
+      .end()
+      .then(() => (isCrash ? this.#setCrashMark(true) : undefined));
     this.#phase = { kind: "down" };
-    this.#around.network.nodeDown(this.member.id);
+    this.#environment.network.nodeDown(this.member.id);
   }
 }
 

@@ -16,7 +16,7 @@ import { WalFile } from "./wal/wal-file.ts";
 
 /** The parts of a live cluster that we need to change its members. */
 export interface MemberChangeContext {
-  readonly around: LiveNodeEnvironment;
+  readonly environment: LiveNodeEnvironment;
   readonly roster: Roster;
   readonly nodes: Map<NodeId, LiveNode>;
   readonly leader: () => LiveNode | undefined;
@@ -30,8 +30,8 @@ export interface MemberChangeContext {
  * node itself, and the configuration, which only the leader can change (§6).
  */
 export class MemberChanges {
-  readonly #lent: MemberChangeContext;
-  readonly #around: LiveNodeEnvironment;
+  readonly #context: MemberChangeContext;
+  readonly #environment: LiveNodeEnvironment;
   /**
    * The nodes that a user wants to remove, each with the action that asked for it. The action is null if it
    * came before the last start of the cluster.
@@ -40,13 +40,13 @@ export class MemberChanges {
   /** Unfinished work for nodes that are being added or removed. */
   readonly #pending = new Set<Promise<void>>();
 
-  constructor(lent: MemberChangeContext) {
-    this.#lent = lent;
-    this.#around = lent.around;
-    this.#departing = new Map(lent.roster.departing.map((id) => [id, null]));
-    lent.subscribe((event) => {
+  constructor(context: MemberChangeContext) {
+    this.#context = context;
+    this.#environment = context.environment;
+    this.#departing = new Map(context.roster.departing.map((id) => [id, null]));
+    context.subscribe((event) => {
       if (event.kind !== "committed" || this.#departing.size === 0) return;
-      setImmediate(() => this.#around.clock.act(() => this.#decommissionRemovedNodes()));
+      setImmediate(() => this.#environment.clock.act(() => this.#decommissionRemovedNodes()));
     });
   }
 
@@ -60,36 +60,36 @@ export class MemberChanges {
    * to the configuration.
    */
   add(action: ActionId, as: "voter" | "learner"): void {
-    const member = this.#lent.roster.add();
+    const member = this.#context.roster.add();
     const { id, name, address } = member;
-    const { folder, cluster } = this.#around;
-    const node = new LiveNode(member, this.#around);
-    this.#lent.nodes.set(id, node);
-    this.#lent.arrived(member);
-    this.#around.recorder.cluster({ kind: "nodeAdded", member: id, name, address, action });
+    const { folder, cluster } = this.#environment;
+    const node = new LiveNode(member, this.#environment);
+    this.#context.nodes.set(id, node);
+    this.#context.arrived(member);
+    this.#environment.recorder.cluster({ kind: "nodeAdded", member: id, name, address, action });
     const started = node.join(action, async () => {
-      await WalFile.make(pathsOf(folder, member).wal, { node: id, cluster });
-      await this.#lent.roster.enrol(id);
+      await WalFile.createIfMissing(pathsOf(folder, member).wal, { node: id, cluster });
+      await this.#context.roster.persistMember(id);
     });
     this.#trackPending(
-      started.then(() => this.#around.clock.act(() => this.#proposeAdd(action, id, as))),
+      started.then(() => this.#environment.clock.act(() => this.#proposeAdd(action, id, as))),
     );
   }
 
   #proposeAdd(action: ActionId, id: NodeId, as: "voter" | "learner"): void {
-    const node = this.#lent.nodes.get(id);
+    const node = this.#context.nodes.get(id);
     // The node was removed before it had started.
     if (node === undefined) return this.#refuse(action, { kind: "unknownNode", node: id });
-    if (node.life !== "up") return this.#dismiss(id, action);
-    const leader = this.#lent.leader();
+    if (node.life !== "up") return this.#decommission(id, action);
+    const leader = this.#context.leader();
     if (leader === undefined) {
       this.#refuse(action, { kind: "noLeader" });
-      return this.#dismiss(id, action);
+      return this.#decommission(id, action);
     }
-    this.#afterwards(action, ({ kind }) => {
+    this.#onChangeEnded(action, ({ kind }) => {
       // If the old leader has stepped down, a newer leader may still have the node in its configuration.
       // After any other failure, no leader has it.
-      if (kind !== "done" && kind !== "steppedDown") this.#dismiss(id, action);
+      if (kind !== "done" && kind !== "steppedDown") this.#decommission(id, action);
     });
     leader.driver?.changeMembership(action, { add: [id], remove: [], as: `${as}s` });
   }
@@ -101,34 +101,34 @@ export class MemberChanges {
    */
   remove(action: ActionId, id: NodeId): void {
     this.#departing.set(id, action);
-    const departure = this.#lent.roster.depart(id).catch((error: unknown) => {
-      this.#around.fileFailed(id, clusterFileName, error);
+    const departure = this.#context.roster.markDeparting(id).catch((error: unknown) => {
+      this.#environment.fileFailed(id, clusterFileName, error);
     });
     this.#trackPending(
-      departure.then(() => this.#around.clock.act(() => this.#proposeRemove(action, id))),
+      departure.then(() => this.#environment.clock.act(() => this.#proposeRemove(action, id))),
     );
   }
 
   #proposeRemove(action: ActionId, id: NodeId): void {
-    const leader = this.#lent.leader();
+    const leader = this.#context.leader();
     if (leader === undefined) {
-      this.#stay(id);
+      this.#cancelRemoval(id);
       return this.#refuse(action, { kind: "noLeader" });
     }
-    this.#afterwards(action, ({ kind }) => {
-      if (kind === "done") this.#dismiss(id, action);
+    this.#onChangeEnded(action, ({ kind }) => {
+      if (kind === "done") this.#decommission(id, action);
       // A newer leader may still remove the node.
-      else if (kind !== "steppedDown") this.#stay(id);
+      else if (kind !== "steppedDown") this.#cancelRemoval(id);
     });
     leader.driver?.changeMembership(action, { add: [], remove: [id], as: "voters" });
   }
 
   /** Takes back the request to remove a node, because the leader has not removed it. */
-  #stay(id: NodeId): void {
+  #cancelRemoval(id: NodeId): void {
     this.#departing.delete(id);
     this.#trackPending(
-      this.#lent.roster.stay(id).catch((error: unknown) => {
-        this.#around.fileFailed(id, clusterFileName, error);
+      this.#context.roster.unmarkDeparting(id).catch((error: unknown) => {
+        this.#environment.fileFailed(id, clusterFileName, error);
       }),
     );
   }
@@ -138,39 +138,41 @@ export class MemberChanges {
    * got a response.
    */
   #decommissionRemovedNodes(): void {
-    const leader = this.#lent.leader()?.state;
+    const leader = this.#context.leader()?.state;
     if (leader === undefined) return;
     for (const [id, action] of this.#departing) {
       // A leader that has removed itself steps down by itself. The next leader then shows that it has left.
-      if (id !== leader.id && hasLeft(id, leader)) this.#dismiss(id, action);
+      if (id !== leader.id && hasLeft(id, leader)) this.#decommission(id, action);
     }
   }
 
-  #afterwards(action: ActionId, ended: (outcome: MembershipOutcome) => void): void {
+  #onChangeEnded(action: ActionId, ended: (outcome: MembershipOutcome) => void): void {
     // Do not call `ended` within the step that ends the change. The node that takes this step may be the
     // one that we are about to stop.
     const later = (outcome: MembershipOutcome): void => {
-      setImmediate(() => this.#around.clock.act(() => ended(outcome)));
+      setImmediate(() => this.#environment.clock.act(() => ended(outcome)));
     };
-    onceEnded(action, this.#lent.subscribe, later);
+    onceEnded(action, this.#context.subscribe, later);
   }
 
   /** Stops a node for good. Its files stay. */
-  #dismiss(member: NodeId, action: ActionId | null): void {
-    const node = this.#lent.nodes.get(member);
+  #decommission(member: NodeId, action: ActionId | null): void {
+    const node = this.#context.nodes.get(member);
     if (node === undefined) return;
-    this.#lent.nodes.delete(member);
+    this.#context.nodes.delete(member);
     this.#departing.delete(member);
     this.#trackPending(node.leave());
-    const written = this.#lent.roster.remove(member);
-    this.#around.recorder.cluster({ kind: "nodeRemoved", member, action });
+    const written = this.#context.roster.remove(member);
+    this.#environment.recorder.cluster({ kind: "nodeRemoved", member, action });
     this.#trackPending(
-      written.catch((error: unknown) => this.#around.fileFailed(member, clusterFileName, error)),
+      written.catch((error: unknown) =>
+        this.#environment.fileFailed(member, clusterFileName, error),
+      ),
     );
   }
 
   #refuse(action: ActionId, reason: Refusal): void {
-    this.#around.recorder.cluster({ kind: "refused", action, reason });
+    this.#environment.recorder.cluster({ kind: "refused", action, reason });
   }
 
   #trackPending(change: Promise<void>): void {

@@ -33,9 +33,9 @@ type Ended = (isCrash: boolean) => void;
 /** One life of a node: its driver, its sockets, its open files. */
 export class NodeLife implements World {
   readonly #member: Member;
-  readonly #around: LiveNodeEnvironment;
+  readonly #environment: LiveNodeEnvironment;
   readonly #files: NodeFiles;
-  readonly #ended: Ended;
+  readonly #onEnded: Ended;
   readonly peers: Peers;
   /** The newest connection of each peer to this node. */
   readonly #incoming = new Map<NodeId, Connection>();
@@ -47,13 +47,13 @@ export class NodeLife implements World {
   /** The action that asked for a crash in the middle of the next write. */
   #plannedCrash: ActionId | null = null;
 
-  constructor(member: Member, around: LiveNodeEnvironment, files: NodeFiles, ended: Ended) {
+  constructor(member: Member, environment: LiveNodeEnvironment, files: NodeFiles, ended: Ended) {
     this.#member = member;
-    this.#around = around;
+    this.#environment = environment;
     this.#files = files;
-    this.#ended = ended;
+    this.#onEnded = ended;
     this.lastApplied = files.saved.snapshot?.index ?? 0;
-    this.peers = new Peers(member.id, around);
+    this.peers = new Peers(member.id, environment);
   }
 
   get port(): number | null {
@@ -64,15 +64,15 @@ export class NodeLife implements World {
   async listen(): Promise<void> {
     this.#server = await listen({
       preferredPort: portOf(this.#member.address),
-      token: this.#around.token,
-      sentAs: this.#around.network.sentAs,
+      token: this.#environment.token,
+      sentAs: this.#environment.network.sentAs,
       onFrame: (connection, frame) => this.#handleFrame(connection, frame),
-      onClose: (connection) => this.#lost(connection),
+      onClose: (connection) => this.#onConnectionClosed(connection),
     });
   }
 
   begin(action: ActionId | null, imported: boolean): void {
-    const { founders, timing, extensions, snapshotAfter } = this.#around;
+    const { founders, timing, extensions, snapshotAfter } = this.#environment;
     const { address, id } = this.#member;
     const { saved, notices } = this.#files;
     this.driver = new Driver({
@@ -120,22 +120,22 @@ export class NodeLife implements World {
     this.peers.close();
     const [, files] = await Promise.allSettled([this.#server?.close(), this.#files.close()]);
     if (files.status === "rejected") {
-      this.#around.fileFailed(this.#member.id, this.#files.walName, files.reason);
+      this.#environment.fileFailed(this.#member.id, this.#files.walName, files.reason);
     }
   }
 
   now(): Millis {
-    return this.#around.clock.now;
+    return this.#environment.clock.now;
   }
 
   /** Even a late heartbeat comes within this time. So election timers do not wake a process at rest. */
   get quietMillis(): Millis {
-    return 1.5 * this.#around.timing.heartbeatMillis;
+    return 1.5 * this.#environment.timing.heartbeatMillis;
   }
 
   wakeAt(time: Millis): void {
     if (this.#alarm !== undefined) this.#alarm.cancelled = true;
-    this.#alarm = this.#around.clock.at(time, () => this.driver?.wake());
+    this.#alarm = this.#environment.clock.at(time, () => this.driver?.wake());
   }
 
   send(message: Message): void {
@@ -143,7 +143,7 @@ export class NodeLife implements World {
   }
 
   save(changes: readonly Change[], saved: () => void): void {
-    const { clock } = this.#around;
+    const { clock } = this.#environment;
     this.#files.save(changes).then(
       () => clock.soon(saved),
       (error: unknown) => {
@@ -161,12 +161,12 @@ export class NodeLife implements World {
   #crashMidWrite(): void {
     if (this.driver?.isRunning !== true) return;
     this.driver.crash(this.#plannedCrash, true);
-    this.#ended(true);
+    this.#onEnded(true);
   }
 
   work<T>(steps: Generator<void, T>, done: (result: T) => void): void {
     const first = steps.next();
-    const { clock } = this.#around;
+    const { clock } = this.#environment;
     const end = (result: T): void => {
       clock.soon(() => {
         if (this.driver?.isRunning === true) done(result);
@@ -192,7 +192,7 @@ export class NodeLife implements World {
    * node has ended, during the last writes to its files.
    */
   notice(notice: Notice): void {
-    const { clock } = this.#around;
+    const { clock } = this.#environment;
     const report = (): void => this.record({ kind: "noticed", notice });
     // Once the cluster is closing, its clock has no more turns.
     if (clock.isClosed) report();
@@ -200,19 +200,19 @@ export class NodeLife implements World {
   }
 
   record(happening: NodeHappening): void {
-    this.#around.recorder.node(this.#member.id, happening);
+    this.#environment.recorder.node(this.#member.id, happening);
   }
 
   stopped(): void {
-    this.#ended(false);
+    this.#onEnded(false);
   }
 
-  #lost(connection: Connection): void {
+  #onConnectionClosed(connection: Connection): void {
     const { opening } = connection;
     // A peer that restarts quickly may have a new connection before its old socket is closed.
     if (opening?.kind !== "hello" || this.#incoming.get(opening.node) !== connection) return;
     this.#incoming.delete(opening.node);
-    const { clock, network, quickElections } = this.#around;
+    const { clock, network, quickElections } = this.#environment;
     const [from, to] = [opening.node, this.#member.id];
     clock.act(() => {
       network.disconnected(from, to);
@@ -225,7 +225,7 @@ export class NodeLife implements World {
   }
 
   #handleFrame(connection: Connection, frame: IncomingFrame): void {
-    const { network, members, cluster, requested } = this.#around;
+    const { network, members, cluster, requested } = this.#environment;
     switch (frame.kind) {
       case "hello": {
         const known = members().some(({ id }) => id === frame.node && id !== this.#member.id);

@@ -10,12 +10,12 @@ import {
 import { logOf, paperOnly, unreachable, type Extensions, type NodeId } from "../../raft/index.ts";
 import { isNotFoundError, removeLeftovers, toFileResult } from "../../platform/node/index.ts";
 import {
-  largestSize,
+  maxClusterSize,
   readClusterFile,
   writeClusterFile,
   type ClusterFile,
 } from "./cluster-file.ts";
-import { crashedIn } from "./crash-marks.ts";
+import { readCrashedNodes } from "./crash-marks.ts";
 import { archiveCluster } from "./archive-cluster.ts";
 import { lockFolder, type FolderLost } from "./folder-lock/folder-lock.ts";
 import { freePorts } from "./sockets/free-ports.ts";
@@ -187,7 +187,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
     });
     const opening = cluster;
     signal.addEventListener("abort", () => void opening.close(), { once: true });
-    await cluster.start(options.keepsCrashes === true ? await crashedIn(folder) : []);
+    await cluster.start(options.keepsCrashes === true ? await readCrashedNodes(folder) : []);
     signal.throwIfAborted();
     if (lost !== undefined) throw lost;
     isOpen = true;
@@ -256,8 +256,8 @@ async function readFolderContents(folder: string): Promise<Contents> {
   if (raftos.kind === "none") return { kind: "nothing" };
   if (raftos.kind === "bad") return { kind: "unusable", problems: raftos.problems };
   const { nodes } = raftos;
-  if (nodes.length <= largestSize) return { kind: "raftosFiles", nodes };
-  const reason = `these are the files of ${nodes.length} nodes; at most ${largestSize} can run`;
+  if (nodes.length <= maxClusterSize) return { kind: "raftosFiles", nodes };
+  const reason = `these are the files of ${nodes.length} nodes; at most ${maxClusterSize} can run`;
   return unusable({ file: folder, line: null, reason });
 }
 
@@ -296,8 +296,8 @@ async function prepare({ folder, size }: OpenOptions): Promise<Prepared> {
       : contents.kind === "raftosFiles"
         ? contents.nodes.length
         : size;
-  if (!Number.isInteger(size) || size < 1 || size > largestSize) {
-    throw new RangeError(`a cluster has 1 to ${largestSize} nodes, not ${size}`);
+  if (!Number.isInteger(size) || size < 1 || size > maxClusterSize) {
+    throw new RangeError(`a cluster has 1 to ${maxClusterSize} nodes, not ${size}`);
   }
   if (existingSize !== size) {
     const reason = `the folder contains a cluster of ${existingSize} nodes, not of ${size}`;

@@ -48,7 +48,7 @@ export class Roster {
   readonly addressOf = (node: NodeId): string =>
     this.known.find(({ id }) => id === node)?.address ?? node;
 
-  /** Adds a new node. The file does not list the node until `enrol`. */
+  /** Adds a new node. The file does not list the node until `persistMember`. */
   add(): Member {
     const member = nextMember(this.known);
     this.#arriving.add(member.id);
@@ -57,19 +57,19 @@ export class Roster {
   }
 
   /** Lists a new node in the file. Resolves when that is written. */
-  async enrol(node: NodeId): Promise<void> {
+  async persistMember(node: NodeId): Promise<void> {
     this.#arriving.delete(node);
     await this.#write();
   }
 
   /** Notes in the file that a user wants to remove the node. Resolves when that is written. */
-  async depart(node: NodeId): Promise<void> {
+  async markDeparting(node: NodeId): Promise<void> {
     this.#departing = [...this.#departing.filter((id) => id !== node), node];
     await this.#write();
   }
 
-  /** Deletes the note that `depart` made. Resolves when that is written. */
-  async stay(node: NodeId): Promise<void> {
+  /** Deletes the note that `markDeparting` made. Resolves when that is written. */
+  async unmarkDeparting(node: NodeId): Promise<void> {
     this.#departing = this.#departing.filter((id) => id !== node);
     await this.#write();
   }

@@ -9,14 +9,14 @@ import {
 } from "../../../commands/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import {
-  clustersWithin,
-  crashedIn,
+  findClusters,
   FolderInUse,
   FolderLost,
   hasStoppableHolder,
   inspectFolder,
   OpenFailure,
   openLiveSource,
+  readCrashedNodes,
   type FolderContents,
   type FolderProblem,
   type FoundCluster,
@@ -68,7 +68,7 @@ export async function startCluster(
     contents = await withProgressIfLong(progressTitle, () => inspectFolder(defaults.path));
     // The lab's folder may have another name now, or the user has opened that folder itself.
     if (contents.kind === "nothing" && argument.size === null && settings.workspace !== null) {
-      elsewhere = await clustersWithin(settings.workspace);
+      elsewhere = await findClusters(settings.workspace);
     }
   } catch (error) {
     return refuseAccess(defaults, error, context.channel);
@@ -137,7 +137,7 @@ async function startAndShow(
     );
   }
   if (started === undefined || "refused" in started) return started;
-  for (const { name } of keepsCrashes ? await crashedIn(folder.path) : []) {
+  for (const { name } of keepsCrashes ? await readCrashedNodes(folder.path) : []) {
     const label = l10n.t("Restart {0}", name);
     const restart: NotificationButton = { label, command: "raftLab.restartNode", argument: name };
     notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
@@ -228,7 +228,9 @@ async function resolveStartChoice(
   const title = l10n.t("Start Raft Cluster");
   const isHeld = contents.kind === "cluster" && (await hasStoppableHolder(folder.path));
   const down =
-    contents.kind === "cluster" ? (await crashedIn(folder.path)).map(({ name }) => name) : [];
+    contents.kind === "cluster"
+      ? (await readCrashedNodes(folder.path)).map(({ name }) => name)
+      : [];
   const first = startAnew
     ? []
     : continueOrResetChoices(contents, folder.shown, { elsewhere, isHeld, down });

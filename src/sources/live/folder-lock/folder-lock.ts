@@ -9,10 +9,11 @@ import {
   setFolderLease,
   type FolderListener,
 } from "../../../platform/node/index.ts";
-import { identityOf, RenewingLease } from "./renewing-lease.ts";
+import { folderIdentity, RenewingLease } from "./renewing-lease.ts";
 import { isSameMachine, thisMachine, type Machine } from "./machine.ts";
-import { holderOf } from "./process-file.ts";
+import { readHolderProcessId } from "./process-file.ts";
 import {
+  checkHolderStatus,
   createExclusively,
   encodeMark,
   newMark,
@@ -20,11 +21,10 @@ import {
   readMark,
   removeStale,
   responseTimeoutMillis,
-  useOf,
   type FoundMark,
   type RunningMark,
 } from "./running-mark.ts";
-import { askToStop, stopMillis, type StopAsker } from "./stop-request.ts";
+import { askToStop, stopMillis, type StopRequestOptions } from "./stop-request.ts";
 
 /** Whether the process that holds a folder can be asked to stop its cluster, or was asked in vain. */
 type Holder = "canBeAsked" | "cannotBeAsked" | "didNotStop";
@@ -123,7 +123,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
   try {
     const timeouts = { millis, stopMillis: options.stopMillis ?? stopMillis };
     await acquireMark(paths, mark, { machine, signal, stopsHolder, ...timeouts });
-    const identity = await identityOf(folder);
+    const identity = await folderIdentity(folder);
     const { asked, unlock } = deferUnlockDuringStop(askedToStop, async () => {
       try {
         await lease.end();
@@ -158,7 +158,7 @@ export async function hasStoppableHolder(folder: string): Promise<boolean> {
   try {
     const [found, machine] = [await readMark(path), await thisMachine()];
     if (found?.mark?.stopsIfAsked !== true || isGivenUp(found, machine)) return false;
-    return (await useOf(path, found, machine)) === "running";
+    return (await checkHolderStatus(path, found, machine)) === "running";
   } catch {
     return false;
   }
@@ -201,12 +201,16 @@ export interface LockPaths {
 }
 
 /** Who wants a folder, and how long it waits for a response of the process that may have it. */
-interface Taker extends StopAsker {
+interface AcquireOptions extends StopRequestOptions {
   readonly millis: number;
   readonly stopsHolder: boolean;
 }
 
-async function acquireMark(paths: LockPaths, mark: RunningMark, taker: Taker): Promise<void> {
+async function acquireMark(
+  paths: LockPaths,
+  mark: RunningMark,
+  taker: AcquireOptions,
+): Promise<void> {
   const { machine } = taker;
   // We ask only the first holder. If two processes ask at once, the slower one must not stop the faster one.
   let mayAsk = taker.stopsHolder;
@@ -214,11 +218,12 @@ async function acquireMark(paths: LockPaths, mark: RunningMark, taker: Taker): P
     const found = await readMark(paths.mark);
     if (found !== undefined && (await isInUse(paths.mark, found, taker))) {
       if (found.mark !== undefined) {
-        if (!found.mark.stopsIfAsked) throw inUse(paths, found.mark, machine, "cannotBeAsked");
-        if (!mayAsk) throw inUse(paths, found.mark, machine, "canBeAsked");
+        if (!found.mark.stopsIfAsked)
+          throw folderInUseError(paths, found.mark, machine, "cannotBeAsked");
+        if (!mayAsk) throw folderInUseError(paths, found.mark, machine, "canBeAsked");
         mayAsk = false;
         if (!(await askToStop(paths.mark, found, taker)))
-          throw inUse(paths, found.mark, machine, "didNotStop");
+          throw folderInUseError(paths, found.mark, machine, "didNotStop");
       }
     } else if (found !== undefined) {
       await removeStale(paths.mark, found, machine, () => removeProcessFile(paths, found));
@@ -240,10 +245,10 @@ function isGivenUp({ mark, key }: FoundMark, machine: Machine): boolean {
   return isOwn && !ownMarks.has(key);
 }
 
-async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<boolean> {
+async function isInUse(path: string, found: FoundMark, taker: AcquireOptions): Promise<boolean> {
   const { machine } = taker;
   if (isGivenUp(found, machine)) return false;
-  const use = await useOf(path, found, machine);
+  const use = await checkHolderStatus(path, found, machine);
   return use === "running" || (use === "silent" && (await pingHolder(path, found, taker)));
 }
 
@@ -253,7 +258,7 @@ async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<bo
  */
 async function acquireProcessFile({ process: path }: LockPaths, machine: Machine): Promise<void> {
   while (!(await createExclusively(path, `${machine.processId}\n`))) {
-    const holder = await holderOf(path);
+    const holder = await readHolderProcessId(path);
     if (holder !== undefined && holder !== machine.processId) {
       const found = await machine.lookFor(holder);
       if (found.kind === "alive") throw new FolderInUse(holder, path, { isUncertain: true });
@@ -267,10 +272,16 @@ async function acquireProcessFile({ process: path }: LockPaths, machine: Machine
  * id, nobody could take the folder.
  */
 async function removeProcessFile({ process: path }: LockPaths, { mark }: FoundMark): Promise<void> {
-  if (mark !== undefined && (await holderOf(path)) === mark.processId) await removeWithRetry(path);
+  if (mark !== undefined && (await readHolderProcessId(path)) === mark.processId)
+    await removeWithRetry(path);
 }
 
-function inUse(paths: LockPaths, mark: RunningMark, machine: Machine, holder: Holder): FolderInUse {
+function folderInUseError(
+  paths: LockPaths,
+  mark: RunningMark,
+  machine: Machine,
+  holder: Holder,
+): FolderInUse {
   const host = isSameMachine(mark, machine) ? null : mark.host;
   return new FolderInUse(mark.processId, paths.process, { host, holder });
 }

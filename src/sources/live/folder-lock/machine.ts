@@ -4,7 +4,7 @@ import { hostname, uptime } from "node:os";
 import { hasErrorCode, isNotFoundError } from "../../../platform/node/index.ts";
 
 /** Where a process runs. The id of a process has a meaning only for other processes on the same machine. */
-export interface ProcessHome {
+export interface MachineIdentity {
   readonly host: string;
   /**
    * Names one start of one system. On Linux, each container has a name of its own. WSL has another
@@ -16,7 +16,7 @@ export interface ProcessHome {
 }
 
 /** What this process knows about itself and about other processes on the same system. */
-export interface Machine extends ProcessHome {
+export interface Machine extends MachineIdentity {
   readonly processId: number;
   /** The time of the clock, which goes on while a laptop sleeps. */
   now(): number;
@@ -32,11 +32,11 @@ export type FoundProcess =
    */
   | { readonly kind: "alive"; readonly start: string | null };
 
-let known: Promise<Machine> | undefined;
+let cachedMachine: Promise<Machine> | undefined;
 
 export function thisMachine(): Promise<Machine> {
-  known ??= detectMachine();
-  return known;
+  cachedMachine ??= detectMachine();
+  return cachedMachine;
 }
 
 async function detectMachine(): Promise<Machine> {
@@ -50,7 +50,7 @@ async function detectMachine(): Promise<Machine> {
   };
 }
 
-export function isSameMachine(one: ProcessHome, other: ProcessHome): boolean {
+export function isSameMachine(one: MachineIdentity, other: MachineIdentity): boolean {
   if (one.bootId !== undefined && other.bootId !== undefined) return one.bootId === other.bootId;
   if (one.host !== other.host) return false;
   if (one.boot === other.boot) return true;
@@ -101,7 +101,7 @@ async function lookFor(processId: number): Promise<FoundProcess> {
   if (!isAlive(processId)) return { kind: "gone" };
   if (process.platform !== "linux") return { kind: "alive", start: null };
   try {
-    return processIn(await readFile(`/proc/${processId}/stat`, "utf8"));
+    return parseProcStat(await readFile(`/proc/${processId}/stat`, "utf8"));
   } catch (error) {
     return isNotFoundError(error) ? { kind: "gone" } : { kind: "alive", start: null };
   }
@@ -111,7 +111,7 @@ async function lookFor(processId: number): Promise<FoundProcess> {
  * Reads the text of `/proc/PID/stat`, see proc_pid_stat(5). The second field is the name in parentheses,
  * which may contain any character.
  */
-export function processIn(stat: string): FoundProcess {
+export function parseProcStat(stat: string): FoundProcess {
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   const [state, start] = [fields[0], fields[19]];
   // The process has ended, but its parent has not read the exit code yet.

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { heldTimeoutMillis, isNotFoundError, retryRead } from "../../../platform/node/index.ts";
 
 /** The process id in the file; undefined if the file does not exist or holds something else. */
-export async function holderOf(path: string): Promise<number | undefined> {
+export async function readHolderProcessId(path: string): Promise<number | undefined> {
   try {
     const text = await retryRead(path, () => readFile(path, "utf8"), heldTimeoutMillis.essential);
     const processId = Number(text.trim());

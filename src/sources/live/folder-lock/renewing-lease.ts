@@ -13,12 +13,12 @@ import {
   type FolderLossReason,
 } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
-import { holderOf } from "./process-file.ts";
+import { readHolderProcessId } from "./process-file.ts";
 import {
   createExclusively,
   decodeMark,
   encodeMark,
-  isQuestion,
+  isPingTimestamp,
   readMark,
   responseTimeoutMillis,
   type RunningMark,
@@ -27,7 +27,7 @@ import { takeStopRequest } from "./stop-request.ts";
 
 export interface RenewingLeaseOptions {
   readonly folder: string;
-  /** See `identityOf`. */
+  /** See `folderIdentity`. */
   readonly identity: string | null;
   readonly paths: { readonly process: string; readonly mark: string };
   readonly mark: RunningMark;
@@ -45,7 +45,7 @@ const checkIntervalMillis = responseTimeoutMillis / 3;
  * After we have seen our mark, we do not look again for this time. Other processes wait longer for our response
  * before they take the folder.
  */
-const sureMillis = 2 * checkIntervalMillis;
+const checkValidityMillis = 2 * checkIntervalMillis;
 
 /**
  * While the cluster writes, we renew our mark this often. If a sync client carries the folder to another
@@ -63,16 +63,16 @@ export class RenewingLease implements FolderLease {
   /** True if something was written in the folder since we renewed the mark. */
   #isUsed = false;
   /** The time of the last look at our mark. */
-  #sureAt: number;
-  #looking: Promise<void> | undefined;
+  #lastCheckedAt: number;
+  #pendingCheck: Promise<void> | undefined;
   #lost: FolderLost | undefined;
   #isOver = false;
 
   constructor(options: RenewingLeaseOptions) {
     this.listener = options.listener;
     this.#options = options;
-    this.#sureAt = options.machine.now();
-    this.#renewedAt = this.#sureAt;
+    this.#lastCheckedAt = options.machine.now();
+    this.#renewedAt = this.#lastCheckedAt;
     // If this look fails, that is no problem: code that writes in the folder looks again before it writes.
     this.#timer = setInterval(
       () => void this.#watch().catch(() => {}),
@@ -83,28 +83,29 @@ export class RenewingLease implements FolderLease {
   confirm(): Promise<void> | undefined {
     if (this.#lost !== undefined) return Promise.reject(this.#lost);
     this.#isUsed = true;
-    const age = this.#options.machine.now() - this.#sureAt;
+    const age = this.#options.machine.now() - this.#lastCheckedAt;
     // After a sleep of the computer, the last look is old. A user may also have set the clock back, so
     // `age` may be negative.
-    return age >= 0 && age < sureMillis ? undefined : this.#check();
+    return age >= 0 && age < checkValidityMillis ? undefined : this.#check();
   }
 
   /** Releases the folder, unless another process has taken it. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
     this.#isOver = true;
-    await this.#looking?.catch(() => {});
+    await this.#pendingCheck?.catch(() => {});
     const { paths, mark } = this.#options;
     const found = await readMark(paths.mark);
     if (this.#lost !== undefined || (found !== undefined && found.key !== mark.id)) return;
     // Remove the mark last. As long as it exists, no other process can take the folder.
-    if ((await holderOf(paths.process)) === mark.processId) await removeWithRetry(paths.process);
+    if ((await readHolderProcessId(paths.process)) === mark.processId)
+      await removeWithRetry(paths.process);
     await removeWithRetry(paths.mark);
   }
 
   async look(): Promise<void> {
     // The folder may have been renamed since the look that is under way began. So that one is not enough.
-    await this.#looking?.catch(() => {});
+    await this.#pendingCheck?.catch(() => {});
     await this.#check();
   }
 
@@ -116,10 +117,10 @@ export class RenewingLease implements FolderLease {
   }
 
   #check(): Promise<void> {
-    this.#looking ??= this.#checkNow().finally(() => {
-      this.#looking = undefined;
+    this.#pendingCheck ??= this.#checkNow().finally(() => {
+      this.#pendingCheck = undefined;
     });
-    return this.#looking;
+    return this.#pendingCheck;
   }
 
   async #checkNow(): Promise<void> {
@@ -127,9 +128,9 @@ export class RenewingLease implements FolderLease {
     if (this.#lost !== undefined) throw this.#lost;
     if (this.#isOver) return;
     const now = machine.now();
-    const loss = (await this.#checkMark(now)) ?? (await this.#otherProcess());
+    const loss = (await this.#checkMark(now)) ?? (await this.#checkProcessFile());
     if (loss === undefined) {
-      this.#sureAt = now;
+      this.#lastCheckedAt = now;
       return;
     }
     clearInterval(this.#timer);
@@ -147,7 +148,7 @@ export class RenewingLease implements FolderLease {
       const found = await renew(paths.mark, { id: mark.id, next, isDue });
       if (found === "unchanged") return undefined;
       if (found === "missing") {
-        if ((await identityOf(folder)) !== identity) return { kind: "moved" };
+        if ((await folderIdentity(folder)) !== identity) return { kind: "moved" };
         // Somebody has deleted the mark. The folder is still ours if we are the first to create a new one.
         if (!(await createExclusively(paths.mark, next))) continue;
       } else if (found === "empty") {
@@ -170,12 +171,12 @@ export class RenewingLease implements FolderLease {
    * ignores our mark: it reads only the process id, and thinks that the id of a process on another
    * computer is a leftover.
    */
-  async #otherProcess(): Promise<FolderLossReason | undefined> {
+  async #checkProcessFile(): Promise<FolderLossReason | undefined> {
     const { folder, identity, paths, mark } = this.#options;
-    const holder = await holderOf(paths.process);
+    const holder = await readHolderProcessId(paths.process);
     if (holder === mark.processId) return undefined;
     if (holder !== undefined) return { kind: "taken", host: null };
-    if ((await identityOf(folder)) !== identity) return { kind: "moved" };
+    if ((await folderIdentity(folder)) !== identity) return { kind: "moved" };
     await removeWithRetry(paths.process);
     await createExclusively(paths.process, `${mark.processId}\n`);
     return undefined;
@@ -183,7 +184,7 @@ export class RenewingLease implements FolderLease {
 }
 
 /** Tells a folder from another one that has its name now; null if there is none. */
-export async function identityOf(folder: string): Promise<string | null> {
+export async function folderIdentity(folder: string): Promise<string | null> {
   try {
     const { ino, birthtimeNs } = await stat(folder, { bigint: true });
     // On Linux, a new folder may get the number of a deleted one, but not its time.
@@ -212,7 +213,7 @@ async function renew(path: string, renewal: Renewal): Promise<MarkState> {
     const found = await withMark(
       await openRegular(path, "read", essential),
       renewal,
-      async (file) => (isQuestion((await file.stat()).mtime) ? "asked" : "unchanged"),
+      async (file) => (isPingTimestamp((await file.stat()).mtime) ? "asked" : "unchanged"),
     );
     const isAsked = found === "asked";
     if (!isAsked && !(found === "unchanged" && renewal.isDue)) return found;

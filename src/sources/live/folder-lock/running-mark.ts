@@ -20,7 +20,7 @@ export interface RunningMark {
   readonly id: string;
   readonly host: string;
   readonly boot: string;
-  /** See `ProcessHome`. The marks of versions up to 0.5.0 lack it. */
+  /** See `MachineIdentity`. The marks of versions up to 0.5.0 lack it. */
   readonly bootId?: string | undefined;
   readonly processId: number;
   /** When the process started; null if the system does not say. */
@@ -40,14 +40,14 @@ export interface RunningMark {
  */
 export const staleMillis = 60_000;
 
-/** How long a process waits for an answer before it takes the folder, see `answers`. */
+/** How long a process waits for a response before it takes the folder, see `answers`. */
 export const responseTimeoutMillis = 6000;
 
 /** How often it asks in this time. */
-const questions = 6;
+const pingAttempts = 6;
 
 /** A mark gets this time when another process asks about it. No real mark is so old. */
-const questionTime = new Date("2000-01-01T12:00Z");
+const pingTimestamp = new Date("2000-01-01T12:00Z");
 
 /**
  * A mark may be empty for this long, because its process first creates the file and then writes into it.
@@ -130,7 +130,7 @@ export async function createExclusively(path: string, text: string): Promise<boo
 }
 
 /** What is known of the process that made a mark. */
-export type Use =
+export type HolderStatus =
   | "running"
   | "ended"
   /** We cannot look for the process, and it has not renewed its mark for a while. */
@@ -143,7 +143,11 @@ export type Use =
  * how old the mark is. We also do that if the system cannot tell the process from a later one with the same
  * id.
  */
-export async function useOf(path: string, found: FoundMark, machine: Machine): Promise<Use> {
+export async function checkHolderStatus(
+  path: string,
+  found: FoundMark,
+  machine: Machine,
+): Promise<HolderStatus> {
   const { mark } = found;
   if (mark === undefined) return (await isYoungerThan(emptyMillis, path)) ? "running" : "ended";
   if (isSameMachine(mark, machine)) {
@@ -157,7 +161,7 @@ export async function useOf(path: string, found: FoundMark, machine: Machine): P
 }
 
 /**
- * Asks the process that made this mark whether it still holds the folder. The question is that
+ * Asks the process that made this mark whether it still holds the folder. The ping is that
  * the mark gets a time long ago, and the response is that the process renews the mark.
  *
  * We ask several times, because the process may write over a question without having read it. The question is
@@ -168,9 +172,9 @@ export async function pingHolder(
   { mark, key }: FoundMark,
   { millis, signal }: { readonly millis: number; readonly signal: AbortSignal | undefined },
 ): Promise<boolean> {
-  for (let asked = 0; asked < questions; asked++) {
+  for (let asked = 0; asked < pingAttempts; asked++) {
     await sendPing(path, key);
-    await timers.setTimeout(millis / questions, undefined, { signal });
+    await timers.setTimeout(millis / pingAttempts, undefined, { signal });
     const now = await readMark(path);
     // The mark is gone, or another process has the folder now. The caller looks at the folder anew.
     if (now?.key !== key) return false;
@@ -180,9 +184,9 @@ export async function pingHolder(
 }
 
 /** Whether another process has asked since a mark was written at this time, see `pingHolder`. */
-export function isQuestion(mtime: Date): boolean {
+export function isPingTimestamp(mtime: Date): boolean {
   // Some disks keep times only to two seconds, and in the local time.
-  return Math.abs(mtime.getTime() - questionTime.getTime()) < dayMillis;
+  return Math.abs(mtime.getTime() - pingTimestamp.getTime()) < dayMillis;
 }
 
 const dayMillis = 24 * 60 * 60 * 1000;
@@ -193,7 +197,7 @@ async function sendPing(path: string, id: string): Promise<void> {
     const file = await openRegular(path, "write", heldTimeoutMillis.essential);
     try {
       const isSame = decodeMark(await file.readFile("utf8"))?.id === id;
-      if (isSame) await file.utimes(questionTime, questionTime);
+      if (isSame) await file.utimes(pingTimestamp, pingTimestamp);
     } finally {
       await file.close();
     }
@@ -241,7 +245,8 @@ export async function removeStale(
   const claim = temporaryBeside(path, found.key);
   if (!(await createExclusively(claim, encodeMark(await newMark(machine))))) {
     const other = await readMark(claim);
-    if (other === undefined || (await useOf(claim, other, machine)) === "running") return;
+    if (other === undefined || (await checkHolderStatus(claim, other, machine)) === "running")
+      return;
     return removeStale(claim, other, machine);
   }
   try {

@@ -4,10 +4,10 @@ import timers from "node:timers/promises";
 import { removeWithRetry, toFileResult } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
 import {
+  checkHolderStatus,
   createExclusively,
   isYoungerThan,
   readMark,
-  useOf,
   type FoundMark,
 } from "./running-mark.ts";
 
@@ -26,7 +26,7 @@ const freshMillis = 6000;
 /** How often the process that asks looks whether the folder is free. */
 const pollMillis = 100;
 
-export interface StopAsker {
+export interface StopRequestOptions {
   readonly machine: Machine;
   readonly stopMillis: number;
   readonly signal: AbortSignal | undefined;
@@ -39,7 +39,7 @@ export interface StopAsker {
 export async function askToStop(
   markPath: string,
   found: FoundMark,
-  { machine, stopMillis: millis, signal }: StopAsker,
+  { machine, stopMillis: millis, signal }: StopRequestOptions,
 ): Promise<boolean> {
   const request = requestPath(markPath, found.key);
   try {
@@ -49,7 +49,7 @@ export async function askToStop(
       await createExclusively(request, "");
       await timers.setTimeout(pollMillis, undefined, { signal });
       if ((await readMark(markPath))?.key !== found.key) return true;
-      if ((await useOf(markPath, found, machine)) === "ended") return true;
+      if ((await checkHolderStatus(markPath, found, machine)) === "ended") return true;
     }
     return false;
   } finally {

@@ -4,7 +4,7 @@ import { commandLimit } from "../../../cluster/index.ts";
 import { sameEntry, type Entry, type LogIndex, type Term } from "../../../raft/index.ts";
 import { isNotFoundError, NotAFile, readRegular } from "../../../platform/node/index.ts";
 import { TimeSlicer } from "../../../platform/index.ts";
-import { decodeLogLine, decodeStorage, type Decoded } from "./raftos-decode.ts";
+import { decodeLogLine, decodeStorage, type RaftosDecodeResult } from "./raftos-decode.ts";
 import type { RaftosStorage } from "./raftos-format.ts";
 import { loopback } from "../sockets/sockets.ts";
 
@@ -18,10 +18,10 @@ export type RaftosFolder =
 export interface RaftosNode {
   /** The name that raftos gives to the node, such as `127.0.0.1:8000`. */
   readonly address: string;
-  readonly saved: RaftosSaved;
+  readonly saved: RaftosPersistentState;
 }
 
-export interface RaftosSaved {
+export interface RaftosPersistentState {
   readonly currentTerm: Term;
   readonly votedForAddress: string | null;
   readonly entries: readonly Entry[];
@@ -154,7 +154,7 @@ async function readStorage(context: ReadContext, name: string): Promise<RaftosSt
   const bytes = await readFile(context, name, storageLimit);
   if (bytes === undefined) return nothing;
   const text = textOf(bytes);
-  const decoded: Decoded<RaftosStorage> =
+  const decoded: RaftosDecodeResult<RaftosStorage> =
     text === undefined ? { kind: "bad", reason: binary } : decodeStorage(text);
   if (decoded.kind === "good") return decoded.value;
   context.problems.push({ file: name, line: 1, reason: decoded.reason });
@@ -170,7 +170,7 @@ async function readLog(context: ReadContext, name: string): Promise<readonly Ent
   const bytes = await readFile(context, name, logLimit);
   if (bytes === undefined) return entries;
 
-  const pace = new TimeSlicer();
+  const slicer = new TimeSlicer();
   let lastTerm: Term = 0;
   for (let start = 0, line = 1; start < bytes.length; line++) {
     const newline = bytes.indexOf(lineFeed, start);
@@ -183,14 +183,18 @@ async function readLog(context: ReadContext, name: string): Promise<readonly Ent
     entries.push(decoded.value);
     lastTerm = decoded.value.term;
     start = end + 1;
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   return entries;
 }
 
 const lineFeed = 10;
 
-function decodeEntry(bytes: Uint8Array, isLast: boolean, lastTerm: Term): Decoded<Entry> {
+function decodeEntry(
+  bytes: Uint8Array,
+  isLast: boolean,
+  lastTerm: Term,
+): RaftosDecodeResult<Entry> {
   if (bytes.length > lineLimit) return { kind: "bad", reason: `longer than ${lineLimit} bytes` };
   const text = textOf(bytes);
   if (text === undefined) return { kind: "bad", reason: binary };
@@ -250,11 +254,11 @@ async function readFile(
  */
 async function mismatches(nodes: readonly ReadNode[]): Promise<readonly RaftosProblem[]> {
   const problems: RaftosProblem[] = [];
-  const pace = new TimeSlicer();
+  const slicer = new TimeSlicer();
   for (const [position, node] of nodes.entries()) {
     for (const other of nodes.slice(0, position)) {
       const index = firstMismatch(node.entries, other.entries);
-      if (pace.isOver) await pace.rest();
+      if (slicer.isOver) await slicer.rest();
       if (index === undefined) continue;
       const term = node.entries[index - 1]?.term;
       const reason = `entry ${index} of term ${term} is different in ${other.logName}`;

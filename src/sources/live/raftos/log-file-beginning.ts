@@ -2,12 +2,12 @@ import type { FileHandle } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { entryAt, type Log, type LogIndex } from "../../../raft/index.ts";
 import { readAt, reportBytesRead } from "../../../platform/node/index.ts";
-import { linesFrom } from "./log-file-lines.ts";
+import { formatLogLineBatch } from "./log-file-lines.ts";
 import { TimeSlicer } from "../../../platform/index.ts";
-import type { LogFileBeginning } from "../wal-follower.ts";
+import type { LogFileBeginning } from "../wal-subscriber.ts";
 
 /** The beginning of a `.log` that holds no entry up to `index`. */
-export function nothingBefore(index: LogIndex): LogFileBeginning {
+export function emptyLogFileBeginning(index: LogIndex): LogFileBeginning {
   return { after: index, bytes: 0, crc: 0 };
 }
 
@@ -20,17 +20,17 @@ export async function extendLogFileBeginning(
   log: Log,
   start: LogIndex,
 ): Promise<LogFileBeginning> {
-  const pace = new TimeSlicer();
+  const slicer = new TimeSlicer();
   const longer = { bytes, crc };
   const lostEntryAt = (index: LogIndex) => (index <= start ? entryAt(log, index) : undefined);
   for (let first = log.start + 1; ;) {
-    const lines = linesFrom(first, lostEntryAt);
+    const lines = formatLogLineBatch(first, lostEntryAt);
     if (lines.length === 0) break;
     const piece = Buffer.from(lines.join(""));
     longer.bytes += piece.length;
     longer.crc = crc32(piece, longer.crc);
     first += lines.length;
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   return { after, ...longer };
 }

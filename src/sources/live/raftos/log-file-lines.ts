@@ -2,14 +2,14 @@ import type { FileHandle } from "node:fs/promises";
 import { entryAt, firstDifference, type Entry, type Log } from "../../../raft/index.ts";
 import { readAt, reportBytesRead } from "../../../platform/node/index.ts";
 import { logLine } from "./raftos-format.ts";
-import type { LogFileBeginning } from "../wal-follower.ts";
+import type { LogFileBeginning } from "../wal-subscriber.ts";
 
 /** A piece is so small that we can make or compare it without holding up the extension host. */
 const linesInPiece = 500;
 const charactersInPiece = 256 * 1024;
 
 /** The lines of one piece, which begins with the entry `first`; empty if there is no such entry. */
-export function linesFrom(
+export function formatLogLineBatch(
   first: number,
   at: (index: number) => Entry | undefined,
 ): readonly string[] {
@@ -36,7 +36,7 @@ interface ReadFile {
  * Compares the file, from `base` on, with the lines of the log. The file may end early, even in the middle
  * of a line. Returns where each whole line ends; undefined if the file differs from the log.
  */
-export async function endsIfPrefix(
+export async function lineEndsIfLogPrefix(
   { path, file, size }: ReadFile,
   log: Log,
   base: number,
@@ -44,7 +44,7 @@ export async function endsIfPrefix(
   const ends: number[] = [];
   let position = base;
   while (position < size) {
-    const lines = linesFrom(log.start + ends.length + 1, (index) => entryAt(log, index));
+    const lines = formatLogLineBatch(log.start + ends.length + 1, (index) => entryAt(log, index));
     if (lines.length === 0) return undefined;
     const expected = Buffer.from(lines.join(""));
     const actual = Buffer.allocUnsafe(Math.min(expected.length, size - position));
@@ -70,12 +70,12 @@ interface LinesHistory {
 }
 
 /** Returns where each line ends that can stay in the file. Undefined if we cannot have written this file. */
-export async function endsOfLines(
+export async function reusableLineEnds(
   read: ReadFile,
   { log, earlierLog, beginning }: LinesHistory,
 ): Promise<number[] | undefined> {
-  const ends = await endsIfPrefix(read, log, beginning.bytes);
+  const ends = await lineEndsIfLogPrefix(read, log, beginning.bytes);
   if (ends !== undefined || earlierLog === null) return ends;
-  const earlier = await endsIfPrefix(read, earlierLog, beginning.bytes);
+  const earlier = await lineEndsIfLogPrefix(read, earlierLog, beginning.bytes);
   return earlier?.slice(0, firstDifference(log, earlierLog) - 1 - log.start);
 }

@@ -3,7 +3,7 @@ import type { Entry } from "../../../raft/index.ts";
 import type { RaftosStorage } from "./raftos-format.ts";
 
 /** The value that a text holds, or the reason why we cannot use the text. */
-export type Decoded<T> =
+export type RaftosDecodeResult<T> =
   | { readonly kind: "good"; readonly value: T }
   | { readonly kind: "bad"; readonly reason: string };
 
@@ -11,7 +11,7 @@ export type Decoded<T> =
  * Decodes a line of a `.log`, without its newline. The JSON may have any layout, because raftos may use any
  * JSON library. Never throws.
  */
-export function decodeLogLine(line: string): Decoded<Entry> {
+export function decodeLogLine(line: string): RaftosDecodeResult<Entry> {
   if (line.trim() === "") return bad("a blank line");
   const members = readMembers(line);
   if (members.kind === "bad") return members;
@@ -29,7 +29,7 @@ export function decodeLogLine(line: string): Decoded<Entry> {
 }
 
 /** Decodes the text of a `.storage`. An empty file means term 0, as in raftos. */
-export function decodeStorage(text: string): Decoded<RaftosStorage> {
+export function decodeStorage(text: string): RaftosDecodeResult<RaftosStorage> {
   if (text.trim() === "") return { kind: "good", value: { term: 0, votedFor: null } };
   const members = readMembers(text);
   if (members.kind === "bad") return members;
@@ -48,7 +48,7 @@ export function decodeStorage(text: string): Decoded<RaftosStorage> {
   return { kind: "good", value: { term, votedFor } };
 }
 
-function readMembers(text: string): Decoded<ReadonlyMap<string, string>> {
+function readMembers(text: string): RaftosDecodeResult<ReadonlyMap<string, string>> {
   const members = memberTextsOf(text);
   if (members !== undefined) return { kind: "good", value: members };
   if (!isJson(text)) {

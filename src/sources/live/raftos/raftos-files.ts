@@ -17,9 +17,9 @@ import type { OnNotice } from "../derived-file.ts";
 import type { NodePaths } from "../node-paths.ts";
 import { storageText, type RaftosStorage } from "./raftos-format.ts";
 import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
-import { RaftosStateFile, type Applied, type StateSource } from "./raftos-state-file.ts";
+import { RaftosStateFile, type StateMachineInput, type StateSource } from "./raftos-state-file.ts";
 import { reconcileStorageFile } from "./raftos-storage-file.ts";
-import type { FollowedWal, WalFollower } from "../wal-follower.ts";
+import type { SubscribedWal, WalSubscriber } from "../wal-subscriber.ts";
 import { WholeFile } from "./whole-file.ts";
 
 export interface RaftosFilesOptions {
@@ -28,7 +28,7 @@ export interface RaftosFilesOptions {
   readonly saved: Persistent;
   /** The log before its last truncation; null if the log was never truncated. */
   readonly earlierLog: Log | null;
-  readonly wal: FollowedWal;
+  readonly wal: SubscribedWal;
   /** The name of a node in `.storage`. */
   readonly addressOf: (id: NodeId) => string;
   /** Called once for each file that could not be read or written. The node goes on. */
@@ -45,7 +45,7 @@ export interface OpenedRaftosFiles {
 /** What a `.state_machine` has missed, because another program held it when the node started. */
 interface StateBacklog {
   readonly source: StateSource;
-  readonly applied: Applied[];
+  readonly applied: StateMachineInput[];
   /** The first entry that the log has lost since. */
   truncatedFrom: LogIndex;
 }
@@ -70,7 +70,7 @@ interface PendingLogWrite {
  * in this order, and while another program holds one, the next ones wait. A file that fails for another reason
  * may never recover, so nothing waits for it. We retry each until it has caught up, and once more when we close.
  */
-export class RaftosFiles implements WalFollower {
+export class RaftosFiles implements WalSubscriber {
   /** Without the logs of the start, which would stay in memory as long as the node runs. */
   readonly #options: Omit<RaftosFilesOptions, "earlierLog" | "saved">;
   readonly #failed = new Set<string>();
@@ -84,7 +84,7 @@ export class RaftosFiles implements WalFollower {
   #isStorageOpen = false;
   /** True if a file lags behind, because the last attempt to write it has failed. */
   #isBehind = false;
-  readonly #retry = new RetryTimer(() => this.#begin());
+  readonly #retry = new RetryTimer(() => this.#startFlush());
   /** The log that the `.log` held before a write to it failed or was put off; otherwise undefined. */
   #brokenLog: Log | undefined;
   // The fields from here to `#applied` hold what we write next.
@@ -92,7 +92,7 @@ export class RaftosFiles implements WalFollower {
   /** What we failed to write to the `.storage`. We try again with the next write. */
   #unwritten: RaftosStorage | undefined;
   #log: PendingLogWrite | undefined;
-  #applied: Applied[] = [];
+  #applied: StateMachineInput[] = [];
   #isDue = false;
   #writing: Promise<void> | undefined;
   /** The number of changes that we have got so far. */
@@ -100,7 +100,7 @@ export class RaftosFiles implements WalFollower {
   /** The callers that wait for the files. Each waits until the files hold the first `since` changes. */
   #waiting: { readonly since: number; readonly resolve: () => void }[] = [];
   /** The timer for the next write. Under load, the files lag a little behind. */
-  #later: NodeJS.Timeout | undefined;
+  #flushTimer: NodeJS.Timeout | undefined;
   #closed = false;
 
   private constructor({ saved: _saved, earlierLog: _earlierLog, ...options }: RaftosFilesOptions) {
@@ -154,7 +154,7 @@ export class RaftosFiles implements WalFollower {
       this.#queue(log.from - 1, log.entries);
       this.#truncateState(log.from);
     }
-    this.#write();
+    this.#scheduleFlush();
   }
 
   /**
@@ -165,7 +165,7 @@ export class RaftosFiles implements WalFollower {
     await this.settled();
     await this.#changeLog(async () => {
       const content = this.#contentNow();
-      if (!(await this.#mendLog(content))) await this.#renewIfChanged(content);
+      if (!(await this.#reopenLogIfBroken(content))) await this.#renewIfChanged(content);
       await this.#logFile?.sync();
     });
     if (this.#isBehind) this.#retry.schedule();
@@ -174,29 +174,29 @@ export class RaftosFiles implements WalFollower {
   restarted(after: LogIndex): void {
     this.#log = { restartAfter: after, keep: after, entries: [] };
     this.#truncateState(after + 1);
-    this.#write();
+    this.#scheduleFlush();
   }
 
   /** Called when the state machine has taken its state from a snapshot. */
   restored(snapshot: Snapshot): void {
     this.#applied.push({ kind: "snapshot", snapshot });
-    this.#write();
+    this.#scheduleFlush();
   }
 
   /** Called when the node has applied the next entries. */
   applied(entries: readonly Entry[]): void {
     for (const entry of entries) this.#applied.push(entry);
-    this.#write();
+    this.#scheduleFlush();
   }
 
   /** Resolves when the files hold all changes so far, or when writing them has failed. Never rejects. */
   async settled(): Promise<void> {
-    if (this.#writing === undefined && this.#later === undefined && !this.#isBehind) return;
+    if (this.#writing === undefined && this.#flushTimer === undefined && !this.#isBehind) return;
     const settled = new Promise<void>((resolve) => {
       this.#waiting.push({ since: this.#changeCount, resolve });
     });
     // If the timer is running, write now instead.
-    this.#begin();
+    this.#startFlush();
     await settled;
   }
 
@@ -227,22 +227,22 @@ export class RaftosFiles implements WalFollower {
     for (const entry of entries) this.#log.entries.push(entry);
   }
 
-  #write(): void {
+  #scheduleFlush(): void {
     if (this.#closed) return;
     this.#changeCount++;
-    const wait = this.#stateFile?.untilNext ?? 0;
-    if (wait > 0 && this.#waiting.length === 0) this.#beginAfter(wait);
-    else this.#begin();
+    const wait = this.#stateFile?.millisUntilNextWrite ?? 0;
+    if (wait > 0 && this.#waiting.length === 0) this.#flushAfter(wait);
+    else this.#startFlush();
   }
 
-  #beginAfter(wait: Millis): void {
+  #flushAfter(wait: Millis): void {
     // Timers go off up to a millisecond early.
-    this.#later ??= setTimeout(() => this.#begin(), wait + 1);
+    this.#flushTimer ??= setTimeout(() => this.#startFlush(), wait + 1);
   }
 
-  #begin(): void {
-    clearTimeout(this.#later);
-    this.#later = undefined;
+  #startFlush(): void {
+    clearTimeout(this.#flushTimer);
+    this.#flushTimer = undefined;
     this.#isDue = true;
     this.#writing ??= this.#drain();
   }
@@ -266,7 +266,7 @@ export class RaftosFiles implements WalFollower {
         if (log !== undefined) this.#brokenLog ??= this.#logFile?.content.log ?? emptyLog;
       } else if (log !== undefined) await this.#writeLog(log, content);
       else if (this.#brokenLog !== undefined) {
-        await this.#changeLog(async () => void (await this.#mendLog(content)));
+        await this.#changeLog(async () => void (await this.#reopenLogIfBroken(content)));
       }
       const backlog = this.#stateBacklog;
       if (backlog !== undefined) {
@@ -282,7 +282,7 @@ export class RaftosFiles implements WalFollower {
       for (const { resolve } of done) resolve();
     }
     this.#writing = undefined;
-    if (wait > 0) this.#beginAfter(wait);
+    if (wait > 0) this.#flushAfter(wait);
     if (this.#isBehind && !this.#closed) this.#retry.schedule();
     else this.#retry.cancel();
   }
@@ -308,7 +308,7 @@ export class RaftosFiles implements WalFollower {
   }
 
   /** Returns how long to wait before the state may be written, or 0. */
-  async #writeState(applied: readonly Applied[]): Promise<Millis> {
+  async #writeState(applied: readonly StateMachineInput[]): Promise<Millis> {
     const { paths } = this.#options;
     const wait = await this.#attempt(paths.stateMachine, async () => {
       if (!this.#held.has(paths.storage) && !this.#held.has(paths.log))
@@ -342,7 +342,7 @@ export class RaftosFiles implements WalFollower {
   ): Promise<void> {
     const { log } = this.#options.paths;
     await this.#changeLog(async () => {
-      if (await this.#mendLog(content)) return;
+      if (await this.#reopenLogIfBroken(content)) return;
       if (restartAfter !== null) {
         const { onNotice } = this.#options;
         this.#logFile = await RaftosLogFile.restart(log, this.#logFile, restartAfter, onNotice);
@@ -373,7 +373,7 @@ export class RaftosFiles implements WalFollower {
    *
    * Returns whether it has opened the file. If so, the file already holds all of this content.
    */
-  async #mendLog({ log, beginning }: LogFileContent): Promise<boolean> {
+  async #reopenLogIfBroken({ log, beginning }: LogFileContent): Promise<boolean> {
     if (this.#brokenLog === undefined) return false;
     const file = this.#logFile;
     const before = this.#brokenLog;
@@ -383,7 +383,7 @@ export class RaftosFiles implements WalFollower {
       log,
       earlierLog: before.start === log.start ? before : null,
       beginning,
-      lost: this.#lost,
+      lost: this.#onLogBeginningLost,
       onNotice: this.#options.onNotice,
     });
     this.#brokenLog = undefined;
@@ -395,7 +395,7 @@ export class RaftosFiles implements WalFollower {
    * be waiting for the `.log`. If the machine stops before the wal has noted the loss, the next start finds
    * it again. If the wal fails, the node stops anyway.
    */
-  readonly #lost = async (): Promise<void> => {
+  readonly #onLogBeginningLost = async (): Promise<void> => {
     void this.#options.wal.logFileLost().catch(() => undefined);
   };
 
@@ -406,7 +406,7 @@ export class RaftosFiles implements WalFollower {
   async #renewIfChanged(content: LogFileContent): Promise<boolean> {
     const file = this.#logFile;
     if (file === undefined || (await file.isUnchanged())) return false;
-    this.#logFile = await file.renewed(content, this.#lost, this.#options.onNotice);
+    this.#logFile = await file.recreate(content, this.#onLogBeginningLost, this.#options.onNotice);
     await file.close();
     return true;
   }

@@ -11,7 +11,7 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import {
-  completed,
+  fileCompletedNotice,
   moveAside,
   moveAsideIfExists,
   type MovedAsideNotice,
@@ -31,11 +31,11 @@ import {
   writeAtEnd,
   type FileAccessMode,
 } from "../../../platform/node/index.ts";
-import { FileGuard } from "../file-guard.ts";
-import { beginsWith, nothingBefore } from "./log-file-beginning.ts";
-import { LineEnds } from "./line-ends.ts";
-import { endsIfPrefix, endsOfLines, linesFrom } from "./log-file-lines.ts";
-import type { LogFileBeginning } from "../wal-follower.ts";
+import { FileChangeDetector } from "../file-change-detector.ts";
+import { beginsWith, emptyLogFileBeginning } from "./log-file-beginning.ts";
+import { LineEndOffsets } from "./line-end-offsets.ts";
+import { formatLogLineBatch, lineEndsIfLogPrefix, reusableLineEnds } from "./log-file-lines.ts";
+import type { LogFileBeginning } from "../wal-subscriber.ts";
 
 /** Everything that the file should hold. */
 export interface LogFileContent {
@@ -70,16 +70,16 @@ export class RaftosLogFile {
   #file: FileHandle | undefined;
   /** Our file, open for reading only. If somebody replaces or deletes it, we can still copy its beginning. */
   #original: FileHandle | undefined;
-  readonly #guard: FileGuard;
+  readonly #changeDetector: FileChangeDetector;
   #content: LogFileContent;
-  readonly #ends: LineEnds;
+  readonly #ends: LineEndOffsets;
 
   private constructor(path: string, file: FileHandle, content: LogFileContent, ends?: number[]) {
     this.#path = path;
     this.#file = file;
-    this.#guard = new FileGuard(path);
+    this.#changeDetector = new FileChangeDetector(path);
     this.#content = content;
-    this.#ends = new LineEnds(content.log.start, content.beginning.bytes, ends);
+    this.#ends = new LineEndOffsets(content.log.start, content.beginning.bytes, ends);
   }
 
   /**
@@ -101,24 +101,26 @@ export class RaftosLogFile {
     if (found.kind !== "found") {
       if (beginning.bytes > 0) await options.lost();
       const kept = found.kind === "absent" ? null : await moveAside(path);
-      if (log.start > 0) onNotice(begins(path, log.start, kept));
+      if (log.start > 0) onNotice(logFileBeginsNotice(path, log.start, kept));
       else if (kept !== null) onNotice(kept);
       return await RaftosLogFile.#createAnew(path, log);
     }
     const file = found.value;
-    let isBegun = false;
+    let hasValidPrefix = false;
     let mayBeCrlf = false;
     try {
       const { size } = await file.stat();
-      isBegun = await beginsWith({ path, file }, beginning);
-      const ends = isBegun ? await endsOfLines({ path, file, size }, options) : undefined;
+      hasValidPrefix = await beginsWith({ path, file }, beginning);
+      const ends = hasValidPrefix
+        ? await reusableLineEnds({ path, file, size }, options)
+        : undefined;
       if (ends !== undefined) {
         const end = ends.at(-1) ?? beginning.bytes;
         const isWhole = ends.length === log.length && size === end;
         if (!isWhole) await file.truncate(end);
         const opened = new RaftosLogFile(path, file, { log, beginning }, ends);
         await opened.#complete();
-        if (!isWhole) onNotice(completed(path));
+        if (!isWhole) onNotice(fileCompletedNotice(path));
         return opened;
       }
       mayBeCrlf = await hasCr(path, file);
@@ -129,14 +131,14 @@ export class RaftosLogFile {
     await file.close();
     const isOurs = async (copied: FileHandle, size: number): Promise<boolean> =>
       (await beginsWith({ path, file: copied }, beginning)) &&
-      (await endsOfLines({ path, file: copied, size }, options)) !== undefined;
+      (await reusableLineEnds({ path, file: copied, size }, options)) !== undefined;
     if (mayBeCrlf && (await restoreLineEnds(path, isOurs))) {
       return await RaftosLogFile.open(path, options);
     }
-    if (!isBegun) await options.lost();
+    if (!hasValidPrefix) await options.lost();
     const kept = await moveAside(path);
-    const isCopied = isBegun && beginning.bytes > 0;
-    onNotice(isCopied || log.start === 0 ? kept : begins(path, log.start, kept));
+    const isCopied = hasValidPrefix && beginning.bytes > 0;
+    onNotice(isCopied || log.start === 0 ? kept : logFileBeginsNotice(path, log.start, kept));
     return isCopied
       ? await RaftosLogFile.#createFrom(kept, path, options)
       : await RaftosLogFile.#createAnew(path, log);
@@ -153,9 +155,9 @@ export class RaftosLogFile {
     await before?.close();
     if (isEmpty) await retryWhileHeld(path, () => rm(path, { force: true }));
     const kept = isEmpty ? null : await moveAsideIfExists(path);
-    onNotice(begins(path, after, kept));
+    onNotice(logFileBeginsNotice(path, after, kept));
     const handle = await create(path);
-    const content = { log: logAfter(after, 0), beginning: nothingBefore(after) };
+    const content = { log: logAfter(after, 0), beginning: emptyLogFileBeginning(after) };
     const file = new RaftosLogFile(path, handle, content);
     await file.#complete();
     return file;
@@ -167,21 +169,21 @@ export class RaftosLogFile {
    */
   async isUnchanged(): Promise<boolean> {
     // Open our file first. On Windows, nobody can replace it from then on.
-    const ours = await toFileResult(this.#opened());
+    const ours = await toFileResult(this.#ensureOpen());
     if (ours.kind !== "found") return false;
-    const since = await this.#guard.check();
+    const since = await this.#changeDetector.check();
     if (since !== "touched") return since === "asLeft";
     const found = await toFileResult(openRegular(this.#path, "read"));
     if (found.kind !== "found") return false;
     const file = found.value;
     try {
       // Do this before we read the file. Then the next look notices an edit that comes meanwhile.
-      await this.#guard.leave(this.#ends.end);
-      if ((await this.#matchesContent(file)) && (await this.#goOnWith(file, ours.value))) {
+      await this.#changeDetector.recordWrite(this.#ends.end);
+      if ((await this.#matchesContent(file)) && (await this.#switchToFile(file, ours.value))) {
         await this.#closeOriginal();
         return true;
       }
-      this.#guard.doubt();
+      this.#changeDetector.invalidate();
       return false;
     } finally {
       await file.close();
@@ -192,7 +194,7 @@ export class RaftosLogFile {
    * An editor may have put another file with the same text in place of ours. Then we write to that file
    * from now on. Returns false if it is gone before we can open it.
    */
-  async #goOnWith(file: FileHandle, ours: FileHandle): Promise<boolean> {
+  async #switchToFile(file: FileHandle, ours: FileHandle): Promise<boolean> {
     if (await isSameFile(file, ours)) return true;
     const found = await toFileResult(openRegular(this.#path, access));
     if (found.kind !== "found") return false;
@@ -214,22 +216,26 @@ export class RaftosLogFile {
    * file, if it is still open. An editor that saves by renaming leaves that file unchanged. If we cannot
    * copy the lines, we call `lost`.
    */
-  async renewed(
+  async recreate(
     content: LogFileContent,
     lost: () => Promise<void>,
     onNotice: OnNotice,
   ): Promise<RaftosLogFile> {
     const { log } = content;
     const before = this.#original ?? this.#file ?? null;
-    const isBegun =
+    const hasValidPrefix =
       content.beginning.bytes === 0 ||
       (before !== null &&
         (await beginsWith({ path: this.#path, file: before }, content.beginning)));
-    if (!isBegun) await lost();
-    const beginning = isBegun ? content.beginning : nothingBefore(log.start);
+    if (!hasValidPrefix) await lost();
+    const beginning = hasValidPrefix ? content.beginning : emptyLogFileBeginning(log.start);
     for (;;) {
       const kept = await moveAsideIfExists(this.#path);
-      onNotice(isBegun ? (kept ?? completed(this.#path)) : begins(this.#path, log.start, kept));
+      onNotice(
+        hasValidPrefix
+          ? (kept ?? fileCompletedNotice(this.#path))
+          : logFileBeginsNotice(this.#path, log.start, kept),
+      );
       try {
         const handle = await create(this.#path);
         const file = new RaftosLogFile(this.#path, handle, { log, beginning });
@@ -244,7 +250,7 @@ export class RaftosLogFile {
   /** Creates a file with all entries of the log. */
   static async #createAnew(path: string, log: Log): Promise<RaftosLogFile> {
     const handle = await create(path);
-    const content = { log, beginning: nothingBefore(log.start) };
+    const content = { log, beginning: emptyLogFileBeginning(log.start) };
     return await new RaftosLogFile(path, handle, content).#filledFrom(null);
   }
 
@@ -270,16 +276,16 @@ export class RaftosLogFile {
    */
   async write(keep: LogIndex, entries: readonly Entry[], content: LogFileContent): Promise<void> {
     const isFirst = this.#ends.end === 0;
-    if (this.#ends.cutAfter(keep)) await (await this.#opened()).truncate(this.#ends.end);
+    if (this.#ends.cutAfter(keep)) await (await this.#ensureOpen()).truncate(this.#ends.end);
     for (let at = 0; at < entries.length;) {
-      const more = linesFrom(at, (index) => entries[index]);
+      const more = formatLogLineBatch(at, (index) => entries[index]);
       await this.#append(more);
       at += more.length;
     }
     this.#content = content;
     // Entries that are gone from the log are committed.
     this.#ends.keepUpTo(content.log.start);
-    await this.#leave(isFirst);
+    await this.#recordWrite(isFirst);
   }
 
   /** What the file holds after our last write. */
@@ -289,7 +295,7 @@ export class RaftosLogFile {
 
   /** Makes our writes durable, so that they survive a power failure. */
   async sync(): Promise<void> {
-    await (await this.#opened()).datasync();
+    await (await this.#ensureOpen()).datasync();
     await this.#releaseWriter();
   }
 
@@ -313,7 +319,7 @@ export class RaftosLogFile {
     await file?.close();
   }
 
-  async #opened(): Promise<FileHandle> {
+  async #ensureOpen(): Promise<FileHandle> {
     return (this.#file ??= await openRegular(this.#path, access));
   }
 
@@ -333,14 +339,14 @@ export class RaftosLogFile {
     const { size } = await file.stat();
     const read = { path: this.#path, file, size };
     if (size !== this.#ends.end || !(await beginsWith(read, beginning))) return false;
-    return (await endsIfPrefix(read, log, beginning.bytes)) !== undefined;
+    return (await lineEndsIfLogPrefix(read, log, beginning.bytes)) !== undefined;
   }
 
   /** Fills this new file. Copies the beginning from `before`, and writes the entries of the log after it. */
   async #filledFrom(before: FileHandle | null): Promise<this> {
     try {
       const { bytes } = this.#content.beginning;
-      if (before !== null) await copy(before, await this.#opened(), bytes);
+      if (before !== null) await copy(before, await this.#ensureOpen(), bytes);
       await this.#complete();
       return this;
     } catch (error) {
@@ -354,9 +360,9 @@ export class RaftosLogFile {
     const isFirst = this.#ends.last === log.start;
     while (this.#ends.last < lastIndex(log)) {
       reportBytesRead(this.#path, 0);
-      await this.#append(linesFrom(this.#ends.last + 1, (index) => entryAt(log, index)));
+      await this.#append(formatLogLineBatch(this.#ends.last + 1, (index) => entryAt(log, index)));
     }
-    await this.#leave(isFirst && this.#ends.end > 0);
+    await this.#recordWrite(isFirst && this.#ends.end > 0);
   }
 
   /**
@@ -364,17 +370,17 @@ export class RaftosLogFile {
    * back. If the file was empty, an editor's text may have replaced our first lines, and the length does
    * not show it.
    */
-  async #leave(isFirst: boolean): Promise<void> {
+  async #recordWrite(isFirst: boolean): Promise<void> {
     // Close the file before we look at it, because Windows may set the time of the last write only then.
     await this.#releaseWriter();
-    if (!isFirst) return await this.#guard.leave(this.#ends.end);
-    this.#guard.doubt();
+    if (!isFirst) return await this.#changeDetector.recordWrite(this.#ends.end);
+    this.#changeDetector.invalidate();
     await this.isUnchanged();
     await this.#releaseWriter();
   }
 
   async #append(lines: readonly string[]): Promise<void> {
-    await writeNext(await this.#opened(), this.#ends.end, lines.join(""));
+    await writeNext(await this.#ensureOpen(), this.#ends.end, lines.join(""));
     for (const line of lines) this.#ends.add(line);
   }
 }
@@ -403,16 +409,16 @@ async function writeNext(file: FileHandle, end: number, text: string | Buffer): 
   else await writeAt(file, end, text);
 }
 
-function begins(path: string, after: LogIndex, kept: MovedAsideNotice | null): Notice {
+function logFileBeginsNotice(path: string, after: LogIndex, kept: MovedAsideNotice | null): Notice {
   return { kind: "logFileBegins", file: basename(path), after, keptAs: kept?.keptAs ?? null };
 }
 
-const bytesAtOnce = 64 * 1024;
+const chunkBytes = 64 * 1024;
 
 /** Copies the first bytes of a file. */
 async function copy(from: FileHandle, to: FileHandle, bytes: number): Promise<void> {
-  for (let position = 0; position < bytes; position += bytesAtOnce) {
-    const buffer = Buffer.allocUnsafe(Math.min(bytesAtOnce, bytes - position));
+  for (let position = 0; position < bytes; position += chunkBytes) {
+    const buffer = Buffer.allocUnsafe(Math.min(chunkBytes, bytes - position));
     await readAt(from, position, buffer);
     await writeNext(to, position, buffer);
   }

@@ -14,7 +14,7 @@ import {
   type Snapshot,
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
-import { completed, moveAside, type OnNotice } from "../derived-file.ts";
+import { fileCompletedNotice, moveAside, type OnNotice } from "../derived-file.ts";
 import { openRegular, reportBytesRead, toFileResult } from "../../../platform/node/index.ts";
 import { runInTimeSlices, TimeSlicer } from "../../../platform/index.ts";
 import { WholeFile } from "./whole-file.ts";
@@ -26,7 +26,7 @@ export interface OpenedStateFile {
 }
 
 /** The input of a state machine: the next entry, or a snapshot that replaces the state. */
-export type Applied = Entry | { readonly kind: "snapshot"; readonly snapshot: Snapshot };
+export type StateMachineInput = Entry | { readonly kind: "snapshot"; readonly snapshot: Snapshot };
 
 /** What a node can apply after its start: the snapshot, and then the entries of the log. */
 export type StateSource = Pick<Persistent, "log" | "snapshot">;
@@ -47,7 +47,7 @@ export class RaftosStateFile {
   #lastApplied: LogIndex = 0;
   /** The file already shows the effect of all entries up to this one. */
   #heldIndex: LogIndex;
-  #isDue = false;
+  #isDirty = false;
   /** The time of the last write, by `performance.now()`. */
   #lastWriteTime = Number.NEGATIVE_INFINITY;
 
@@ -74,9 +74,11 @@ export class RaftosStateFile {
     onNotice: OnNotice,
   ): Promise<OpenedStateFile> {
     const found = await toFileResult(readState(path, source));
-    const pace = new TimeSlicer(() => reportBytesRead(path, 0));
+    const slicer = new TimeSlicer(() => reportBytesRead(path, 0));
     const held =
-      found.kind === "found" ? await findIndexMatchingState(found.value, source, pace) : undefined;
+      found.kind === "found"
+        ? await findIndexMatchingState(found.value, source, slicer)
+        : undefined;
     const isWrong = found.kind !== "absent" && held === undefined;
     const notice = isWrong ? await moveAside(path) : undefined;
     const whole = new WholeFile(path, onNotice);
@@ -86,12 +88,12 @@ export class RaftosStateFile {
     if (snapshot === undefined) return { file, notice };
     await file.#restore(snapshot);
     const isWritten = await file.#write();
-    return { file, notice: notice ?? (isWritten ? completed(path) : undefined) };
+    return { file, notice: notice ?? (isWritten ? fileCompletedNotice(path) : undefined) };
   }
 
   /** The time until we may write the file again, unless somebody waits for it. */
-  get untilNext(): Millis {
-    return this.#lastWriteTime + apartMillis - performance.now();
+  get millisUntilNextWrite(): Millis {
+    return this.#lastWriteTime + minWriteIntervalMillis - performance.now();
   }
 
   /** Takes the state from a snapshot, unless the state machine is already further. */
@@ -100,7 +102,7 @@ export class RaftosStateFile {
     const isState = await runInTimeSlices(this.#machine.restoring(data));
     if (!isState) throw new Error("the snapshot holds no state");
     this.#lastApplied = index;
-    this.#isDue = index > this.#heldIndex && this.#machine.size > 0;
+    this.#isDirty = index > this.#heldIndex && this.#machine.size > 0;
   }
 
   /**
@@ -110,7 +112,7 @@ export class RaftosStateFile {
   truncate(from: LogIndex): void {
     if (from > this.#heldIndex) return;
     this.#heldIndex = 0;
-    this.#isDue = this.#machine.size > 0;
+    this.#isDirty = this.#machine.size > 0;
   }
 
   /**
@@ -119,17 +121,17 @@ export class RaftosStateFile {
    * If the last write was a moment ago and this one is not urgent, it does not write. Then it returns after
    * how many milliseconds to call it again.
    */
-  async apply(applied: readonly Applied[], isUrgent = true): Promise<Millis> {
+  async apply(applied: readonly StateMachineInput[], isUrgent = true): Promise<Millis> {
     await this.applyInMemory(applied);
-    const wait = this.untilNext;
-    if (this.#isDue && !isUrgent && wait > 0) return wait;
+    const wait = this.millisUntilNextWrite;
+    if (this.#isDirty && !isUrgent && wait > 0) return wait;
     await this.#write();
     return 0;
   }
 
   /** The file gets this state with the next call of `apply`. */
-  async applyInMemory(applied: readonly Applied[]): Promise<void> {
-    const pace = new TimeSlicer();
+  async applyInMemory(applied: readonly StateMachineInput[]): Promise<void> {
+    const slicer = new TimeSlicer();
     for (const entry of applied) {
       if (entry.kind === "snapshot") {
         await this.#restore(entry.snapshot);
@@ -138,21 +140,21 @@ export class RaftosStateFile {
       this.#lastApplied++;
       if (entry.kind !== "command") continue;
       this.#machine.apply(entry.command);
-      this.#isDue ||= this.#lastApplied > this.#heldIndex;
-      if (pace.isOver) await pace.rest();
+      this.#isDirty ||= this.#lastApplied > this.#heldIndex;
+      if (slicer.isOver) await slicer.rest();
     }
   }
 
   /** Writes the file if the state has changed, and returns whether it has. */
   async #write(): Promise<boolean> {
-    if (!this.#isDue) return false;
-    this.#isDue = false;
+    if (!this.#isDirty) return false;
+    this.#isDirty = false;
     this.#lastWriteTime = performance.now();
     try {
       await this.#file.write(await runInTimeSlices(this.#machine.writing()));
       return true;
     } catch (error) {
-      this.#isDue = true;
+      this.#isDirty = true;
       throw error;
     }
   }
@@ -162,7 +164,7 @@ export class RaftosStateFile {
  * Under load, we write the file only this often, because writing the whole file costs more than the commit
  * that changes it. A single change is written at once.
  */
-const apartMillis = 100;
+const minWriteIntervalMillis = 100;
 
 /** The text of the file; undefined if it is longer than any state that can result from the log. */
 async function readState(path: string, source: StateSource): Promise<string | undefined> {
@@ -196,21 +198,22 @@ async function readState(path: string, source: StateSource): Promise<string | un
 export async function findIndexMatchingState(
   text: string | undefined,
   { log, snapshot }: StateSource,
-  pace: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<LogIndex | undefined> {
   // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
   if (text === "") return 0;
-  const state = text === undefined ? undefined : await runInTimeSlices(readingMembers(text), pace);
+  const state =
+    text === undefined ? undefined : await runInTimeSlices(readingMembers(text), slicer);
   if (state === undefined) return undefined;
 
   const comparison = new StateComparison(state);
   let held: LogIndex | undefined;
   if (snapshot !== undefined) {
-    const values = await runInTimeSlices(readingMembers(valuesIn(snapshot.data)), pace);
+    const values = await runInTimeSlices(readingMembers(valuesIn(snapshot.data)), slicer);
     if (values === undefined) return undefined;
     for (const [name, value] of values) {
       if (!comparison.set(name, value)) return undefined;
-      if (pace.isOver) await pace.rest();
+      if (slicer.isOver) await slicer.rest();
     }
   }
   const start = snapshot?.index ?? 0;
@@ -222,7 +225,7 @@ export async function findIndexMatchingState(
       if (!comparison.set(name, value)) return held;
     }
     if (comparison.isEqual) held = index;
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   return held;
 }

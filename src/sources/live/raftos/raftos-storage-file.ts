@@ -1,9 +1,9 @@
 import { readRegular, toFileResult } from "../../../platform/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
-import { completed, moveAside } from "../derived-file.ts";
+import { fileCompletedNotice, moveAside } from "../derived-file.ts";
 import { readStorageText, storageText, type RaftosStorage } from "./raftos-format.ts";
-import { putText } from "./whole-file.ts";
+import { replaceFileText } from "./whole-file.ts";
 
 /** In bytes. Our own `.storage` is never this long. */
 const storageLimit = 1024;
@@ -20,18 +20,20 @@ export async function reconcileStorageFile(
   const text = storageText(storage);
   switch (found.kind) {
     case "absent":
-      await putText(path, text);
+      await replaceFileText(path, text);
       return undefined;
     case "notAFile": {
       const notice = await moveAside(path);
-      await putText(path, text);
+      await replaceFileText(path, text);
       return notice;
     }
     case "found": {
       const held = found.value?.toString("latin1");
       if (held === text) return undefined;
-      const notice = lags(held, storage) ? completed(path) : await moveAside(path);
-      await putText(path, text);
+      const notice = isOlderStorage(held, storage)
+        ? fileCompletedNotice(path)
+        : await moveAside(path);
+      await replaceFileText(path, text);
       return notice;
     }
     default:
@@ -40,7 +42,10 @@ export async function reconcileStorageFile(
 }
 
 /** Whether `held` may be an older `.storage` of the same node, which only lags behind. */
-export function lags(held: string | undefined, { term, votedFor }: RaftosStorage): boolean {
+export function isOlderStorage(
+  held: string | undefined,
+  { term, votedFor }: RaftosStorage,
+): boolean {
   if (held === undefined) return false;
   // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
   if (held === "") return true;

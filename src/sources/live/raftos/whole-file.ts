@@ -1,6 +1,6 @@
 import { rename, rm } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import { completed, moveAsideIfExists, type OnNotice } from "../derived-file.ts";
+import { fileCompletedNotice, moveAsideIfExists, type OnNotice } from "../derived-file.ts";
 import {
   createReplacement,
   isFileHeldError,
@@ -12,7 +12,7 @@ import {
   toFileResult,
   writeAt,
 } from "../../../platform/node/index.ts";
-import { FileGuard } from "../file-guard.ts";
+import { FileChangeDetector } from "../file-change-detector.ts";
 
 /**
  * A derived file that we always write as a whole. If somebody has changed it, we first keep their version
@@ -21,31 +21,31 @@ import { FileGuard } from "../file-guard.ts";
 export class WholeFile {
   readonly #path: string;
   readonly #onNotice: OnNotice;
-  readonly #guard: FileGuard;
+  readonly #changeDetector: FileChangeDetector;
   #bytes = 0;
   #crc = 0;
 
   constructor(path: string, onNotice: OnNotice) {
     this.#path = path;
     this.#onNotice = onNotice;
-    this.#guard = new FileGuard(path);
+    this.#changeDetector = new FileChangeDetector(path);
   }
 
   /** Remembers that the file holds this text, as it should. Undefined means that the file does not exist. */
   async recordContent(text: string | undefined): Promise<void> {
     this.#bytes = Buffer.byteLength(text ?? "");
     this.#crc = crc32(text ?? "");
-    await this.#guard.leave(text === undefined ? null : this.#bytes);
+    await this.#changeDetector.recordWrite(text === undefined ? null : this.#bytes);
   }
 
   async write(text: string): Promise<void> {
-    const since = await this.#guard.check();
-    if (since === "gone") this.#onNotice(completed(this.#path));
+    const since = await this.#changeDetector.check();
+    if (since === "gone") this.#onNotice(fileCompletedNotice(this.#path));
     if (since === "touched" && !(await this.#isSame())) {
       const kept = await moveAsideIfExists(this.#path);
       if (kept !== null) this.#onNotice(kept);
     }
-    await putText(this.#path, text);
+    await replaceFileText(this.#path, text);
     await this.recordContent(text);
   }
 
@@ -62,7 +62,7 @@ export class WholeFile {
  * On Windows, we cannot replace a file while another program keeps it open, which may take hours. But we
  * can write to the file, so we do that then. A node must not wait for the readers of its files.
  */
-export async function putText(path: string, text: string): Promise<void> {
+export async function replaceFileText(path: string, text: string): Promise<void> {
   const temporary = temporaryPathBeside(path);
   try {
     const file = await createReplacement(temporary, path);

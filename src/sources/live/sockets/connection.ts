@@ -4,14 +4,14 @@ import {
   decodeFrame,
   encodeFrame,
   type MessageFrame,
-  type Opening,
+  type OpeningFrame,
   type ResponseFrame,
   type SocketFrame,
 } from "./frames.ts";
 import { bufferLimit, flushAndClose, ignoreSocketError, sendText } from "./sockets.ts";
 
 /** The frames that a node accepts. */
-export type IncomingFrame = Opening | MessageFrame;
+export type IncomingFrame = OpeningFrame | MessageFrame;
 
 export interface ConnectionEvents {
   /** The first frame of a connection is its `opening`. */
@@ -26,7 +26,7 @@ export interface ConnectionEvents {
 }
 
 /** A new connection must say within this time what it wants. */
-const openingMillis = 1000;
+const openingTimeoutMillis = 1000;
 
 /** The close code for a connection that breaks the rules (RFC 6455, §7.4.1). */
 const policyViolation = 1008;
@@ -39,7 +39,7 @@ export class Connection {
   readonly #socket: WebSocket;
   readonly #events: ConnectionEvents;
   #openingTimer: NodeJS.Timeout | undefined;
-  #opening: Opening | undefined;
+  #opening: OpeningFrame | undefined;
   /** True once we ignore all further frames. The socket may still be open then. */
   #ended = false;
   #abandoned = false;
@@ -48,13 +48,13 @@ export class Connection {
     this.#socket = socket;
     this.#events = events;
     socket.on("message", (data, isBinary) => this.#onMessage(data, isBinary));
-    socket.on("close", () => this.#closed());
+    socket.on("close", () => this.#onSocketClose());
     socket.on("error", ignoreSocketError);
     this.#awaitOpening();
   }
 
   /** The first frame, which says whether a peer or a client has connected; undefined until it comes. */
-  get opening(): Opening | undefined {
+  get opening(): OpeningFrame | undefined {
     return this.#opening;
   }
 
@@ -86,20 +86,20 @@ export class Connection {
   }
 
   #awaitOpening(): void {
-    const due = performance.now() + openingMillis;
+    const due = performance.now() + openingTimeoutMillis;
     this.#openingTimer = setTimeout(() => {
       // If this timer is late, our process was stopped for a while. A frame that came in time may still be
       // unread, so we wait once more.
-      if (performance.now() > due + openingMillis / 4) this.#awaitOpening();
+      if (performance.now() > due + openingTimeoutMillis / 4) this.#awaitOpening();
       else this.#socket.terminate();
-    }, openingMillis);
+    }, openingTimeoutMillis);
   }
 
   #onMessage(data: RawData, isBinary: boolean): void {
     // A socket still delivers frames that it had read before it was closed.
     if (this.#ended) return;
     const frame = Buffer.isBuffer(data) && !isBinary ? this.#decode(data.toString()) : undefined;
-    if (frame === undefined || !this.#mayCome(frame)) return this.refuse();
+    if (frame === undefined || !this.#isAllowedFrame(frame)) return this.refuse();
     if (frame.kind !== "message" && this.#opening === undefined) {
       this.#opening = frame;
       clearTimeout(this.#openingTimer);
@@ -111,7 +111,7 @@ export class Connection {
     return this.#events.sentAs?.(text) ?? decodeFrame(text);
   }
 
-  #mayCome(frame: SocketFrame): frame is IncomingFrame {
+  #isAllowedFrame(frame: SocketFrame): frame is IncomingFrame {
     const opening = this.#opening;
     switch (frame.kind) {
       case "hello":
@@ -128,7 +128,7 @@ export class Connection {
     }
   }
 
-  #closed(): void {
+  #onSocketClose(): void {
     this.#ended = true;
     clearTimeout(this.#openingTimer);
     if (this.#opening !== undefined && !this.#abandoned) this.#events.onClose(this);

@@ -12,10 +12,10 @@ import {
 } from "../../../trace/index.ts";
 
 /** Everything that goes over a socket. Each frame is a JSON text of its own. */
-export type SocketFrame = Opening | MessageFrame | ResponseFrame;
+export type SocketFrame = OpeningFrame | MessageFrame | ResponseFrame;
 
 /** The first frame of a connection. It shows whether a node or a client has connected. */
-export type Opening = HelloFrame | ClientFrame;
+export type OpeningFrame = HelloFrame | ClientFrame;
 
 /** What a client sends. */
 export type ClientFrame = RequestFrame | ReadFrame;

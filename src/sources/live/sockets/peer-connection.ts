@@ -27,7 +27,7 @@ type State =
   | { readonly kind: "closed" };
 
 /** The pause before the next attempt to connect. It doubles each time, until a connection lasts. */
-const pauseMillis = { first: 20, max: 500 };
+const backoffMillis = { first: 20, max: 500 };
 
 /**
  * The connection on which one node sends messages to another. The other node answers on a connection
@@ -40,7 +40,7 @@ const pauseMillis = { first: 20, max: 500 };
 export class PeerConnection {
   readonly #options: PeerOptions;
   #state: State = { kind: "idle" };
-  #pause = pauseMillis.first;
+  #reconnectDelayMillis = backoffMillis.first;
 
   constructor(options: PeerOptions) {
     this.#options = options;
@@ -55,7 +55,7 @@ export class PeerConnection {
     const state = this.#state;
     if (state.kind !== "idle" && state.kind !== "waiting") return;
     if (state.kind === "waiting") clearTimeout(state.timer);
-    this.#pause = pauseMillis.first;
+    this.#reconnectDelayMillis = backoffMillis.first;
     this.#dial();
   }
 
@@ -83,7 +83,7 @@ export class PeerConnection {
   /** Closes the connection at once and for good. */
   close(): void {
     const state = this.#state;
-    this.#enter({ kind: "closed" });
+    this.#setState({ kind: "closed" });
     if (state.kind === "waiting") clearTimeout(state.timer);
     if (state.kind === "connecting" || state.kind === "open") state.socket.terminate();
   }
@@ -91,28 +91,28 @@ export class PeerConnection {
   #dial(): void {
     const { port: portNow, token } = this.#options;
     const port = portNow();
-    if (port === null) return this.#enter({ kind: "idle" });
+    if (port === null) return this.#setState({ kind: "idle" });
     const socket = dial(port, token);
-    socket.on("open", () => this.#opened(socket));
-    socket.on("close", () => this.#lost(socket));
+    socket.on("open", () => this.#onOpen(socket));
+    socket.on("close", () => this.#onClose(socket));
     socket.on("error", ignoreSocketError);
-    this.#enter({ kind: "connecting", socket });
+    this.#setState({ kind: "connecting", socket });
   }
 
-  #opened(socket: WebSocket): void {
+  #onOpen(socket: WebSocket): void {
     if (!this.#isCurrent(socket)) return;
     socket.send(encodeFrame(this.#options.hello));
-    this.#enter({ kind: "open", socket, since: performance.now() });
+    this.#setState({ kind: "open", socket, since: performance.now() });
   }
 
-  #lost(socket: WebSocket): void {
+  #onClose(socket: WebSocket): void {
     const state = this.#state;
     if (!this.#isCurrent(socket)) return;
-    const lasted = state.kind === "open" && performance.now() - state.since > pauseMillis.max;
-    if (lasted) this.#pause = pauseMillis.first;
-    const timer = setTimeout(() => this.#dial(), this.#pause);
-    this.#pause = Math.min(this.#pause * 2, pauseMillis.max);
-    this.#enter({ kind: "waiting", timer });
+    const lasted = state.kind === "open" && performance.now() - state.since > backoffMillis.max;
+    if (lasted) this.#reconnectDelayMillis = backoffMillis.first;
+    const timer = setTimeout(() => this.#dial(), this.#reconnectDelayMillis);
+    this.#reconnectDelayMillis = Math.min(this.#reconnectDelayMillis * 2, backoffMillis.max);
+    this.#setState({ kind: "waiting", timer });
   }
 
   /** Whether this socket is still ours. We ignore the events of an old socket. */
@@ -120,7 +120,7 @@ export class PeerConnection {
     return "socket" in this.#state && this.#state.socket === socket;
   }
 
-  #enter(state: State): void {
+  #setState(state: State): void {
     const hasChanged = this.#state.kind !== state.kind;
     this.#state = state;
     if (hasChanged) this.#options.onState?.(state.kind);

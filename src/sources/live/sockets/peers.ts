@@ -8,22 +8,22 @@ import type { LiveNodeEnvironment } from "../node-environment.ts";
 /** A node's connections to all its peers, during one life of the node. */
 export class Peers {
   readonly #self: NodeId;
-  readonly #around: LiveNodeEnvironment;
+  readonly #environment: LiveNodeEnvironment;
   readonly #connections = new Map<NodeId, PeerConnection>();
   readonly #encoder = new MessageEncoder();
 
-  constructor(self: NodeId, around: LiveNodeEnvironment) {
+  constructor(self: NodeId, environment: LiveNodeEnvironment) {
     this.#self = self;
-    this.#around = around;
+    this.#environment = environment;
   }
 
   /** Tries to connect to every member of the cluster. */
   connect(): void {
-    for (const { id } of this.#around.members()) this.isUp(id);
+    for (const { id } of this.#environment.members()) this.connectPeer(id);
   }
 
   /** Called when a peer has come up. Connects to it without delay. */
-  isUp(peer: NodeId): void {
+  connectPeer(peer: NodeId): void {
     if (peer === this.#self) return;
     const connection = getOrInsert(this.#connections, peer, () => this.#connectionTo(peer));
     connection.connect();
@@ -36,7 +36,7 @@ export class Peers {
   }
 
   send(message: Message): void {
-    const { network, portOf } = this.#around;
+    const { network, portOf } = this.#environment;
     const connection = this.#connections.get(message.to);
     const put = (frame: MessageFrame): boolean =>
       // After the peer has crashed, our socket may still look open. So we ask for its port, too.
@@ -49,7 +49,7 @@ export class Peers {
   }
 
   #connectionTo(peer: NodeId): PeerConnection {
-    const { clock, network, portOf, token, cluster } = this.#around;
+    const { clock, network, portOf, token, cluster } = this.#environment;
     let wasOpen = false;
     const onState = (state: PeerState): void => {
       // Messages in a socket that has closed do not arrive.

@@ -7,9 +7,9 @@ import { hasErrorCode } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import { Connection, type ConnectionEvents } from "./connection.ts";
 import {
-  hostOf,
   ignoreSocketError,
   loopback,
+  loopbackHostFor,
   offeredToken,
   protocol,
   setUnderlyingStream,
@@ -138,7 +138,7 @@ class SocketServer implements NodeServer {
   /** The reason to refuse this request; undefined if it may become a connection. */
   #refusal({ headers, url }: IncomingMessage): Status | undefined {
     if (headers.origin !== undefined) return "403 Forbidden";
-    if (headers.host !== hostOf(this.#port)) return "403 Forbidden";
+    if (headers.host !== loopbackHostFor(this.#port)) return "403 Forbidden";
     const token = offeredToken(headers["sec-websocket-protocol"]);
     // Compare the digests of the tokens. They always have the same length, so the comparison always takes
     // the same time, and that time gives away nothing about our token.
@@ -156,7 +156,7 @@ const handshakeMillis = 1500;
 
 /**
  * Node itself would look for slow requests at intervals, as long as the server lives. Nine nodes at rest
- * would wake the processor 36 times a second for that, so each connection has a timer of its own.
+ * would wake the CPU 36 times a second for that, so each connection has a timer of its own.
  */
 const httpLimits = {
   headersTimeout: 0,

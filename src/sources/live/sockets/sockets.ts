@@ -39,7 +39,7 @@ export function dial(port: number, token: string): WebSocket {
     // stays zero, so neither end has to change every byte.
     generateMask() {},
     // By default the Host header omits port 80; we always need the port.
-    headers: { host: hostOf(port) },
+    headers: { host: loopbackHostFor(port) },
   });
   websocket.on("upgrade", ({ socket }) => setUnderlyingStream(websocket, socket));
   return websocket;
@@ -71,7 +71,7 @@ export function flushAndClose(websocket: WebSocket): void {
   websocket.terminate();
 }
 
-export function hostOf(port: number): string {
+export function loopbackHostFor(port: number): string {
   return `${loopback}:${port}`;
 }
 

@@ -1,17 +1,17 @@
 /** Looking at a file costs as much as writing to it. So under load we do not look more often than this. */
-const apartMillis = 100;
+const minCheckIntervalMillis = 100;
 
 /**
  * Decides when we look at a file, to find out whether another program has deleted or changed it.
  *
  * We look before a write, unless we have just looked. Then we look soon after the write. So within
- * `apartMillis` we notice that a write went into a deleted file.
+ * `minCheckIntervalMillis` we notice that a write went into a deleted file.
  */
 export class FileCheckTimer {
   readonly #check: () => void;
   /** When we looked last, as `performance.now()` tells it. */
   #lastCheck = Number.NEGATIVE_INFINITY;
-  #later: NodeJS.Timeout | undefined;
+  #timer: NodeJS.Timeout | undefined;
 
   /** `check` is called when a look is due after a write. */
   constructor(check: () => void) {
@@ -20,24 +20,24 @@ export class FileCheckTimer {
 
   /** Call this before each write. If it returns true, look now. */
   isDue(): boolean {
-    const wait = this.#lastCheck + apartMillis - performance.now();
+    const wait = this.#lastCheck + minCheckIntervalMillis - performance.now();
     if (wait <= 0) {
-      this.done();
+      this.markChecked();
       return true;
     }
-    this.#later ??= setTimeout(this.#check, wait);
+    this.#timer ??= setTimeout(this.#check, wait);
     return false;
   }
 
   /** True if there was a write without a look before it, and no look since. */
-  get isOwed(): boolean {
-    return this.#later !== undefined;
+  get isPending(): boolean {
+    return this.#timer !== undefined;
   }
 
   /** Call this when looking. */
-  done(): void {
-    clearTimeout(this.#later);
-    this.#later = undefined;
+  markChecked(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     this.#lastCheck = performance.now();
   }
 }

@@ -1,18 +1,18 @@
 import type { FileHandle } from "node:fs/promises";
 import type { Log } from "../../../raft/index.ts";
 import { isNotFoundError, openRegular, readAt } from "../../../platform/node/index.ts";
-import { WalReader, type Recovery, type WalOwner } from "./wal.ts";
+import { WalReader, type WalOwner, type WalRecoveryResult } from "./wal.ts";
 
 /**
  * Reads a wal, but not its snapshot, and changes nothing; undefined if there is no wal. If the node
- * is running, its last write may be incomplete, so that the wal looks torn. If `hasRead` throws,
+ * is running, its last write may be incomplete, so that the wal looks torn. If `onBytesRead` throws,
  * the reading ends.
  */
 export async function readWal(
   path: string,
   owner: WalOwner,
-  hasRead: (bytes: number) => void,
-): Promise<Recovery | undefined> {
+  onBytesRead: (bytes: number) => void,
+): Promise<WalRecoveryResult | undefined> {
   let file: FileHandle;
   try {
     file = await openRegular(path, "read");
@@ -21,7 +21,7 @@ export async function readWal(
     throw error;
   }
   try {
-    return await readWalFromHandle(file, owner, hasRead);
+    return await readWalFromHandle(file, owner, onBytesRead);
   } finally {
     await file.close();
   }
@@ -34,14 +34,14 @@ const chunkBytes = 64 * 1024;
 export async function readWalFromHandle(
   file: FileHandle,
   owner: WalOwner,
-  hasRead: (bytes: number) => void,
+  onBytesRead: (bytes: number) => void,
   known?: Log,
-): Promise<Recovery> {
+): Promise<WalRecoveryResult> {
   const reader = new WalReader(owner, known);
   const buffer = Buffer.allocUnsafe(chunkBytes);
   for (let position = 0; !reader.isDone; position += chunkBytes) {
     const length = await readAt(file, position, buffer);
-    hasRead(length);
+    onBytesRead(length);
     reader.feed(buffer.toString("latin1", 0, length));
     if (length < chunkBytes) break;
   }

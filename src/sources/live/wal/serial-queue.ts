@@ -4,7 +4,7 @@ export class SerialQueue {
   #last: Promise<void> | undefined;
 
   /** Begins at once if nothing else is under way. */
-  do(work: () => Promise<void>): Promise<void> {
+  enqueue(work: () => Promise<void>): Promise<void> {
     const done = this.#last === undefined ? work() : this.#last.then(work);
     this.#last = done;
     done.then(
@@ -17,7 +17,7 @@ export class SerialQueue {
   }
 
   /** Resolves when everything so far is done or has failed. */
-  async ended(): Promise<void> {
+  async settled(): Promise<void> {
     await this.#last?.catch(() => undefined);
   }
 }

@@ -8,14 +8,14 @@ import {
   writeAtomically,
 } from "../../../platform/node/index.ts";
 import { decodeJson, encodeJson, recordLimit } from "./wal-record.ts";
-import { foreignTo, type ForeignFile, type WalOwner } from "./wal.ts";
+import { detectForeignFile, type ForeignFile, type WalOwner } from "./wal.ts";
 
 // The file with a node's snapshot. Its lines have the same format as those of a wal. The first line is a
 // header, which says which entries the snapshot replaces. The data follows in pieces, and the header says
 // how many there are.
 
 /** The result of reading a snapshot. Lines are counted from 1. */
-export type ReadSnapshot =
+export type SnapshotReadResult =
   | { readonly kind: "snapshot"; readonly snapshot: Snapshot }
   | { readonly kind: "missing" }
   | BadSnapshot;
@@ -79,7 +79,7 @@ export function* snapshotLines(owner: WalOwner, snapshot: Snapshot): Iterable<st
 }
 
 /** Reads a snapshot. Rejects only if the disk fails, or if the path is not a file. */
-export async function readSnapshot(path: string, owner: WalOwner): Promise<ReadSnapshot> {
+export async function readSnapshot(path: string, owner: WalOwner): Promise<SnapshotReadResult> {
   let file: FileHandle;
   try {
     file = await openRegular(path, "read");
@@ -89,11 +89,11 @@ export async function readSnapshot(path: string, owner: WalOwner): Promise<ReadS
   }
   try {
     const reader = new SnapshotReader(owner);
-    const buffer = Buffer.allocUnsafe(bytesAtOnce);
-    for (let position = 0; !reader.isDone; position += bytesAtOnce) {
+    const buffer = Buffer.allocUnsafe(chunkBytes);
+    for (let position = 0; !reader.isDone; position += chunkBytes) {
       const length = await readAt(file, position, buffer);
       reader.feed(buffer.toString("latin1", 0, length));
-      if (length < bytesAtOnce) break;
+      if (length < chunkBytes) break;
     }
     return reader.end();
   } finally {
@@ -101,7 +101,7 @@ export async function readSnapshot(path: string, owner: WalOwner): Promise<ReadS
   }
 }
 
-const bytesAtOnce = 64 * 1024;
+const chunkBytes = 64 * 1024;
 
 /** Reads a snapshot piece by piece, each byte as one character. Never throws. */
 export class SnapshotReader {
@@ -111,7 +111,7 @@ export class SnapshotReader {
   #line = 0;
   /** The beginning of a line whose end has not come yet. */
   #partialLine = "";
-  #bad: BadSnapshot | undefined;
+  #failure: BadSnapshot | undefined;
 
   constructor(owner: WalOwner) {
     this.#owner = owner;
@@ -119,7 +119,7 @@ export class SnapshotReader {
 
   /** True once the result is certain, so that nobody needs to read on. */
   get isDone(): boolean {
-    return this.#bad !== undefined;
+    return this.#failure !== undefined;
   }
 
   feed(text: string): void {
@@ -127,19 +127,19 @@ export class SnapshotReader {
     let start = 0;
     for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
       this.#line++;
-      this.#bad = this.#parseLine(whole.slice(start, end));
-      if (this.#bad !== undefined) return;
+      this.#failure = this.#parseLine(whole.slice(start, end));
+      if (this.#failure !== undefined) return;
       start = end + 1;
     }
     this.#partialLine = whole.slice(start);
     // We never write such a long line, so the file is damaged.
     if (this.#partialLine.length > recordLimit)
-      this.#bad = { kind: "damaged", line: this.#line + 1 };
+      this.#failure = { kind: "damaged", line: this.#line + 1 };
   }
 
   /** Call this at the end of the file, to get the result. */
-  end(): Exclude<ReadSnapshot, { kind: "missing" }> {
-    if (this.#bad !== undefined) return this.#bad;
+  end(): Exclude<SnapshotReadResult, { kind: "missing" }> {
+    if (this.#failure !== undefined) return this.#failure;
     const isWhole = this.#partialLine === "" && this.#pieces.length === this.#header?.pieces;
     // The file gets its name only when all of it is durable. So a crash cannot have cut it; somebody
     // has changed it.
@@ -166,6 +166,6 @@ export class SnapshotReader {
     const header = v.safeParse(headerSchema, value);
     if (!header.success) return { kind: "unsupported", line: this.#line };
     this.#header = header.output;
-    return foreignTo(this.#owner, header.output);
+    return detectForeignFile(this.#owner, header.output);
   }
 }

@@ -1,8 +1,8 @@
 import { logWithSnapshot, termAt, type LogIndex, type Persistent } from "../../../raft/index.ts";
-import type { BadSnapshot, ReadSnapshot } from "./snapshot-file.ts";
+import type { BadSnapshot, SnapshotReadResult } from "./snapshot-file.ts";
 
 /** The result of combining a wal with the snapshot beside it. */
-export interface Joined {
+export interface MergedWalAndSnapshot {
   readonly kind: "joined";
   readonly saved: Persistent;
   /** True if the snapshot replaces the whole log, but the wal does not say so yet. */
@@ -23,7 +23,10 @@ export type UnusableSnapshot =
  * entries are gone from the wal, only the snapshot still has their effect. If no entries are gone, the wal
  * is enough, and a bad snapshot does no harm.
  */
-export function walWithSnapshot(saved: Persistent, found: ReadSnapshot): Joined | UnusableSnapshot {
+export function walWithSnapshot(
+  saved: Persistent,
+  found: SnapshotReadResult,
+): MergedWalAndSnapshot | UnusableSnapshot {
   const { log } = saved;
   if (found.kind !== "snapshot") {
     if (log.start === 0) return { kind: "joined", saved, isRestarted: false };

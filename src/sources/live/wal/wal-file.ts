@@ -26,25 +26,29 @@ import {
   writeDurably,
 } from "../../../platform/node/index.ts";
 import { moveAside, moveAsideIfExists } from "../derived-file.ts";
-import { readFileStamp } from "../file-guard.ts";
-import { extendLogFileBeginning, nothingBefore } from "../raftos/log-file-beginning.ts";
+import { readFileStamp } from "../file-change-detector.ts";
+import { emptyLogFileBeginning, extendLogFileBeginning } from "../raftos/log-file-beginning.ts";
 import { snapshotBeside } from "../node-paths.ts";
 import { SerialQueue } from "./serial-queue.ts";
 import { FileCheckTimer } from "./file-check-timer.ts";
 import { runInTimeSlices } from "../../../platform/index.ts";
 import { readWalFromHandle } from "./read-wal.ts";
-import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
-import { walWithSnapshot, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
+import { readSnapshot, writeSnapshot, type SnapshotReadResult } from "./snapshot-file.ts";
 import {
+  walWithSnapshot,
+  type MergedWalAndSnapshot,
+  type UnusableSnapshot,
+} from "./wal-and-snapshot.ts";
+import {
+  encodeChangesInSteps,
   encodeWalInChunks,
-  encodingChanges,
   uncompactedLogFileBeginning,
   type EncodedRecords,
   type RecoveredWal,
-  type Recovery,
   type WalOwner,
+  type WalRecoveryResult,
 } from "./wal.ts";
-import type { FollowedWal, LogFileBeginning, WalFollower } from "../wal-follower.ts";
+import type { LogFileBeginning, SubscribedWal, WalSubscriber } from "../wal-subscriber.ts";
 
 /** The result of opening a wal. Only with `opened` can a node start. */
 export type OpenedWal =
@@ -60,7 +64,7 @@ export type OpenedWal =
       readonly notice: Notice | undefined;
     }
   | { readonly kind: "missing" }
-  | Exclude<Recovery, RecoveredWal>
+  | Exclude<WalRecoveryResult, RecoveredWal>
   | UnusableSnapshot;
 
 /** Thrown by a write that was torn because a user asked for it. */
@@ -73,7 +77,7 @@ export class TornWrite extends Error {
 /** How long a node that starts waits for its held wal. Stopping the cluster waits for that start. */
 const startTimeoutMillis = 10_000;
 
-const nobody: WalFollower = {
+const noopSubscriber: WalSubscriber = {
   saved() {},
   async beforeCut() {},
   restarted() {},
@@ -87,7 +91,7 @@ const nobody: WalFollower = {
  * The snapshot is durable before the wal loses the entries that it replaces. After a crash in between, both
  * files are there, and `joined` follows the rule of §7.
  */
-export class WalFile implements FollowedWal {
+export class WalFile implements SubscribedWal {
   readonly #path: string;
   readonly #owner: WalOwner;
   #file: FileHandle;
@@ -102,7 +106,7 @@ export class WalFile implements FollowedWal {
   #logFile: LogFileBeginning;
   readonly #writes = new SerialQueue();
   #closed = false;
-  #isToTear = false;
+  #shouldTearWrite = false;
   readonly #checkTimer = new FileCheckTimer(() => this.#enqueueFileCheck());
 
   private constructor(
@@ -150,7 +154,7 @@ export class WalFile implements FollowedWal {
    * Creates the wal of a node that joins a cluster, unless the wal exists already. It exists if an earlier
    * process ended while it was adding this node. Then the node goes on with that wal.
    */
-  static async make(path: string, owner: WalOwner): Promise<void> {
+  static async createIfMissing(path: string, owner: WalOwner): Promise<void> {
     if ((await readFileStamp(path)) === null) await WalFile.create(path, owner, nothingSaved);
   }
 
@@ -207,11 +211,11 @@ export class WalFile implements FollowedWal {
   /** Finishes what a crash has interrupted, so that the wal and the snapshot agree. */
   async #finishRecovery(
     { earlierLog, tornBytes }: RecoveredWal,
-    { saved, isRestarted }: Joined,
-    snapshot: ReadSnapshot,
+    { saved, isRestarted }: MergedWalAndSnapshot,
+    snapshot: SnapshotReadResult,
   ): Promise<OpenedWal> {
     this.#id = (await readFileStamp(this.#path))?.id;
-    if (isRestarted) await this.#replace(saved, nothingBefore(saved.log.start));
+    if (isRestarted) await this.#replace(saved, emptyLogFileBeginning(saved.log.start));
     const isUseless = snapshot.kind !== "snapshot" && snapshot.kind !== "missing";
     const notice = isUseless ? await moveAside(snapshotBeside(this.#path)) : undefined;
     const rest = { earlierLog: isRestarted ? null : earlierLog, tornBytes, notice };
@@ -225,27 +229,27 @@ export class WalFile implements FollowedWal {
    * After one failure, this always rejects, and the node must stop. After a failed sync, the system may
    * wrongly treat the data as written. So a second attempt could succeed and still lose the data.
    */
-  append(changes: readonly Change[], follower: WalFollower = nobody): Promise<void> {
-    return this.#writes.do(() => this.#writeAll(changes, follower));
+  append(changes: readonly Change[], subscriber: WalSubscriber = noopSubscriber): Promise<void> {
+    return this.#writes.enqueue(() => this.#writeAll(changes, subscriber));
   }
 
   /** Tears the current write, or the next one. Only half of it stays in the file, as after a crash. */
   tearWrite(): void {
-    this.#isToTear = true;
+    this.#shouldTearWrite = true;
   }
 
   logFileLost(): Promise<void> {
     // Do this at once, because the next cut of the wal starts from this value.
-    this.#logFile = nothingBefore(this.#saved.log.start);
+    this.#logFile = emptyLogFileBeginning(this.#saved.log.start);
     // The wal is closed. The next start notices the loss again.
     if (this.#closed) return Promise.resolve();
-    return this.#writes.do(() => this.#replace(this.#saved, this.#logFile));
+    return this.#writes.enqueue(() => this.#replace(this.#saved, this.#logFile));
   }
 
   /** Resolves when the file with this name holds all that we have appended, or when a write has failed. */
   async settled(): Promise<void> {
-    if (this.#checkTimer.isOwed) this.#enqueueFileCheck();
-    await this.#writes.ended();
+    if (this.#checkTimer.isPending) this.#enqueueFileCheck();
+    await this.#writes.settled();
   }
 
   /** Closes the file after the last write. Resolves even if that write failed: its caller knows. */
@@ -256,7 +260,7 @@ export class WalFile implements FollowedWal {
     await this.#file.close();
   }
 
-  async #writeAll(changes: readonly Change[], follower: WalFollower): Promise<void> {
+  async #writeAll(changes: readonly Change[], subscriber: WalSubscriber): Promise<void> {
     let batch: Change[] = [];
     for (const change of changes) {
       const { vote, log, snapshot } = change;
@@ -266,45 +270,45 @@ export class WalFile implements FollowedWal {
       }
       // In one change, the vote comes first, then the snapshot, then the new entries.
       if (vote !== null) batch.push({ vote, log: null });
-      await this.#write(batch, follower);
-      await this.#cut(snapshot, follower);
+      await this.#write(batch, subscriber);
+      await this.#saveSnapshotAndCompact(snapshot, subscriber);
       batch = log === null ? [] : [{ vote: null, log }];
     }
-    await this.#write(batch, follower);
+    await this.#write(batch, subscriber);
   }
 
   /** Looks at the file after the writes that are under way. */
   #enqueueFileCheck(): void {
-    this.#checkTimer.done();
+    this.#checkTimer.markChecked();
     // If this fails, the next append fails for the same reason, and its caller stops the node.
-    void this.#writes.do(async () => {
+    void this.#writes.enqueue(async () => {
       await findFolderLease(this.#path)?.confirm();
-      await this.#mend();
+      await this.#repairIfChanged();
     });
   }
 
-  async #write(changes: readonly Change[], follower: WalFollower): Promise<void> {
+  async #write(changes: readonly Change[], subscriber: WalSubscriber): Promise<void> {
     if (this.#closed) throw new Error("the wal is closed");
     if (changes.length === 0) return;
     // Do not await undefined: then the write would begin only after the turn, in which other nodes may
     // still have work to do.
     const confirmed = findFolderLease(this.#path)?.confirm();
     if (confirmed !== undefined) await confirmed;
-    if (this.#checkTimer.isDue()) await this.#mend();
-    const steps = encodingChanges(changes, this.#nextNumber);
+    if (this.#checkTimer.isDue()) await this.#repairIfChanged();
+    const steps = encodeChangesInSteps(changes, this.#nextNumber);
     const first = steps.next();
     const { text, nextNumber } = first.done === true ? first.value : await this.#encodeRest(steps);
     const start = this.#length;
     this.#length = await writeDurably(this.#file, start, text);
     // Another process may have taken the folder while we slept. Then the changes do not count as saved.
     await findFolderLease(this.#path)?.confirm();
-    if (this.#isToTear) {
+    if (this.#shouldTearWrite) {
       await this.#file.truncate(start + tornLength(text));
       throw new TornWrite();
     }
     this.#nextNumber = nextNumber;
     this.#saved = changes.reduce(applyChange, this.#saved);
-    follower.saved(changes);
+    subscriber.saved(changes);
   }
 
   /** Encodes a long write in slices. That takes time, so we then check again that the folder is ours. */
@@ -319,7 +323,7 @@ export class WalFile implements FollowedWal {
    * Otherwise our next writes would go to a file without a name and be lost. If an edit keeps the length,
    * only the next start notices it.
    */
-  async #mend(): Promise<void> {
+  async #repairIfChanged(): Promise<void> {
     const found = await readFileStamp(this.#path);
     const isSame = found !== null && found.id === this.#id && found.bytes === this.#length;
     if (isSame && (await this.#isIntact())) return;
@@ -341,13 +345,16 @@ export class WalFile implements FollowedWal {
     return end.toString() === "\n";
   }
 
-  async #cut({ snapshot, logStart }: SnapshotChange, follower: WalFollower): Promise<void> {
+  async #saveSnapshotAndCompact(
+    { snapshot, logStart }: SnapshotChange,
+    subscriber: WalSubscriber,
+  ): Promise<void> {
     const before = this.#saved.log;
     invariant(
       snapshot.index >= before.start,
       "a snapshot stands for all that is gone from the log",
     );
-    await follower.beforeCut();
+    await subscriber.beforeCut();
     await writeSnapshot(snapshotBeside(this.#path), this.#owner, snapshot);
     const isKept = termAt(before, snapshot.index) === snapshot.term;
     const log = logWithSnapshot(before, { snapshot, logStart });
@@ -355,9 +362,9 @@ export class WalFile implements FollowedWal {
     if (isKept && log.start === before.start) return;
     const logFile = isKept
       ? await extendLogFileBeginning(this.#logFile, before, log.start)
-      : nothingBefore(log.start);
+      : emptyLogFileBeginning(log.start);
     await this.#replace(this.#saved, logFile);
-    if (!isKept) follower.restarted(log.start);
+    if (!isKept) subscriber.restarted(log.start);
   }
 
   /** Replaces the wal with a new one that holds this, and writes to the new one from then on. */

@@ -8,7 +8,7 @@ import {
   type SessionMark,
   type Term,
 } from "../../../raft/index.ts";
-import type { LogFileBeginning } from "../wal-follower.ts";
+import type { LogFileBeginning } from "../wal-subscriber.ts";
 
 /**
  * One line of a wal.
@@ -103,11 +103,11 @@ export function encodeRecord(record: WalRecord): string {
 
 /** Writes any value as a line of the same format. */
 export function encodeJson(value: object): string {
-  const json = inAscii(JSON.stringify(value));
+  const json = escapeNonAscii(JSON.stringify(value));
   return `${checksum(json)} ${json}\n`;
 }
 
-function inAscii(json: string): string {
+function escapeNonAscii(json: string): string {
   // Nearly every text is ASCII already. For a long text, this test is much faster than the pattern below.
   if (Buffer.byteLength(json) === json.length && !json.includes("\u007f")) return json;
   return json.replace(
@@ -129,7 +129,7 @@ export type DecodedLine =
 export function decodeLine(line: string): DecodedLine {
   const decoded = decodeJson(line);
   if (decoded.kind === "broken") return decoded;
-  const record = recordIn(decoded.value);
+  const record = parseRecord(decoded.value);
   return record === undefined ? { kind: "unknown" } : { kind: "record", record };
 }
 
@@ -179,19 +179,19 @@ function checksum(json: string): string {
   return digits;
 }
 
-function recordIn(value: unknown): WalRecord | undefined {
+function parseRecord(value: unknown): WalRecord | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   const fields = new Map<string, unknown>(Object.entries(value));
   const [n, write] = [fields.get("n"), fields.get("write")];
   if (!isCount(n) || !(write === undefined || isCount(write))) return undefined;
-  const record = recordOf(fields, n, write);
+  const record = parseRecordFields(fields, n, write);
   if (record === undefined) return undefined;
   // A field that we do not know might change the meaning of the others, so we refuse the record.
   const known = Object.keys(record).length - (write === undefined ? 1 : 0);
   return fields.size === known ? record : undefined;
 }
 
-function recordOf(
+function parseRecordFields(
   fields: ReadonlyMap<string, unknown>,
   n: number,
   write: number | undefined,
@@ -222,12 +222,12 @@ function recordOf(
       ];
       if (!isCount(index) || !isCount(term) || !isTextOrNull(command)) return undefined;
       if (fields.has("session")) {
-        const session = sessionIn(fields.get("session"));
+        const session = parseSession(fields.get("session"));
         if (session === undefined || command === null) return undefined;
         return { kind: "entry", n, write, index, term, command, session };
       }
       if (!fields.has("configuration")) return { kind: "entry", n, write, index, term, command };
-      const configuration = configurationIn(fields.get("configuration"));
+      const configuration = parseConfiguration(fields.get("configuration"));
       if (configuration === undefined || command !== null) return undefined;
       return { kind: "entry", n, write, index, term, command, configuration };
     }
@@ -237,7 +237,7 @@ function recordOf(
     }
     case "start": {
       const [index, term] = [fields.get("index"), fields.get("term")];
-      const logFile = beginningIn(fields.get("logFile"));
+      const logFile = parseLogFileBeginning(fields.get("logFile"));
       if (!isCount(index) || !isCount(term) || logFile === undefined) return undefined;
       return { kind: "start", n, write, index, term, logFile };
     }
@@ -246,7 +246,7 @@ function recordOf(
   }
 }
 
-function configurationIn(value: unknown): Configuration | undefined {
+function parseConfiguration(value: unknown): Configuration | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   const fields = new Map<string, unknown>(Object.entries(value));
   const [voters, outgoing, learners] = [
@@ -265,7 +265,7 @@ function configurationIn(value: unknown): Configuration | undefined {
   return { voters, outgoing, learners };
 }
 
-function sessionIn(value: unknown): SessionMark | undefined {
+function parseSession(value: unknown): SessionMark | undefined {
   if (typeof value !== "object" || value === null || Object.keys(value).length !== 3) {
     return undefined;
   }
@@ -284,7 +284,7 @@ function isStringArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((each) => typeof each === "string");
 }
 
-function beginningIn(value: unknown): LogFileBeginning | undefined {
+function parseLogFileBeginning(value: unknown): LogFileBeginning | undefined {
   if (typeof value !== "object" || value === null || Object.keys(value).length !== 3) {
     return undefined;
   }

@@ -31,7 +31,7 @@ import {
   type WalPosition,
   type WalRecord,
 } from "./wal-record.ts";
-import type { LogFileBeginning } from "../wal-follower.ts";
+import type { LogFileBeginning } from "../wal-subscriber.ts";
 
 // The text of a node's wal: a header, and then, in order, every change to the state that Figure 2 calls
 // persistent. To find out what a node has saved, we apply all these changes.
@@ -49,7 +49,10 @@ export interface ForeignFile {
 }
 
 /** Undefined if the file with this header belongs to `owner`. */
-export function foreignTo(owner: WalOwner, { node, cluster }: WalOwner): ForeignFile | undefined {
+export function detectForeignFile(
+  owner: WalOwner,
+  { node, cluster }: WalOwner,
+): ForeignFile | undefined {
   if (cluster !== owner.cluster) return { kind: "foreign", owner: `${node} of cluster ${cluster}` };
   return node === owner.node ? undefined : { kind: "foreign", owner: node };
 }
@@ -65,14 +68,14 @@ export interface EncodedRecords {
  * be a snapshot.
  */
 export function encodeChanges(changes: readonly Change[], firstNumber: number): EncodedRecords {
-  return resultOf(encodingChanges(changes, firstNumber));
+  return resultOf(encodeChangesInSteps(changes, firstNumber));
 }
 
-/** One step of `encodingChanges` makes about this many characters. */
+/** One step of `encodeChangesInSteps` makes about this many characters. */
 const stepCharacters = 64 * 1024;
 
 /** Like `encodeChanges`, in short steps. A usual write needs only one. */
-export function* encodingChanges(
+export function* encodeChangesInSteps(
   changes: readonly Change[],
   firstNumber: number,
 ): Generator<void, EncodedRecords> {
@@ -159,7 +162,7 @@ export interface WalWriteProgress {
 }
 
 /** The result of reading a wal. Lines are counted from 1. */
-export type Recovery =
+export type WalRecoveryResult =
   | RecoveredWal
   /** A record that the node had promised to keep is damaged, or the records contradict each other. */
   | { readonly kind: "damaged"; readonly line: number }
@@ -224,7 +227,7 @@ export class WalReader {
   #partialLine = "";
   #isPartialLineTooLong = false;
   #firstBroken: number | undefined;
-  #failure: Exclude<Recovery, RecoveredWal> | undefined;
+  #failure: Exclude<WalRecoveryResult, RecoveredWal> | undefined;
 
   /**
    * If `known` has an identical entry, the reader takes that one. All nodes of a cluster live in one process.
@@ -256,7 +259,7 @@ export class WalReader {
   }
 
   /** Call this at the end of the file, to get the result. */
-  end(): Recovery {
+  end(): WalRecoveryResult {
     if (this.#failure !== undefined) return this.#failure;
     // Even the header is missing. That is damage, because a wal gets its name only after its
     // header is written.
@@ -311,7 +314,7 @@ export class WalReader {
   }
 
   /** Applies the record. Returns what is wrong if that is impossible; otherwise undefined. */
-  #applyRecord(record: WalRecord): Exclude<Recovery, RecoveredWal> | undefined {
+  #applyRecord(record: WalRecord): Exclude<WalRecoveryResult, RecoveredWal> | undefined {
     const { n, write = n } = record;
     if (write === n) this.#write = { first: n, start: this.#length };
     if (n !== this.#nextNumber || write !== this.#write.first) {
@@ -327,7 +330,7 @@ export class WalReader {
           return { kind: "unsupported", line: this.#line };
         }
         this.#isStartDue = record.version === startVersion;
-        return foreignTo(this.#owner, record);
+        return detectForeignFile(this.#owner, record);
       case "start":
         if (!this.#isStartDue || !isStart(record)) break;
         this.#isStartDue = false;
@@ -343,7 +346,7 @@ export class WalReader {
         if (record.index > this.#lastIndex() + 1) break;
         this.#truncate(record.index);
         if (!this.#isNextEntry(record)) break;
-        this.#pending.push(this.#entryIn(record));
+        this.#pending.push(this.#internEntry(record));
         return undefined;
       case "truncation":
         if (isFirst || record.from <= this.#saved.log.start) break;
@@ -379,8 +382,8 @@ export class WalReader {
     return lastIndex(this.#saved.log) + this.#pending.length;
   }
 
-  #entryIn(record: EntryRecord): Entry {
-    const [entry, known] = [entryIn(record), entryAt(this.#known, record.index)];
+  #internEntry(record: EntryRecord): Entry {
+    const [entry, known] = [entryFromRecord(record), entryAt(this.#known, record.index)];
     return known !== undefined && isIdenticalEntry(known, entry) ? known : entry;
   }
 
@@ -413,7 +416,7 @@ function entryRecord({ n, write }: WalPosition, index: number, entry: Entry): En
   return session === undefined ? { ...record, command } : { ...record, command, session };
 }
 
-function entryIn({ term, command, configuration, session }: EntryRecord): Entry {
+function entryFromRecord({ term, command, configuration, session }: EntryRecord): Entry {
   if (configuration !== undefined) return { kind: "configuration", term, configuration };
   if (command === null) return { kind: "noOp", term };
   const entry = { kind: "command", term, command } as const;

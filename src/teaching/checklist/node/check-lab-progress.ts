@@ -4,7 +4,7 @@ import { textOfUserFile } from "../../../cluster/index.ts";
 import { isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { hasRaftosViolation } from "../../../rules/index.ts";
 import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
-import { editedIn } from "../../../sources/live/index.ts";
+import { findEditedFiles } from "../../../sources/live/index.ts";
 import {
   carryLimits,
   listClusterHistoryFiles,
@@ -68,7 +68,7 @@ export async function checkLabProgress(paths: LabWorkPaths): Promise<LabProgress
   const isRaftosAtFault = [opened, ...earlierTasks.map((each) => each.opened)].some(
     (each) => each?.kind === "run" && hasRaftosViolation(each.about?.run, each.history.findings),
   );
-  const edited = ofFiles.some(isFinding) ? await editedIn(paths.folder) : [];
+  const edited = ofFiles.some(isFinding) ? await findEditedFiles(paths.folder) : [];
   const requirements = [
     ...checkSubmission({ lab, folder: "", run, clusterHistory, earlierTasks, edited }, task)
       .requirements,

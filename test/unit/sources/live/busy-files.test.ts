@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { findFolderLease, removeLeftovers } from "../../../../src/platform/node/index.ts";
 import { readLabFile } from "../../../../src/sources/files/node/index.ts";
-import { AppendFile } from "../../../../src/sources/live/append-file.ts";
+import { AppendOnlyFile } from "../../../../src/sources/live/append-only-file.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { thisMachine } from "../../../../src/sources/live/folder-lock/machine.ts";
 import { fileHolder } from "./file-holder.ts";
 import { folderFor } from "./folders.ts";
-import { entries, logChange, voted } from "./logs.ts";
+import { entries, logChange, voteChange } from "./logs.ts";
 import { content, differencesIn, lines, newNode, open, stem, tryToOpen } from "./node-folder.ts";
 
 // Simulates Windows, where a file that another program holds cannot even be opened.
@@ -20,7 +20,7 @@ const derived = ["log", "storage", "state_machine"];
 async function usedNode(t: TestContext): Promise<string> {
   const folder = await newNode(t);
   const { files } = await open(t, folder);
-  await files.save([voted(1, "n1"), logChange(1, "1a")]);
+  await files.save([voteChange(1, "n1"), logChange(1, "1a")]);
   files.apply(entries("1a"));
   await files.close();
   return folder;
@@ -49,7 +49,7 @@ for (const code of ["EBUSY", "EPERM", "EACCES"]) {
     files.apply(entries("1a"));
     for (const [at, ending] of derived.entries()) {
       holder.hold(`${stem}.${ending}`, 300);
-      await files.save([voted(at + 2, "n1"), logChange(at + 2, `${at + 2}b`)]);
+      await files.save([voteChange(at + 2, "n1"), logChange(at + 2, `${at + 2}b`)]);
       files.apply(entries(`${at + 2}b`));
       await files.settled();
       assert.deepEqual([await hasCaughtUp(folder), laterNotices], [true, []]);
@@ -73,7 +73,7 @@ for (const ending of derived) {
         const { files } = opened;
         t.after(() => files.close());
         holder.hold(file, Infinity);
-        await files.save([voted(2, "n1"), logChange(2, "2b")]);
+        await files.save([voteChange(2, "n1"), logChange(2, "2b")]);
         files.apply(entries("1a 2b"));
         await files.settled();
         holder.hold(file, 0);
@@ -100,7 +100,7 @@ for (const ending of ["storage", "log"]) {
     holder.hold(`${stem}.${ending}`, Infinity, "allowsReading");
     files.apply(entries("1a"));
     for (const term of [2, 3]) {
-      await files.save([voted(term, "n1"), logChange(term, `${term}b`)]);
+      await files.save([voteChange(term, "n1"), logChange(term, `${term}b`)]);
       files.apply(entries(`${term}b`));
       await files.settled();
       assert.deepEqual(await later(), before);
@@ -117,7 +117,7 @@ test("a node's output loses no line while it is held", { timeout: 60_000 }, asyn
   const path = join(folder, "node1.log");
   const holder = fileHolder(t, folder);
   let failures = 0;
-  const file = new AppendFile(path, () => failures++);
+  const file = new AppendOnlyFile(path, () => failures++);
   const tell = async (text: string, heldMillis: number): Promise<void> => {
     holder.hold("node1.log", heldMillis);
     file.write(text);

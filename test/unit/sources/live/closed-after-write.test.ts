@@ -3,7 +3,7 @@ import fs, { type FileHandle } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";
 import { test } from "node:test";
-import { life, newNode, open, stem } from "./node-folder.ts";
+import { lifeSteps, newNode, open, stem } from "./node-folder.ts";
 
 test("each write to a file that users watch ends with a close, because macOS reports it only then", async (t) => {
   const folder = await newNode(t);
@@ -22,7 +22,7 @@ test("each write to a file that users watch ends with a close, because macOS rep
     syncBuiltinESMExports();
   });
   const { files } = await open(t, folder);
-  for (const { save, restored, applied = [] } of life) {
+  for (const { save, restored, applied = [] } of lifeSteps) {
     await files.save(save);
     if (restored !== undefined) files.restore(restored);
     files.apply(applied);

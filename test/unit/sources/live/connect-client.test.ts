@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { connectClient } from "../../../support/connect-client.ts";
 import type { ClientAnswer } from "../../../../src/cluster/index.ts";
 import { encodeFrame } from "../../../../src/sources/live/sockets/frames.ts";
-import { opened, serve, token, until } from "./socket-cases.ts";
+import { openSocket, serve, token, until } from "./socket-cases.ts";
 
 test("a client gets the response to each of its requests, in whichever order", async (t) => {
   const answers: (() => void)[] = [];
@@ -57,7 +57,7 @@ test("a client that does not read its responses is let go", async (t) => {
     const answer = { kind: "answer", id: "r1", answer: { kind: "notLeader", leaderId } } as const;
     while (sent < 500 && connection.send(answer)) sent++;
   });
-  const socket = await opened(t, server.port);
+  const socket = await openSocket(t, server.port);
   socket.on("error", () => {});
   socket.pause();
   socket.send(encodeFrame({ kind: "request", id: "r1", command: "x=1" }));

@@ -2,12 +2,21 @@ import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { checkOutWithCrlf } from "../../../support/crlf.ts";
-import { logChange, voted } from "./logs.ts";
-import { content, differencesIn, life, lines, newNode, open, put, stem } from "./node-folder.ts";
+import { logChange, voteChange } from "./logs.ts";
+import {
+  content,
+  differencesIn,
+  lifeSteps,
+  lines,
+  newNode,
+  open,
+  put,
+  stem,
+} from "./node-folder.ts";
 
 test("a node goes on without a notice if Git gives its files CRLF at any point of its life", async (t) => {
   const [plain, converted] = [await newNode(t), await newNode(t)];
-  for (const { save } of life) {
+  for (const { save } of lifeSteps) {
     const results = [];
     for (const folder of [plain, converted]) {
       if (folder === converted) await checkOutWithCrlf(folder);
@@ -26,7 +35,7 @@ test("a node goes on without a notice if Git gives its files CRLF at any point o
 test("a log with CRLF and an edit is kept to the byte", async (t) => {
   const folder = await newNode(t);
   const first = await open(t, folder);
-  await first.files.save([voted(1, "n1"), logChange(1, "1a 1b")]);
+  await first.files.save([voteChange(1, "n1"), logChange(1, "1a 1b")]);
   await first.files.close();
   const edited = lines("1a 1c").replaceAll("\n", "\r\n");
   await put(folder, "log", edited);

@@ -11,19 +11,19 @@ import { removeWithRetry } from "../../../../src/platform/node/write-atomically.
 import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk } from "./disk-steps.ts";
-import { methodsOfFiles, save, savings, withoutSyncs, type Saving } from "./editors.ts";
-import { entries, logChange, voted } from "./logs.ts";
+import { fileHandlePrototype, save, saveModes, withoutSyncs, type SaveMode } from "./editors.ts";
+import { entries, logChange, voteChange } from "./logs.ts";
 import {
   content,
   differencesIn,
-  installed,
+  installedSnapshot,
   lines,
   newNode,
   open,
   snapshotChange,
   snapshotOf,
   stem,
-  type Opened,
+  type OpenedNode,
 } from "./node-folder.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -44,10 +44,10 @@ const completed = (ending: string) => ({ kind: "fileCompleted", file: `${stem}.$
 /** A node that goes from one term to the next. Each term writes something into all its files. */
 class Node {
   readonly folder: string;
-  readonly opened: Opened;
+  readonly opened: OpenedNode;
   readonly entries: Entry[] = [];
 
-  constructor(folder: string, opened: Opened) {
+  constructor(folder: string, opened: OpenedNode) {
     this.folder = folder;
     this.opened = opened;
   }
@@ -62,7 +62,7 @@ class Node {
     const index = this.entries.length + 1;
     const word = `${index}a=${index}`;
     const { files } = this.opened;
-    await files.save([voted(index, "n2"), logChange(index, word)]);
+    await files.save([voteChange(index, "n2"), logChange(index, word)]);
     files.apply(entries(word));
     this.entries.push(...entries(word));
   }
@@ -159,7 +159,7 @@ test("an edited file stays as it is until its node writes to it", async (t) => {
   await node.storeAll(3);
   const text = node.texts.log.replace('"a": 2', '"a": 7');
   await save(pathOf(node.folder, "log"), text);
-  await node.opened.files.save([voted(4, null)]);
+  await node.opened.files.save([voteChange(4, null)]);
   await node.opened.files.settled();
   assert.equal(await content(node.folder, "log"), text);
   assert.deepEqual(node.opened.laterNotices, []);
@@ -214,7 +214,7 @@ test("as long as nobody touches the log file, nothing of it is read", async (t) 
   const node = await Node.of(t);
   await node.storeAll(1);
   const path = pathOf(node.folder, "log");
-  const read = t.mock.method(await methodsOfFiles(path), "read");
+  const read = t.mock.method(await fileHandlePrototype(path), "read");
   await node.storeAll(5);
   const { ino } = await stat(path);
   for (const { this: file } of read.mock.calls) {
@@ -304,9 +304,9 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
     else await save(pathOf(folder, "log"), text);
     // A leader sends a snapshot before this node has any entry.
     await files.save([
-      { ...snapshotChange(installed, 9), vote: { currentTerm: 2, votedFor: null } },
+      { ...snapshotChange(installedSnapshot, 9), vote: { currentTerm: 2, votedFor: null } },
     ]);
-    files.restore(installed);
+    files.restore(installedSnapshot);
     await files.save([logChange(10, "2x")]);
     await files.settled();
     const begins = { kind: "logFileBegins", file: `${stem}.log`, after: 9, keptAs: null };
@@ -320,7 +320,12 @@ longTest(
   "whatever people do to the files, no entry is missing and no text of theirs is lost",
   async (t) => {
     await withoutSyncs(t);
-    const mode = fc.constantFrom<Saving | "deletes">("inPlace", "inPlace", "byRenaming", "deletes");
+    const mode = fc.constantFrom<SaveMode | "deletes">(
+      "inPlace",
+      "inPlace",
+      "byRenaming",
+      "deletes",
+    );
     const edit = fc.record({
       ending: fc.constantFrom(...endings),
       text: fc.oneof(
@@ -368,7 +373,7 @@ longTest(
 
 test("while people save and nodes write at the same time, no entry is missing in the end", async (t) => {
   await withoutSyncs(t);
-  const mode = fc.constantFrom<Saving | "deletes">("inPlace", "byRenaming", "deletes");
+  const mode = fc.constantFrom<SaveMode | "deletes">("inPlace", "byRenaming", "deletes");
   const edit = fc.record({ ending: fc.constantFrom(...endings), way: mode });
   await fc.assert(
     fc.asyncProperty(fc.array(edit, { minLength: 5, maxLength: 30 }), async (steps) => {
@@ -377,7 +382,7 @@ test("while people save and nodes write at the same time, no entry is missing in
         for (const [count, { ending, way: how }] of steps.entries()) {
           const path = pathOf(node.folder, ending);
           if (how === "deletes") await removeWithRetry(path);
-          else await savings[how](path, `mine ${count}\n`.repeat(count));
+          else await saveModes[how](path, `mine ${count}\n`.repeat(count));
         }
       })();
       for (let i = 0; i < steps.length; i++) await node.store();

@@ -5,7 +5,7 @@ import { renameWithRetry } from "../../../../src/platform/node/write-atomically.
 import { folderFor } from "./folders.ts";
 
 /** Ways in which editors replace the text of a file. */
-export const savings = {
+export const saveModes = {
   /** Most editors empty the file and then write it. */
   inPlace: (path: string, text: string) => writeFile(path, text),
   /**
@@ -19,19 +19,23 @@ export const savings = {
   },
 };
 
-export type Saving = keyof typeof savings;
+export type SaveMode = keyof typeof saveModes;
 
 let minutes = 0;
 
 /** Saves a file as a person does: never within the same tick of the clock as the node. */
-export async function save(path: string, text: string, saving: Saving = "inPlace"): Promise<void> {
-  await savings[saving](path, text);
+export async function save(
+  path: string,
+  text: string,
+  saving: SaveMode = "inPlace",
+): Promise<void> {
+  await saveModes[saving](path, text);
   const later = Date.now() / 1000 + 60 * ++minutes;
   await utimes(path, later, later);
 }
 
 /** The methods that all open files share. */
-export async function methodsOfFiles(path: string): Promise<FileHandle> {
+export async function fileHandlePrototype(path: string): Promise<FileHandle> {
   const handle = await open(path);
   await handle.close();
   const methods: FileHandle = Object.getPrototypeOf(handle);
@@ -45,5 +49,5 @@ export async function methodsOfFiles(path: string): Promise<FileHandle> {
 export async function withoutSyncs(t: TestContext): Promise<void> {
   const path = join(await folderFor(t), "any");
   await writeFile(path, "");
-  t.mock.method(await methodsOfFiles(path), "datasync", () => Promise.resolve());
+  t.mock.method(await fileHandlePrototype(path), "datasync", () => Promise.resolve());
 }

@@ -4,9 +4,9 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { watchDisk, type DiskStep } from "./disk-steps.ts";
-import { savings } from "./editors.ts";
+import { saveModes } from "./editors.ts";
 import { folderFor } from "./folders.ts";
-import { entries, logChange, voted } from "./logs.ts";
+import { entries, logChange, voteChange } from "./logs.ts";
 import {
   addressOf,
   content,
@@ -19,7 +19,7 @@ import {
   stem,
 } from "./node-folder.ts";
 import { openNodeFiles } from "../../../../src/sources/live/node-files.ts";
-import { putText } from "../../../../src/sources/live/raftos/whole-file.ts";
+import { replaceFileText } from "../../../../src/sources/live/raftos/whole-file.ts";
 import type { Notice } from "../../../../src/trace/index.ts";
 
 // Tests files that are read-only, or that another program keeps open, while their node runs.
@@ -54,7 +54,7 @@ async function nodeWhere(t: TestContext, isRefused: (step: DiskStep) => boolean)
   let index = 0;
   const store = async (): Promise<void> => {
     index++;
-    await files.save([voted(index, null), logChange(index, `1a=${index}`)]);
+    await files.save([voteChange(index, null), logChange(index, `1a=${index}`)]);
     files.apply(entries(`1a=${index}`));
     await files.settled();
   };
@@ -109,7 +109,7 @@ test("a log file that is saved, then deleted while its node looks, is written an
     return false;
   });
   await store();
-  await savings.byRenaming(join(folder, `${stem}.log`), lines("1a=1"));
+  await saveModes.byRenaming(join(folder, `${stem}.log`), lines("1a=1"));
   opens = 0;
   await store();
   assert(opens >= 2);
@@ -156,6 +156,6 @@ test("where a file can be neither replaced nor written, whoever writes it is tol
     },
   });
   // The file does not exist, so it cannot be overwritten either.
-  await assert.rejects(putText(join(folder, "n1.storage"), "{}"), /EPERM/);
+  await assert.rejects(replaceFileText(join(folder, "n1.storage"), "{}"), /EPERM/);
   assert.deepEqual(await readdir(folder), []);
 });

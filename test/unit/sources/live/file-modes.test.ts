@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { chmod, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { putText } from "../../../../src/sources/live/raftos/whole-file.ts";
+import { replaceFileText } from "../../../../src/sources/live/raftos/whole-file.ts";
 import { modeOf, setUmask, withModes } from "../../../support/file-modes.ts";
 import { folderOf, Lab } from "./lab.ts";
 
@@ -20,8 +20,8 @@ test("the files of a cluster follow the umask, but its lock is private", withMod
 
 test("a node file that is written anew keeps its mode", withModes, async (t) => {
   const path = join(await folderOf(t), "127.0.0.1_8000.storage");
-  await putText(path, "one");
+  await replaceFileText(path, "one");
   await chmod(path, 0o606);
-  await putText(path, "two");
+  await replaceFileText(path, "two");
   assert.equal(await modeOf(path), "606");
 });

@@ -14,7 +14,7 @@ import {
   type Unlock,
 } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import {
-  processIn,
+  parseProcStat,
   type FoundProcess,
   type Machine,
 } from "../../../../src/sources/live/folder-lock/machine.ts";
@@ -389,6 +389,6 @@ test("a folder is taken where there are no hard links", async (t) => {
 
 test("a process that has ended is gone, even before its parent asks how", () => {
   const rest = "1 1 1 0 -1 4194560 1 0 0 0 0 0 0 0 20 0 1 0 4711 0";
-  assert.deepEqual(processIn(`7 (a) (b) S ${rest}`), { kind: "alive", start: "4711" });
-  assert.deepEqual(processIn(`7 (node) Z ${rest}`), { kind: "gone" });
+  assert.deepEqual(parseProcStat(`7 (a) (b) S ${rest}`), { kind: "alive", start: "4711" });
+  assert.deepEqual(parseProcStat(`7 (node) Z ${rest}`), { kind: "gone" });
 });

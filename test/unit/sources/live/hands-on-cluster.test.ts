@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { runsFewerCases } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { watchDisk } from "./disk-steps.ts";
-import { savings, withoutSyncs } from "./editors.ts";
+import { saveModes, withoutSyncs } from "./editors.ts";
 import { folderOf, Lab } from "./lab.ts";
 
 /** Only a release runs all cases. */
@@ -74,13 +74,13 @@ longTest(
       const lay = async (): Promise<void> => {
         switch (does) {
           case "edits":
-            return await savings.inPlace(path, text.replace(/\d/, "7"));
+            return await saveModes.inPlace(path, text.replace(/\d/, "7"));
           case "formats":
-            return await savings.inPlace(path, text.replaceAll("}\n", "},\r\n"));
+            return await saveModes.inPlace(path, text.replaceAll("}\n", "},\r\n"));
           case "replaces":
-            return await savings.byRenaming(path, `mine ${count}\n`);
+            return await saveModes.byRenaming(path, `mine ${count}\n`);
           case "empties":
-            return await savings.inPlace(path, "");
+            return await saveModes.inPlace(path, "");
           case "renames":
             return await rename(path, `${path}.mine-${count}`);
           case "deletes":

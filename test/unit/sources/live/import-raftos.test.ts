@@ -11,7 +11,7 @@ import {
 } from "../../../../src/sources/live/raftos/import-raftos.ts";
 import { RaftosFiles } from "../../../../src/sources/live/raftos/raftos-files.ts";
 import { decodeLogLine, decodeStorage } from "../../../../src/sources/live/raftos/raftos-decode.ts";
-import type { FollowedWal } from "../../../../src/sources/live/wal-follower.ts";
+import type { SubscribedWal } from "../../../../src/sources/live/wal-subscriber.ts";
 import { uncompactedLogFileBeginning } from "../../../../src/sources/live/wal/wal.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { folderFor } from "./folders.ts";
@@ -367,7 +367,7 @@ test("any text gives a result, never an error", () => {
   );
 });
 
-function walOf(imported: readonly Entry[]): FollowedWal {
+function walOf(imported: readonly Entry[]): SubscribedWal {
   return {
     log: logOf(imported),
     logFile: uncompactedLogFileBeginning,

@@ -28,7 +28,7 @@ export async function folderOf(test: TestContext): Promise<string> {
 }
 
 /**
- * How many programs want each processor, from 2 to 8. Everything in a test is this many times
+ * How many programs want each CPU, from 2 to 8. Everything in a test is this many times
  * slower.
  */
 const crowd = Math.min(8, Math.max(2, (loadavg()[0] ?? 0) / availableParallelism()));

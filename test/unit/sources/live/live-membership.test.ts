@@ -8,12 +8,12 @@ import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 import {
-  preset,
-  idsOf,
-  configurationsOf,
-  change,
   assertNothingFound,
-  load,
+  change,
+  configurationsOf,
+  idsOf,
+  preset,
+  startWriteLoad,
 } from "./members-lab.ts";
 
 longTest(
@@ -22,7 +22,7 @@ longTest(
     const folder = await folderOf(context);
     const lab = await Lab.open(context, folder, { size: 3, preset });
     await lab.write('{"x": 1}');
-    const stop = load(lab);
+    const stop = startWriteLoad(lab);
     await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
     await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
     assert.deepEqual(idsOf(lab), ["n1", "n2", "n3", "n4", "n5"]);
@@ -214,7 +214,7 @@ test("a node whose addition was cut short before the file told of it is added wi
   );
   assert(typeof cluster === "string");
   const port = Number(lab.cluster.members[0]?.address.split(":")[1]) + 1;
-  await WalFile.make(join(folder, `127.0.0.1_${port}.wal`), { node: "n2", cluster });
+  await WalFile.createIfMissing(join(folder, `127.0.0.1_${port}.wal`), { node: "n2", cluster });
   await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
   await lab.agreed();
   assert.deepEqual(idsOf(lab), ["n1", "n2"]);

@@ -17,7 +17,7 @@ export function logChange(from: number, text: string): Change {
 }
 
 /** A change of term and vote only. */
-export function voted(currentTerm: number, votedFor: string | null): Change {
+export function voteChange(currentTerm: number, votedFor: string | null): Change {
   return { vote: { currentTerm, votedFor }, log: null };
 }
 

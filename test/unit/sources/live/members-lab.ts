@@ -62,7 +62,7 @@ export function assertNothingFound({ events }: Lab): void {
  * Writes entries one after the other, until the function that this returns is called. That function
  * returns which entries were acknowledged.
  */
-export function load(lab: Lab): () => Promise<ReadonlyMap<string, number>> {
+export function startWriteLoad(lab: Lab): () => Promise<ReadonlyMap<string, number>> {
   const acknowledged = new Map<string, number>();
   const stopping = new AbortController();
   const written = (async () => {

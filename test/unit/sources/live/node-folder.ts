@@ -14,7 +14,7 @@ import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
 import type { Failure, Notice } from "../../../../src/trace/index.ts";
 import { folderFor } from "./folders.ts";
-import { entries, logChange, voted } from "./logs.ts";
+import { entries, logChange, voteChange } from "./logs.ts";
 
 // The files of one node in a folder, and the changes that tests make to them.
 
@@ -34,13 +34,13 @@ export function snapshotChange(snapshot: Snapshot, logStart: number): Change {
 }
 
 /** The files of a node, with the notices at its start and since. */
-export interface Opened {
+export interface OpenedNode {
   readonly files: NodeFiles;
   readonly notices: readonly Notice[];
   readonly laterNotices: readonly Notice[];
 }
 
-export async function open(t: TestContext, folder: string): Promise<Opened> {
+export async function open(t: TestContext, folder: string): Promise<OpenedNode> {
   const opened = await tryToOpen(folder);
   assert(opened.kind === "opened", JSON.stringify(opened));
   t.after(() => opened.files.close());
@@ -54,7 +54,8 @@ export async function tryToOpen(
     throw new Error(`${file}: ${String(error)}`, { cause: error });
   },
 ): Promise<
-  ({ readonly kind: "opened" } & Opened) | { readonly kind: "failed"; readonly failure: Failure }
+  | ({ readonly kind: "opened" } & OpenedNode)
+  | { readonly kind: "failed"; readonly failure: Failure }
 > {
   const laterNotices: Notice[] = [];
   const options = { folder, cluster: owner.cluster, addressOf, fileFailed };
@@ -92,18 +93,18 @@ export async function differencesIn(folder: string): Promise<readonly unknown[]>
   return await compareFiles({ folder, cluster: owner.cluster, nodes, addressOf, signal });
 }
 
-export const own = snapshotOf(4, 1, '{"a": 1, "b": 1}');
-export const installed = snapshotOf(9, 2, '{"a": 2, "b": 1, "c": 1}');
+export const ownSnapshot = snapshotOf(4, 1, '{"a": 1, "b": 1}');
+export const installedSnapshot = snapshotOf(9, 2, '{"a": 2, "b": 1, "c": 1}');
 
 /** Steps in the life of a node: its saves, and what it applies after each. */
-export const life: readonly {
+export const lifeSteps: readonly {
   readonly save: readonly Change[];
   readonly restored?: Snapshot;
   readonly applied?: readonly Entry[];
 }[] = [
-  { save: [voted(1, "n1"), logChange(1, "1 1a 1 1b 1c")], applied: entries("1 1a 1 1b") },
+  { save: [voteChange(1, "n1"), logChange(1, "1 1a 1 1b 1c")], applied: entries("1 1a 1 1b") },
   // The node's own snapshot, with entries before and after it in the same write.
-  { save: [logChange(6, "1d"), snapshotChange(own, 3), logChange(7, "1e 1f")] },
+  { save: [logChange(6, "1d"), snapshotChange(ownSnapshot, 3), logChange(7, "1e 1f")] },
   { save: [logChange(7, "1g")] },
   // A snapshot from a leader. The node does not have the log that it replaces.
   {
@@ -111,10 +112,10 @@ export const life: readonly {
       {
         vote: { currentTerm: 2, votedFor: null },
         log: { from: 10, entries: entries("2 2x") },
-        snapshot: { snapshot: installed, logStart: 9 },
+        snapshot: { snapshot: installedSnapshot, logStart: 9 },
       },
     ],
-    restored: installed,
+    restored: installedSnapshot,
     applied: entries("2"),
   },
   { save: [logChange(12, "2y")], applied: entries("2x 2y") },

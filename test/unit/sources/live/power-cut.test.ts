@@ -9,12 +9,12 @@ import { Disk } from "../../../../src/sources/simulator/disk.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk, type DiskStep } from "./disk-steps.ts";
 import { folderFor } from "./folders.ts";
-import { logChange, voted } from "./logs.ts";
+import { logChange, voteChange } from "./logs.ts";
 import {
   content,
   differencesIn,
-  installed,
-  life,
+  installedSnapshot,
+  lifeSteps,
   newNode,
   open,
   snapshotChange,
@@ -22,7 +22,7 @@ import {
   stem,
   tryToOpen,
 } from "./node-folder.ts";
-import { Platter, type CoinFlip } from "./platter.ts";
+import { PowerCutDisk, type CoinFlip } from "./power-cut-disk.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 test("a snapshot is synced before it has its name, and the wal is cut after that", async (t) => {
@@ -30,11 +30,11 @@ test("a snapshot is synced before it has its name, and the wal is cut after that
   const steps: string[] = [];
   watchDisk(t, folder, { before: (step) => void steps.push(nameOf(step)) });
   const { files } = await open(t, folder);
-  await files.save([voted(1, null), logChange(1, "1 1a 1b")]);
+  await files.save([voteChange(1, null), logChange(1, "1 1a 1b")]);
   await files.settled();
   steps.length = 0;
   await files.save([
-    voted(2, null),
+    voteChange(2, null),
     logChange(4, "1c"),
     snapshotChange(snapshotOf(2, 1, '{"a": 1}'), 2),
   ]);
@@ -66,7 +66,7 @@ const needsFolderSyncs = "it cuts the power between syncs of a folder, which Win
 /** The files that were on the disk when the node was killed or the power failed. */
 interface Left {
   readonly when: string;
-  readonly files: ReturnType<Platter["left"]>;
+  readonly files: ReturnType<PowerCutDisk["left"]>;
   /** The states that the node may have saved by then. */
   readonly possible: readonly Persistent[];
 }
@@ -76,7 +76,7 @@ longTest(
   async (t) => {
     if (process.platform === "win32") return t.skip(needsFolderSyncs);
     const folder = await newNode(t);
-    const platter = await Platter.of(folder);
+    const powerCutDisk = await PowerCutDisk.of(folder);
     const disk = new Disk();
     // Many steps leave the same files as others, so each result is tested once.
     const left = new Map<string, Left>();
@@ -85,7 +85,7 @@ longTest(
     const stop = watchDisk(t, folder, {
       before(step) {
         const look = (what: string, coinFlip: CoinFlip): void => {
-          const files = platter.left(coinFlip);
+          const files = powerCutDisk.left(coinFlip);
           const when = `${what}, before ${nameOf(step)}`;
           left.set(JSON.stringify([files, possible]), { when, files, possible });
         };
@@ -93,10 +93,10 @@ longTest(
         look("only what was synced", () => false);
         for (let n = 0; n < caseCount(4); n++) look(`seed ${++seed}`, createCoinFlip(seed));
       },
-      done: (step) => platter.done(step),
+      done: (step) => powerCutDisk.done(step),
     });
     const { files } = await open(t, folder);
-    for (const { save, restored, applied } of life) {
+    for (const { save, restored, applied } of lifeSteps) {
       possible = prefixesOf(disk.saved, save);
       await files.save(save);
       disk.write(save);
@@ -107,10 +107,10 @@ longTest(
       await files.settled();
     }
     stop();
-    const everything = platter.left(() => true);
+    const everything = powerCutDisk.left(() => true);
     assert.deepEqual(
       everything,
-      (await Platter.of(folder)).left(() => false),
+      (await PowerCutDisk.of(folder)).left(() => false),
     );
     assert(left.size > 100, `only ${left.size}`);
     for (const each of left.values()) await assertGoesOn(t, each);
@@ -184,7 +184,7 @@ async function assertHistory(folder: string, saved: Persistent): Promise<void> {
   const end = slice(saved.log, 1).map(logLine).join("");
   assert(text.endsWith(end));
   const count = text.split("\n").length - 1;
-  const isInstalled = saved.snapshot?.index === installed.index;
+  const isInstalled = saved.snapshot?.index === installedSnapshot.index;
   assert.equal(count, isInstalled ? length : start + length);
 }
 
@@ -204,7 +204,7 @@ longTest(
 );
 
 /** A shorter life, with the node's own snapshot and one from a leader. */
-const shortLife = life.filter((_, at) => at < 2 || at === 3);
+const shortLife = lifeSteps.filter((_, at) => at < 2 || at === 3);
 
 /**
  * Whether a node needs this step to keep its promises. The other files are written from the files
@@ -217,16 +217,16 @@ function isVital(step: DiskStep): boolean {
 /** Lets one call fail, after `calls` others. Returns false if there are not so many calls. */
 async function failsWell(t: TestContext, calls: number, code: string): Promise<boolean> {
   const folder = await newNode(t);
-  const platter = await Platter.of(folder);
+  const powerCutDisk = await PowerCutDisk.of(folder);
   let [left, failed] = [calls, ""];
   const stop = watchDisk(t, folder, {
     before(step) {
       if (!isVital(step) || left-- !== 0) return;
       failed = `${code} at ${nameOf(step)}`;
-      if (step.kind === "sync") platter.syncFailed(step.file);
+      if (step.kind === "sync") powerCutDisk.syncFailed(step.file);
       throw Object.assign(new Error(failed), { code });
     },
-    done: (step) => platter.done(step),
+    done: (step) => powerCutDisk.done(step),
   });
   const possible = await liveUntilFailure(folder);
   if (failed === "") {
@@ -239,7 +239,7 @@ async function failsWell(t: TestContext, calls: number, code: string): Promise<b
   assert(again.kind === "opened", `${failed}: ${JSON.stringify(again)}`);
   const { saved } = again.files;
   assertPossible(saved, possible, failed);
-  const atStart = platter.left(() => false);
+  const atStart = powerCutDisk.left(() => false);
   const vote = { currentTerm: saved.currentTerm + 1, votedFor: "n2" };
   await again.files.save([{ vote, log: null }]);
   await again.files.close();
@@ -247,7 +247,7 @@ async function failsWell(t: TestContext, calls: number, code: string): Promise<b
   // Then the power fails, either before the node saves anything more or after.
   for (const [files, promised] of [
     [atStart, saved],
-    [platter.left(() => false), { ...saved, ...vote }],
+    [powerCutDisk.left(() => false), { ...saved, ...vote }],
   ] as const) {
     const after = await open(t, await folderWith(t, files));
     assertPossible(after.files.saved, [promised], `${failed}, then a power cut`);
@@ -271,7 +271,10 @@ async function liveUntilFailure(folder: string): Promise<readonly Persistent[]> 
     for (const { save, restored, applied } of shortLife) {
       const failure = await files.save(save).catch(String);
       if (failure !== undefined) {
-        await assert.rejects(files.save([voted(9, "n2")]), (again) => String(again) === failure);
+        await assert.rejects(
+          files.save([voteChange(9, "n2")]),
+          (again) => String(again) === failure,
+        );
         return prefixesOf(disk.saved, save);
       }
       disk.write(save);

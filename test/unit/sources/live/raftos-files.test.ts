@@ -18,13 +18,13 @@ import {
   RaftosFiles,
   type OpenedRaftosFiles,
 } from "../../../../src/sources/live/raftos/raftos-files.ts";
-import type { LogFileBeginning } from "../../../../src/sources/live/wal-follower.ts";
+import type { LogFileBeginning } from "../../../../src/sources/live/wal-subscriber.ts";
 import { uncompactedLogFileBeginning } from "../../../../src/sources/live/wal/wal.ts";
 import type { Notice } from "../../../../src/trace/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { folderFor } from "./folders.ts";
-import { entries, log, logChange, voted } from "./logs.ts";
+import { entries, log, logChange, voteChange } from "./logs.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const stem = "127.0.0.1_8000";
@@ -120,7 +120,7 @@ test("the files are those of raftos, to the byte", async (t) => {
   assert.equal(await content(folder, "storage"), '{"term": 0, "voted_for": null}');
   assert.equal(await content(folder, "log"), "");
 
-  files.saved([voted(3, "n2"), logChange(1, "3 3data_id=7")]);
+  files.saved([voteChange(3, "n2"), logChange(1, "3 3data_id=7")]);
   files.applied(entries("3 3data_id=7"));
   await files.settled();
   assert.equal(await content(folder, "storage"), '{"term": 3, "voted_for": "127.0.0.1:8001"}');
@@ -212,7 +212,7 @@ test("an append does not touch what stands before it", async (t) => {
 test("a log file that is to begin anew does so, whatever is gathered meanwhile", async (t) => {
   const folder = await folderFor(t);
   const { files, told } = await openFiles(t, folder, { saved: saved("1 1a", 1) });
-  files.saved([voted(2, null), logChange(3, "1b")]);
+  files.saved([voteChange(2, null), logChange(3, "1b")]);
   files.restarted(9);
   files.saved([logChange(10, "2c 2d")]);
   files.saved([logChange(10, "2e"), logChange(11, "2f 2g")]);
@@ -228,7 +228,7 @@ test("of what waits, only the newest is written", async (t) => {
   const { files } = await openFiles(t, folder, { saved: saved("", 1) });
   const text = t.mock.method(StateMachine.prototype, "text");
   for (let i = 1; i <= 100; i++) {
-    files.saved([voted(i + 1, null), logChange(i, `${i}a=${i}`)]);
+    files.saved([voteChange(i + 1, null), logChange(i, `${i}a=${i}`)]);
     files.applied(entries(`${i}a=${i}`));
   }
   await files.settled();
@@ -426,7 +426,7 @@ test("a state that came from entries which are gone is replaced by what was appl
   files.applied(entries("1a=1"));
   await files.settled();
   assert.equal(await content(folder, "state_machine"), '{"a": 3}');
-  files.saved([voted(2, null), logChange(2, "2")]);
+  files.saved([voteChange(2, null), logChange(2, "2")]);
   await files.settled();
   assert.equal(await content(folder, "state_machine"), '{"a": 1}');
   files.saved([logChange(3, "2b")]);
@@ -457,7 +457,7 @@ test("a file that cannot be written is told once, and the others go on", async (
     Promise.reject(new Error("EIO")),
   );
   for (let i = 1; i <= 3; i++) {
-    files.saved([voted(i + 1, null), logChange(i, `1a=${i}`)]);
+    files.saved([voteChange(i + 1, null), logChange(i, `1a=${i}`)]);
     files.applied(entries(`1a=${i}`));
     await files.settled();
   }
@@ -478,13 +478,13 @@ test("a file that could be written again holds the newest, and is told once all 
   const methods = await disk(folder);
   const failing = t.mock.method(methods, "appendFile", () => Promise.reject(new Error("EIO")));
   for (let i = 1; i <= 3; i++) {
-    files.saved([voted(i + 1, null), logChange(i, `1a=${i}`)]);
+    files.saved([voteChange(i + 1, null), logChange(i, `1a=${i}`)]);
     files.applied(entries(`1a=${i}`));
     await files.settled();
   }
   assert.deepEqual(errors, [`${stem}.storage`, `${stem}.state_machine`]);
   failing.mock.restore();
-  files.saved([voted(9, null), logChange(4, "1")]);
+  files.saved([voteChange(9, null), logChange(4, "1")]);
   files.applied(entries("1"));
   await files.settled();
   assert.equal(await content(folder, "storage"), '{"term": 9, "voted_for": null}');
@@ -495,7 +495,7 @@ test("what is told after the end is not written", async (t) => {
   const folder = await folderFor(t);
   const { files, errors } = await openFiles(t, folder, { saved: saved("1", 1) });
   await files.close();
-  files.saved([voted(2, null), logChange(2, "1a")]);
+  files.saved([voteChange(2, null), logChange(2, "1a")]);
   await files.settled();
   assert.equal(await content(folder, "log"), lines("1"));
   assert.equal(await content(folder, "storage"), '{"term": 1, "voted_for": null}');

@@ -8,18 +8,18 @@ import { openNodeFiles } from "../../../../src/sources/live/node-files.ts";
 import { pathsOf } from "../../../../src/sources/live/node-paths.ts";
 import { snapshotLines } from "../../../../src/sources/live/wal/snapshot-file.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
-import { entries, log, logChange, voted } from "./logs.ts";
+import { entries, log, logChange, voteChange } from "./logs.ts";
 import {
   addressOf,
   content,
   differencesIn,
-  life,
+  lifeSteps,
   lines,
   members,
   newNode,
   open,
-  own,
   owner,
+  ownSnapshot,
   put,
   snapshotChange,
   snapshotOf,
@@ -30,7 +30,7 @@ import {
 test("a node's own snapshot shortens its wal, and its log file keeps every entry", async (t) => {
   const folder = await newNode(t);
   const { files } = await open(t, folder);
-  for (const { save, applied } of life.slice(0, 3)) {
+  for (const { save, applied } of lifeSteps.slice(0, 3)) {
     await files.save(save);
     files.apply(applied ?? []);
   }
@@ -43,7 +43,7 @@ test("a node's own snapshot shortens its wal, and its log file keeps every entry
   const again = await open(t, folder);
   assert.deepEqual(again.notices, []);
   const { saved } = again.files;
-  assert.deepEqual([saved.log.start, saved.log.startTerm, saved.snapshot], [3, 1, own]);
+  assert.deepEqual([saved.log.start, saved.log.startTerm, saved.snapshot], [3, 1, ownSnapshot]);
   assert.deepEqual(slice(saved.log, 1), entries("1b 1c 1d 1g"));
   await again.files.save([logChange(7, "1h")]);
   await again.files.close();
@@ -54,7 +54,7 @@ test("a node's own snapshot shortens its wal, and its log file keeps every entry
 test("where a snapshot brought what a node never had, its log file begins after it", async (t) => {
   const folder = await newNode(t);
   const { files, laterNotices } = await open(t, folder);
-  for (const { save, restored, applied } of life) {
+  for (const { save, restored, applied } of lifeSteps) {
     await files.save(save);
     if (restored !== undefined) files.restore(restored);
     files.apply(applied ?? []);
@@ -84,7 +84,7 @@ test("where a snapshot brought what a node never had, its log file begins after 
 async function cutNode(t: TestContext): Promise<string> {
   const folder = await newNode(t);
   const { files } = await open(t, folder);
-  for (const { save, applied } of life.slice(0, 3)) {
+  for (const { save, applied } of lifeSteps.slice(0, 3)) {
     await files.save(save);
     files.apply(applied ?? []);
   }
@@ -111,7 +111,7 @@ test("a snapshot that is gone, older, damaged or another's stops its node", asyn
   };
   await write(owner, snapshotOf(2, 1, "{}"));
   assert.deepEqual(await failureOf(), { kind: "missingSnapshot", file, index: 3 });
-  await write({ ...owner, node: "n2" }, own);
+  await write({ ...owner, node: "n2" }, ownSnapshot);
   assert.deepEqual(await failureOf(), { kind: "foreignWal", file, owner: "n2" });
   await write(owner, snapshotOf(9, 7, "{}"));
   assert.deepEqual(await failureOf(), { kind: "damagedSnapshot", file, line: 1, index: 3 });
@@ -136,9 +136,9 @@ test("a snapshot that nothing rests on is kept aside if it is damaged", async (t
 test("an older copy of a wal is told by what the other files have beyond it", async (t) => {
   const folder = await newNode(t);
   const { files } = await open(t, folder);
-  await files.save([voted(1, "n1"), logChange(1, "1 1a")]);
+  await files.save([voteChange(1, "n1"), logChange(1, "1 1a")]);
   const older = await content(folder, "wal");
-  await files.save([voted(2, null), logChange(3, "2")]);
+  await files.save([voteChange(2, null), logChange(3, "2")]);
   await files.close();
   await put(folder, "wal", older);
   const { notices } = await open(t, folder);
@@ -244,11 +244,11 @@ test("a state machine begins with what the snapshot says, and is never taken bac
     assert.deepEqual(opened.notices, notices, text);
     assert.equal(await content(folder, "state_machine"), shown);
     // The driver may give the files the same snapshot once more.
-    opened.files.restore(own);
+    opened.files.restore(ownSnapshot);
     await opened.files.settled();
     assert.equal(await content(folder, "state_machine"), shown);
     opened.files.apply(entries("1c 1d"));
-    opened.files.restore(own);
+    opened.files.restore(ownSnapshot);
     await opened.files.close();
     assert.equal(await content(folder, "state_machine"), '{"a": 1, "b": 1, "c": 1, "d": 1}');
   }

@@ -17,7 +17,7 @@ export const token = "a-token-of-32-letters-as-of-nano";
 export const hello: HelloFrame = { kind: "hello", node: "n1", cluster: "cluster-1" };
 
 /** A node's server, and everything that has arrived there. */
-export interface Served {
+export interface TestServer {
   readonly server: NodeServer;
   readonly frames: IncomingFrame[];
   readonly connections: Connection[];
@@ -30,7 +30,7 @@ export async function serve(
   t: TestContext,
   preferredPort = 0,
   take: (connection: Connection, frame: IncomingFrame) => void = () => {},
-): Promise<Served> {
+): Promise<TestServer> {
   const frames: IncomingFrame[] = [];
   const connections: Connection[] = [];
   const closed: Connection[] = [];
@@ -71,7 +71,7 @@ export function messageFrame(id: number, from = "n1", padding = ""): MessageFram
 }
 
 /** A connection with the right token, on which a test can send anything. */
-export async function opened(t: TestContext, port: number): Promise<WebSocket> {
+export async function openSocket(t: TestContext, port: number): Promise<WebSocket> {
   const socket = dial(port, token);
   t.after(() => socket.terminate());
   await once(socket, "open");

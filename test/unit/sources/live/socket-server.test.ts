@@ -8,12 +8,12 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { WebSocket } from "ws";
 import { connectClient } from "../../../support/connect-client.ts";
 import { encodeFrame, frameLimit } from "../../../../src/sources/live/sockets/frames.ts";
-import { dial, hostOf, protocol } from "../../../../src/sources/live/sockets/sockets.ts";
+import { dial, loopbackHostFor, protocol } from "../../../../src/sources/live/sockets/sockets.ts";
 import {
   closeCode,
   hello,
   messageFrame,
-  opened,
+  openSocket,
   peerTo,
   serve,
   token,
@@ -108,7 +108,7 @@ test("a frame too long closes its connection and harms no other", async (t) => {
   const { server, frames, ids } = await serve(t);
   const peer = peerTo(t, () => server.port);
   peer.connect();
-  const socket = await opened(t, server.port);
+  const socket = await openSocket(t, server.port);
   socket.send("x".repeat(frameLimit + 1));
   assert.equal(await closeCode(socket), 1009);
   await until(() => peer.send(messageFrame(1)), "the other connection to be open");
@@ -139,7 +139,7 @@ test("whoever breaks the rules is refused, and nobody else is", async (t) => {
     "no frame after hello": [opening, "{}"],
   };
   for (const [what, frames] of Object.entries(bad)) {
-    const socket = await opened(t, server.port);
+    const socket = await openSocket(t, server.port);
     for (const frame of frames) socket.send(frame);
     // After a breach of the rules, the server reads nothing more.
     socket.send(encodeFrame(messageFrame(9)));
@@ -156,7 +156,7 @@ test("whoever dawdles is let go, and whoever has said hello may be silent", asyn
   peer.connect();
   await until(() => peer.state === "open", "the peer to be open");
 
-  const silent = await opened(t, server.port);
+  const silent = await openSocket(t, server.port);
   const idle = connect(server.port, "127.0.0.1");
   const slow = connect(server.port, "127.0.0.1");
   slow.write("GET / HTTP/1.1\r\nHost: ");
@@ -179,7 +179,7 @@ test("a server has at most 64 connections", async (t) => {
   // Connects one after the other. On a slow machine, 64 handshakes at once would take longer than
   // the second that each may take.
   while (sockets.length < 64) {
-    const socket = await opened(t, server.port);
+    const socket = await openSocket(t, server.port);
     socket.send(encodeFrame(hello));
     sockets.push(socket);
   }
@@ -214,7 +214,7 @@ test("once a server is closed nothing comes in any more, not even what it has re
   } = await serve(t, 0, (_, frame) => {
     if (frame.kind === "message") void server.close();
   });
-  const socket = await opened(t, server.port);
+  const socket = await openSocket(t, server.port);
   socket.send(encodeFrame(hello));
   for (let id = 0; id < 20; id++) socket.send(encodeFrame(messageFrame(id)));
   assert.equal(await closeCode(socket), 1006);
@@ -234,7 +234,7 @@ test("closing leaves nothing open, whatever was under way", async (t) => {
   const half = connect(port, "127.0.0.1");
   half.write("GET / HTTP/1.1\r\n");
   half.on("error", () => {});
-  const silent = await opened(t, port);
+  const silent = await openSocket(t, port);
   await until(() => frames.length === 2, "the peer and the client");
 
   await Promise.all([server.close(), server.close()]);
@@ -295,7 +295,7 @@ async function status(
   const defaults = {
     connection: "Upgrade",
     upgrade: "websocket",
-    host: hostOf(port),
+    host: loopbackHostFor(port),
     "sec-websocket-version": "13",
     "sec-websocket-key": "dGhlIHNhbXBsZSBub25jZQ==",
     "sec-websocket-protocol": `${protocol}, t.${token}`,

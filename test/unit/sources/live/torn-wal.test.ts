@@ -13,7 +13,7 @@ import {
 import { encodeChanges } from "../../../../src/sources/live/wal/wal.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { logChange, voted } from "./logs.ts";
+import { logChange, voteChange } from "./logs.ts";
 import { owner, recovered, stateAfter, recoverWal, wal } from "./wal-text.ts";
 
 // Tests a wal after a power cut and on a bad disk. Random tests print the seed of a failure; `{
@@ -39,7 +39,7 @@ function historyOf(sizes: readonly number[]): History {
   const writes = sizes.map((size, at): readonly Change[] => {
     const isNewTerm = at % 3 === 0;
     if (isNewTerm) term++;
-    const vote = isNewTerm ? [voted(term, "n2")] : [];
+    const vote = isNewTerm ? [voteChange(term, "n2")] : [];
     const count = size - vote.length;
     if (count === 0) return vote;
     const from = Math.max(isNewTerm ? last - 1 : last + 1, 1);

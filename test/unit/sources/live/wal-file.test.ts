@@ -25,7 +25,7 @@ import {
 import { until } from "../../../support/until.ts";
 import { watchDisk, type DiskStep, type DiskWatcher } from "./disk-steps.ts";
 import { folderFor } from "./folders.ts";
-import { log, logChange, voted } from "./logs.ts";
+import { log, logChange, voteChange } from "./logs.ts";
 
 const owner = { node: "n1", cluster: "cluster-1" };
 const isWindows = process.platform === "win32";
@@ -58,7 +58,7 @@ test("what was appended is there after the next start", async (t) => {
   const path = await newWal(t);
   const first = await openWal(t, path);
   assert.deepEqual(first.saved, nothingSaved);
-  await first.wal.append([voted(1, "n2"), logChange(1, "1 1a")]);
+  await first.wal.append([voteChange(1, "n2"), logChange(1, "1 1a")]);
   await first.wal.append([logChange(2, "1b 1c")]);
   await first.wal.close();
 
@@ -92,7 +92,7 @@ test("other work runs while a long write is encoded, and the write is saved whol
       return command;
     },
   }));
-  const appended = wal.append([voted(1, null), { vote: null, log: { from: 1, entries } }]);
+  const appended = wal.append([voteChange(1, null), { vote: null, log: { from: 1, entries } }]);
   await Promise.all([appended, wal.append([logChange(13, "1b")])]);
   assert(turns.size >= 5, `encoded in ${turns.size} turns`);
   await wal.close();
@@ -105,7 +105,7 @@ test("a write that is torn leaves its first half, and the next start goes on fro
   for (const isUnderWay of [false, true]) {
     const path = await newWal(t);
     const { wal } = await openWal(t, path);
-    await wal.append([voted(1, "n2"), logChange(1, "1 1a")]);
+    await wal.append([voteChange(1, "n2"), logChange(1, "1 1a")]);
     if (!isUnderWay) wal.tearWrite();
     const write = wal.append([logChange(3, "1b 1c 1d 1e")]);
     if (isUnderWay) wal.tearWrite();
@@ -139,7 +139,12 @@ test("a batch is one write and one sync, whatever is in it", async (t) => {
   const steps: string[] = [];
   const { wal } = await openWal(t, path, { done: ({ kind }) => void steps.push(kind) });
   steps.length = 0;
-  await wal.append([voted(1, null), logChange(1, "1 1a 1b"), voted(2, "n2"), logChange(3, "2 2c")]);
+  await wal.append([
+    voteChange(1, null),
+    logChange(1, "1 1a 1b"),
+    voteChange(2, "n2"),
+    logChange(3, "2 2c"),
+  ]);
   assert.deepEqual(steps, ["write", "sync"]);
 });
 
@@ -153,7 +158,7 @@ test("an append resolves after the sync, not before", async (t) => {
   };
   const { wal } = await openWal(t, path, { before });
   steps.length = 0;
-  await wal.append([voted(1, null)]).then(() => steps.push("resolved"));
+  await wal.append([voteChange(1, null)]).then(() => steps.push("resolved"));
   assert.deepEqual(steps, ["synced", "resolved"]);
 });
 
@@ -161,7 +166,7 @@ test("appends that do not wait for one another stand in their order", async (t) 
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
   await Promise.all([
-    wal.append([voted(1, null)]),
+    wal.append([voteChange(1, null)]),
     wal.append([logChange(1, "1 1a")]),
     wal.append([logChange(3, "1b")]),
   ]);
@@ -178,9 +183,9 @@ for (const failing of ["write", "sync"] as const) {
     };
     const { wal } = await openWal(t, path, { before });
     isBroken = true;
-    await assert.rejects(wal.append([voted(1, null)]), /EIO/);
+    await assert.rejects(wal.append([voteChange(1, null)]), /EIO/);
     isBroken = false;
-    await assert.rejects(wal.append([voted(2, null)]), /EIO/);
+    await assert.rejects(wal.append([voteChange(2, null)]), /EIO/);
     await wal.close();
   });
 }
@@ -191,7 +196,7 @@ const otherHands = { skip: isWindows && "nobody can delete or replace an open fi
 async function layHand(t: TestContext, hand: (wal: string) => Promise<void>): Promise<void> {
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
-  await wal.append([voted(1, null), logChange(1, "1 1a")]);
+  await wal.append([voteChange(1, null), logChange(1, "1 1a")]);
   await hand(path);
   await wal.append([logChange(3, "1b")]);
   await wal.append([logChange(4, "1c")]);
@@ -215,7 +220,7 @@ test("a wal that is replaced among quick appends loses nothing", otherHands, (t)
 test("a wal that is deleted among quick appends is soon written again", otherHands, async (t) => {
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
-  await wal.append([voted(1, null), logChange(1, "1 1a")]);
+  await wal.append([voteChange(1, null), logChange(1, "1 1a")]);
   await rm(path);
   await wal.append([logChange(3, "1b")]);
   const isThere = async (): Promise<true | undefined> =>
@@ -227,13 +232,13 @@ test("nothing is appended to a wal that is closed", async (t) => {
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
   await wal.close();
-  await assert.rejects(wal.append([voted(1, null)]), /closed/);
+  await assert.rejects(wal.append([voteChange(1, null)]), /closed/);
 });
 
 test("a torn tail is cut off the file, and appends go on from there", async (t) => {
   const path = await newWal(t);
   const first = await openWal(t, path);
-  await first.wal.append([voted(1, null), logChange(1, "1 1a")]);
+  await first.wal.append([voteChange(1, null), logChange(1, "1 1a")]);
   await first.wal.close();
   const { size } = await stat(path);
   await appendFile(path, '12345678 {"kind":"entry","n":4\0\0');

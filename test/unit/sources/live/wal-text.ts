@@ -5,8 +5,8 @@ import {
   encodeHeader,
   WalReader,
   type RecoveredWal,
-  type Recovery,
   type WalOwner,
+  type WalRecoveryResult,
 } from "../../../../src/sources/live/wal/wal.ts";
 import { Disk } from "../../../../src/sources/simulator/disk.ts";
 
@@ -43,7 +43,7 @@ export function stateAfter(
 }
 
 /** Reads a whole wal. Never throws. */
-export function recoverWal(text: string, opener: WalOwner): Recovery {
+export function recoverWal(text: string, opener: WalOwner): WalRecoveryResult {
   const reader = new WalReader(opener);
   reader.feed(text);
   return reader.end();

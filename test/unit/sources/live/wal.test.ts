@@ -24,7 +24,7 @@ import {
   startVersion,
 } from "../../../../src/sources/live/wal/wal-record.ts";
 import { codePoint } from "../../../support/code-point.ts";
-import { entries as entriesOf, log, logChange, voted } from "./logs.ts";
+import { entries as entriesOf, log, logChange, voteChange } from "./logs.ts";
 import { owner, recovered, recoverWal, wal } from "./wal-text.ts";
 
 /** A line with a right checksum, whatever its content is. */
@@ -34,7 +34,7 @@ function line(value: unknown): string {
 }
 
 test("a record is the CRC-32 of its JSON, the JSON, and a newline, and names the first of its write", () => {
-  const text = wal([voted(3, "n2")], [logChange(1, "3 3a")]);
+  const text = wal([voteChange(3, "n2")], [logChange(1, "3 3a")]);
   assert.equal(
     text,
     [
@@ -48,7 +48,11 @@ test("a record is the CRC-32 of its JSON, the JSON, and a newline, and names the
 });
 
 test("what was saved is what is recovered", () => {
-  const text = wal([voted(1, "n1")], [logChange(1, "1 1a"), logChange(3, "1b")], [voted(2, null)]);
+  const text = wal(
+    [voteChange(1, "n1")],
+    [logChange(1, "1 1a"), logChange(3, "1b")],
+    [voteChange(2, null)],
+  );
   const { saved, nextNumber, length, tornBytes } = recovered(text);
   assert.deepEqual(saved, { currentTerm: 2, votedFor: null, log: log("1 1a 1b") });
   assert.deepEqual(
@@ -63,27 +67,27 @@ test("a header alone is a node that has saved nothing", () => {
 
 test("an entry takes the place of what stood at its index and after", () => {
   const text = wal(
-    [voted(1, null), logChange(1, "1 1a 1b 1c")],
-    [voted(2, null), logChange(3, "2d")],
+    [voteChange(1, null), logChange(1, "1 1a 1b 1c")],
+    [voteChange(2, null), logChange(3, "2d")],
   );
   assert.deepEqual(recovered(text).saved.log, log("1 1a 2d"));
   assert.deepEqual(recovered(text).earlierLog, log("1 1a 1b 1c"));
 });
 
 test("a log can be truncated without anything in its place", () => {
-  const text = wal([voted(1, null), logChange(1, "1 1a 1b")], [logChange(2, "")]);
+  const text = wal([voteChange(1, null), logChange(1, "1 1a 1b")], [logChange(2, "")]);
   assert.deepEqual(recovered(text).saved.log, log("1"));
 });
 
 test("a log that was never truncated has no earlier one", () => {
-  assert.equal(recovered(wal([voted(1, null), logChange(1, "1 1a")])).earlierLog, null);
+  assert.equal(recovered(wal([voteChange(1, null), logChange(1, "1 1a")])).earlierLog, null);
 });
 
 test("records are ASCII, and any command comes back as it was", () => {
   fc.assert(
     fc.property(fc.string({ unit: codePoint }), (command) => {
       const entry = { kind: "command", term: 1, command } as const;
-      const text = wal([voted(1, null), { vote: null, log: { from: 1, entries: [entry] } }]);
+      const text = wal([voteChange(1, null), { vote: null, log: { from: 1, entries: [entry] } }]);
       assert.match(text, /^[\n -~]*$/);
       // In UTF-8, JSON cannot have half a surrogate pair, but it can escape one.
       assert.deepEqual(recovered(text).saved.log, logOf([entry]));
@@ -130,7 +134,7 @@ test("recovery does what the changes did, however the text is cut into pieces", 
 // Tests of a crash.
 
 test("zeros after the last record are of a torn write", () => {
-  const text = wal([voted(1, null), logChange(1, "1 1a")]);
+  const text = wal([voteChange(1, null), logChange(1, "1 1a")]);
   for (const zeros of [1, 8, 4096]) {
     const { length, tornBytes } = recovered(text + "\0".repeat(zeros));
     assert.deepEqual({ length, tornBytes }, { length: text.length, tornBytes: zeros });
@@ -140,7 +144,7 @@ test("zeros after the last record are of a torn write", () => {
 });
 
 test("a tail longer than any record is torn, at whatever length it is cut", () => {
-  const text = wal([voted(1, null)]);
+  const text = wal([voteChange(1, null)]);
   const reader = new WalReader(owner);
   reader.feed(text);
   for (let i = 0; i < 50; i++) reader.feed("x".repeat(recordLimit / 8));
@@ -153,7 +157,7 @@ test("a tail longer than any record is torn, at whatever length it is cut", () =
 // Tests of damage.
 
 test("a record that lost the newline before it is not mistaken for a torn tail", () => {
-  const lines = wal([voted(1, null)], [logChange(1, "1")], [logChange(2, "1a")]).split("\n");
+  const lines = wal([voteChange(1, null)], [logChange(1, "1")], [logChange(2, "1a")]).split("\n");
   const text = `${lines[0]}\n${lines[1]}\n${lines[2]}\u000b${lines[3]}\n`;
   assert.deepEqual(recoverWal(text, owner), { kind: "damaged", line: 3 });
 });
@@ -161,8 +165,8 @@ test("a record that lost the newline before it is not mistaken for a torn tail",
 test("a command that looks like a record does not make a torn tail damage", () => {
   const inner = line({ kind: "entry", n: 3, index: 2, term: 1, command: null });
   const entry = { kind: "command", term: 1, command: inner } as const;
-  const start = wal([voted(1, null)]);
-  const text = wal([voted(1, null), { vote: null, log: { from: 1, entries: [entry] } }]);
+  const start = wal([voteChange(1, null)]);
+  const text = wal([voteChange(1, null), { vote: null, log: { from: 1, entries: [entry] } }]);
   for (let end = start.length; end < text.length; end++) {
     assert.equal(recovered(text.slice(0, end)).length, start.length);
     // This looks as if another block of the same write had reached the disk as zeros.
@@ -171,7 +175,7 @@ test("a command that looks like a record does not make a torn tail damage", () =
 });
 
 test("a record is nothing but ASCII, even if its checksum would be right", () => {
-  const text = wal([voted(1, null)]);
+  const text = wal([voteChange(1, null)]);
   const record = line({ kind: "entry", n: 2, index: 1, term: 1, command: "\u00eb" });
   assert.equal(recovered(text + record).length, text.length);
 });
@@ -180,7 +184,7 @@ test("a wal without a header is damaged, for it may have held a vote", () => {
   for (const text of ["", "\0\0\0", "61d25fc4 {", "hello\n"]) {
     assert.deepEqual(recoverWal(text, owner), { kind: "damaged", line: 1 });
   }
-  const headless = wal([voted(1, null)])
+  const headless = wal([voteChange(1, null)])
     .split("\n")
     .slice(1)
     .join("\n");
@@ -243,13 +247,13 @@ for (const [name, records] of Object.entries(contradictions)) {
 }
 
 test("a vote may be given later in a term that was seen without one", () => {
-  assert.equal(recovered(wal([voted(2, null)], [voted(2, "n3")])).saved.votedFor, "n3");
+  assert.equal(recovered(wal([voteChange(2, null)], [voteChange(2, "n3")])).saved.votedFor, "n3");
 });
 
 // Tests of wals that belong to another node or cluster.
 
 test("a wal of another node or another cluster is told with its owner", () => {
-  const text = wal([voted(1, "n1")]);
+  const text = wal([voteChange(1, "n1")]);
   assert.deepEqual(recoverWal(text, { node: "n2", cluster: "cluster-1" }), {
     kind: "foreign",
     owner: "n1",
@@ -288,7 +292,7 @@ test("a record that would be too long to be read is not written", () => {
 });
 
 test("any text gives a result, never an error", () => {
-  const start = wal([voted(1, null), logChange(1, "1 1a")]);
+  const start = wal([voteChange(1, null), logChange(1, "1 1a")]);
   fc.assert(
     fc.property(
       fc.string({ unit: codePoint, maxLength: 200 }),
@@ -313,14 +317,16 @@ function cutWal(...changes: readonly Change[]): string {
 }
 
 test("a wal may begin after an entry, and says what the log file holds of those before", () => {
-  const { saved, logFile: found } = recovered(cutWal(voted(3, "n2"), logChange(6, "2a 3b 3c")));
+  const { saved, logFile: found } = recovered(
+    cutWal(voteChange(3, "n2"), logChange(6, "2a 3b 3c")),
+  );
   assert.deepEqual(saved, {
     currentTerm: 3,
     votedFor: "n2",
     log: append(logAfter(5, 2), entriesOf("2a 3b 3c")),
   });
   assert.deepEqual(found, logFile);
-  const cut = recovered(cutWal(voted(3, null), logChange(6, "2a 3b"), logChange(6, "3c")));
+  const cut = recovered(cutWal(voteChange(3, null), logChange(6, "2a 3b"), logChange(6, "3c")));
   assert.deepEqual(slice(cut.saved.log, 6), entriesOf("3c"));
 });
 
@@ -339,11 +345,11 @@ test("what contradicts the beginning of a wal is damage", () => {
     ],
     "a start that the header does not say": [`${encodeHeader(owner)}${start}\n`, 2],
     "two starts": [cutWal() + encodeRecord({ kind: "start", n: 2, index: 6, term: 2, logFile }), 3],
-    "an entry that is gone": [cutWal(voted(3, null), logChange(5, "2a")), 4],
-    "a truncation of what is gone": [cutWal(voted(3, null), logChange(5, "")), 4],
-    "an entry of an earlier term": [cutWal(voted(3, null), logChange(6, "1a")), 4],
-    "a gap": [cutWal(voted(3, null), logChange(7, "2a")), 4],
-    "a term before that of the start": [cutWal(voted(1, null)), 3],
+    "an entry that is gone": [cutWal(voteChange(3, null), logChange(5, "2a")), 4],
+    "a truncation of what is gone": [cutWal(voteChange(3, null), logChange(5, "")), 4],
+    "an entry of an earlier term": [cutWal(voteChange(3, null), logChange(6, "1a")), 4],
+    "a gap": [cutWal(voteChange(3, null), logChange(7, "2a")), 4],
+    "a term before that of the start": [cutWal(voteChange(1, null)), 3],
   };
   for (const [name, [text, at]] of Object.entries(damaged)) {
     assert.deepEqual(recoverWal(text, owner), { kind: "damaged", line: at }, name);

@@ -10,13 +10,13 @@ import {
   toFileResult,
   writeAtEnd,
 } from "../../platform/node/index.ts";
-import { readFileStamp } from "./file-guard.ts";
+import { readFileStamp } from "./file-change-detector.ts";
 
 /**
  * Under load, we write only this often, because a write takes eight calls of the system, more than a commit.
  * A single line is written at once.
  */
-const apartMillis = 100;
+const minWriteIntervalMillis = 100;
 
 /** While another program holds the file, about this many characters wait for it. Later text is dropped. */
 const maxBacklog = 4 * 1024 * 1024;
@@ -28,18 +28,18 @@ const maxBacklog = 4 * 1024 * 1024;
  * A user may edit, empty, replace or delete the file at any time. We write to the end of the file that has
  * the name at that moment, and always begin a new line.
  */
-export class AppendFile {
+export class AppendOnlyFile {
   readonly #path: string;
-  readonly #failed: (error: unknown) => void;
+  readonly #onError: (error: unknown) => void;
   #buffer = "";
   #writing: Promise<void> | undefined;
   /** When the last write began, as `performance.now()` tells it. */
   #lastWriteTime = Number.NEGATIVE_INFINITY;
-  #later: NodeJS.Timeout | undefined;
+  #flushTimer: NodeJS.Timeout | undefined;
   #hasFailed = false;
   /** True while the text of a failed write waits for the retry. */
   #isHeld = false;
-  readonly #retry = new RetryTimer(() => this.#begin());
+  readonly #retry = new RetryTimer(() => this.#startFlush());
 
   /**
    * `failed` is called once, at the first error. If another program holds the file, the text waits for it. After any
@@ -47,7 +47,7 @@ export class AppendFile {
    */
   constructor(path: string, failed: (error: unknown) => void) {
     this.#path = path;
-    this.#failed = failed;
+    this.#onError = failed;
   }
 
   write(text: string): void {
@@ -62,7 +62,7 @@ export class AppendFile {
    */
   async settled(): Promise<void> {
     await this.#writing;
-    if (this.#buffer !== "") this.#begin();
+    if (this.#buffer !== "") this.#startFlush();
     await this.#writing;
   }
 
@@ -74,15 +74,15 @@ export class AppendFile {
   }
 
   #writeSoon(): void {
-    if (this.#later !== undefined) return;
-    const wait = this.#lastWriteTime + apartMillis - performance.now();
-    if (wait <= 0) this.#begin();
-    else this.#later = setTimeout(() => this.#begin(), wait);
+    if (this.#flushTimer !== undefined) return;
+    const wait = this.#lastWriteTime + minWriteIntervalMillis - performance.now();
+    if (wait <= 0) this.#startFlush();
+    else this.#flushTimer = setTimeout(() => this.#startFlush(), wait);
   }
 
-  #begin(): void {
-    clearTimeout(this.#later);
-    this.#later = undefined;
+  #startFlush(): void {
+    clearTimeout(this.#flushTimer);
+    this.#flushTimer = undefined;
     this.#writing ??= this.#drain();
   }
 
@@ -101,7 +101,7 @@ export class AppendFile {
     } catch (error) {
       this.#isHeld = isFileHeldError(error);
       if (this.#isHeld) this.#buffer = text + this.#buffer;
-      if (!this.#hasFailed) this.#failed(error);
+      if (!this.#hasFailed) this.#onError(error);
       this.#hasFailed = true;
     } finally {
       this.#writing = undefined;

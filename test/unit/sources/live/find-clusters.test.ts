@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, symlink, utimes, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { clustersWithin } from "../../../../src/sources/live/index.ts";
+import { findClusters } from "../../../../src/sources/live/index.ts";
 import { writeClusterFile } from "../../../../src/sources/live/cluster-file.ts";
 
 /** Writes the `cluster.json` of a cluster with one node. */
@@ -22,7 +22,7 @@ test("clusters are found in a folder and directly below it, and not behind links
   await mkdir(join(root, "other"));
   await writeFile(join(root, "other", "cluster.json"), "{}");
   if (process.platform !== "win32") await symlink(join(root, "old", "deeper"), join(root, "link"));
-  const names = async (folder: string) => (await clustersWithin(folder)).map(({ name }) => name);
+  const names = async (folder: string) => (await findClusters(folder)).map(({ name }) => name);
   assert.deepEqual(await names(root), ["monday"]);
   assert.deepEqual(await names(join(root, "monday")), ["monday"]);
   assert.deepEqual(await names(join(root, "missing")), []);

@@ -24,7 +24,7 @@ export type CoinFlip = () => boolean;
  * sectors that the system happened to have written. It must be told of every step in that folder:
  * see `watchDisk`.
  */
-export class Platter {
+export class PowerCutDisk {
   /** The files by their names: at the last sync of the folder, and after each change since. */
   #names: readonly Names[];
 
@@ -33,13 +33,13 @@ export class Platter {
   }
 
   /** Begins with the files in the folder, all of which count as synced. */
-  static async of(folder: string): Promise<Platter> {
+  static async of(folder: string): Promise<PowerCutDisk> {
     const names = new Map<string, Content>();
     for (const name of await readdir(folder)) {
       const synced = await readFile(join(folder, name));
       names.set(name, { synced, unsynced: [], length: synced.length });
     }
-    return new Platter(names);
+    return new PowerCutDisk(names);
   }
 
   done(step: DiskStep): void {

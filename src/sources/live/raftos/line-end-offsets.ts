@@ -4,7 +4,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 const forgottenAtOnce = 1000;
 
 /** Remembers where the lines of a `.log` end, so that the file can be cut after any entry of the log. */
-export class LineEnds {
+export class LineEndOffsets {
   /** The entry before the first line here. Its own line ends at `#base`. */
   #start: LogIndex;
   #base: number;

@@ -25,7 +25,7 @@ export async function readFileStamp(path: string): Promise<FileStamp | null> {
 }
 
 /** What has happened to a file since we last wrote to it. */
-export type Since = "asLeft" | "gone" | "touched";
+export type FileChangeStatus = "asLeft" | "gone" | "touched";
 
 /**
  * Tells whether another program has touched one of our files: edited, emptied, replaced or deleted it. The
@@ -37,7 +37,7 @@ export type Since = "asLeft" | "gone" | "touched";
  * write that the file system gives both the same time: within some milliseconds, or two seconds on a FAT
  * stick. The second kind comes during our write, and leaves the file as long as our write would.
  */
-export class FileGuard {
+export class FileChangeDetector {
   readonly #path: string;
   /** The file as we left it; null if it did not exist. Undefined while we do not know what the file holds. */
   #expectedStamp: FileStamp | null | undefined;
@@ -46,7 +46,7 @@ export class FileGuard {
     this.#path = path;
   }
 
-  async check(): Promise<Since> {
+  async check(): Promise<FileChangeStatus> {
     const found = await readFileStamp(this.#path);
     const left = this.#expectedStamp;
     if (found === null) return left === null ? "asLeft" : "gone";
@@ -58,14 +58,14 @@ export class FileGuard {
   /**
    * Call this after a write. The file should now have this many bytes; null means that it should not exist.
    */
-  async leave(bytes: number | null): Promise<void> {
+  async recordWrite(bytes: number | null): Promise<void> {
     const found = await readFileStamp(this.#path);
     // If the length differs, another program has changed the file between our write and this look.
     this.#expectedStamp = (found?.bytes ?? null) === bytes ? found : undefined;
   }
 
   /** Call this when we no longer know what the file holds. The next look then returns "touched". */
-  doubt(): void {
+  invalidate(): void {
     this.#expectedStamp = undefined;
   }
 }

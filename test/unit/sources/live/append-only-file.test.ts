@@ -3,30 +3,30 @@ import { appendFile, readFile, rm, stat, type FileHandle } from "node:fs/promise
 import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as fc from "fast-check";
-import { AppendFile } from "../../../../src/sources/live/append-file.ts";
+import { AppendOnlyFile } from "../../../../src/sources/live/append-only-file.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk } from "./disk-steps.ts";
-import { methodsOfFiles, savings, type Saving } from "./editors.ts";
+import { fileHandlePrototype, saveModes, type SaveMode } from "./editors.ts";
 import { folderFor } from "./folders.ts";
 
 async function nodeOutput(
   t: TestContext,
-): Promise<{ readonly path: string; readonly file: AppendFile }> {
+): Promise<{ readonly path: string; readonly file: AppendOnlyFile }> {
   const path = join(await folderFor(t), "node1.log");
-  const file = new AppendFile(path, (error) => {
+  const file = new AppendOnlyFile(path, (error) => {
     throw error;
   });
   return { path, file };
 }
 
-async function tell(file: AppendFile, text: string): Promise<void> {
+async function tell(file: AppendOnlyFile, text: string): Promise<void> {
   file.write(text);
   await file.settled();
 }
 
 test("a node's output goes on at the real end of its file, whatever was done to it", async (t) => {
   const text = fc.oneof(fc.constantFrom("", "mine", "mine\n", "\n", "one\ntwo"), fc.string());
-  const mode = fc.constantFrom<Saving | "deletes" | "adds">(
+  const mode = fc.constantFrom<SaveMode | "deletes" | "adds">(
     "inPlace",
     "byRenaming",
     "deletes",
@@ -44,7 +44,7 @@ test("a node's output goes on at the real end of its file, whatever was done to 
         await appendFile(path, theirs);
         expected += theirs;
       } else {
-        await savings[how](path, theirs);
+        await saveModes[how](path, theirs);
         expected = theirs;
       }
       for (let i = 0; i < 2; i++) {
@@ -84,10 +84,10 @@ test(
     await tell(file, "before\n");
     // The editor saves between our check and our write, so the name of the file gets another file
     // while we write the line.
-    const methods = await methodsOfFiles(path);
+    const methods = await fileHandlePrototype(path);
     const write = t.mock.method(methods, "write", async function (this: FileHandle, ...all: never) {
       write.mock.restore();
-      await savings.byRenaming(path, "mine\n");
+      await saveModes.byRenaming(path, "mine\n");
       return await methods.write.apply(this, all);
     });
     await tell(file, "meanwhile\n");

@@ -11,7 +11,7 @@ interface PendingRequest {
 }
 
 /** Passes the requests of clients on sockets to the cluster, and sends each client its response. */
-export class ClientDesk {
+export class ClientGateway {
   readonly #act: (id: ActionId, action: Action) => void;
   readonly #portOf: (node: NodeId) => number | null;
   readonly #pendingRequests = new Map<ActionId, PendingRequest>();

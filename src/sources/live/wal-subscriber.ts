@@ -1,7 +1,7 @@
 import type { Change, Log, LogIndex } from "../../raft/index.ts";
 
 /** Writes other files from the wal, and must keep up with it. */
-export interface WalFollower {
+export interface WalSubscriber {
   /** Called when these changes are durable. None of them is a snapshot. */
   saved(changes: readonly Change[]): void;
   /**
@@ -13,8 +13,8 @@ export interface WalFollower {
   restarted(after: LogIndex): void;
 }
 
-/** The part of a wal that a `WalFollower` uses. */
-export interface FollowedWal {
+/** The part of a wal that a `WalSubscriber` uses. */
+export interface SubscribedWal {
   /** The log, as far as it is durable. */
   readonly log: Log;
   /** The lines that the `.log` must hold for the entries that are gone from the wal. */

@@ -15,7 +15,7 @@ export interface FoundCluster {
  * Finds the clusters in a folder itself and in the folders directly below it. Does not follow links. The
  * cluster that ran last comes first: a folder changes when its cluster stops.
  */
-export async function clustersWithin(root: string): Promise<readonly FoundCluster[]> {
+export async function findClusters(root: string): Promise<readonly FoundCluster[]> {
   const below = await listFolder(root).catch(() => []);
   const folders = below.filter((entry) => entry.isDirectory()).map(({ name }) => join(root, name));
   const clusters: (FoundCluster & { readonly changed: number })[] = [];

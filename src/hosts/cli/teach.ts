@@ -3,9 +3,9 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { counted, encodingOf, errorName, textOfUserFile } from "../../cluster/index.ts";
 import { writeAtomically } from "../../platform/node/index.ts";
 import {
-  learnedLines,
-  resultWith,
-  type LearnedLine,
+  learnLineForms,
+  previewWithForms,
+  type LearnedLineForm,
   type LogSample,
 } from "../../sources/logs/index.ts";
 import {
@@ -77,8 +77,8 @@ async function teach(
   const { sample, unread } = await sampledLogs(logs, { forms: existing?.forms ?? [], folder });
   for (const name of unread) fail(terminal, `${name} cannot be read to its end`);
   if (unread.length > 0 && sample.count === 0) return errorExitCode;
-  const offered = await runStepsWithPauses(learnedLines(sample));
-  const before = await runStepsWithPauses(resultWith(sample, []));
+  const offered = await runStepsWithPauses(learnLineForms(sample));
+  const before = await runStepsWithPauses(previewWithForms(sample, []));
   terminal.out(`So far, Raft Lab finds ${before.text}.\n`);
   const ask = asked.yes ? undefined : terminal.ask;
   // The answers would be lost.
@@ -89,7 +89,7 @@ async function teach(
     return 0;
   }
   const forms = lines.filter(({ isSure }) => isSure).map(({ form }) => form);
-  const after = await runStepsWithPauses(resultWith(sample, forms));
+  const after = await runStepsWithPauses(previewWithForms(sample, forms));
   // A second run must not add the same comments again.
   const added = lines.filter(
     ({ line, isSure }) => isSure || existing?.text.includes(JSON.stringify(line)) !== true,
@@ -146,17 +146,17 @@ interface Dialogue {
 
 /** Shows each line, and asks about it if somebody can answer. Returns null if the user stops. */
 async function confirmedAmong(
-  offered: readonly LearnedLine[],
+  offered: readonly LearnedLineForm[],
   sample: LogSample,
   { out, ask }: Dialogue,
-): Promise<readonly LearnedLine[] | null> {
-  const lines: LearnedLine[] = [];
+): Promise<readonly LearnedLineForm[] | null> {
+  const lines: LearnedLineForm[] = [];
   for (const each of offered) {
     const sure = lines.filter(({ isSure }) => isSure);
     if (sure.some(({ line }) => line === each.line)) continue;
     if (each.isSecondChoice && sure.some(({ says }) => says === "leads")) continue;
     const result = await runStepsWithPauses(
-      resultWith(
+      previewWithForms(
         sample,
         [...sure, each].map(({ form }) => form),
       ),
@@ -194,7 +194,7 @@ async function answerTo(
 async function write(
   path: string,
   was: FoundLinesFile | null,
-  lines: readonly LearnedLine[],
+  lines: readonly LearnedLineForm[],
 ): Promise<string | null> {
   if (was === null) {
     await writeFile(path, newLinesFile(lines), { flag: "wx" });
@@ -222,7 +222,7 @@ function savedAs(old: Uint8Array, text: string): Buffer {
 
 function writtenText(
   path: string,
-  lines: readonly LearnedLine[],
+  lines: readonly LearnedLineForm[],
   result: string,
   folder: string,
 ): string {

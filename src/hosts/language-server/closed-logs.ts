@@ -2,7 +2,7 @@ import { basename, join } from "node:path";
 import { setTimeout as startTimer } from "node:timers";
 import { setTimeout } from "node:timers/promises";
 import { isNamedAsLog, parseRotatedLogName } from "../../sources/text/index.ts";
-import { mayBeOfEarlierRun, ofEarlierRuns, type LabLog } from "../../sources/logs/index.ts";
+import { findLogsOfEarlierRuns, mayBeOfEarlierRun, type LabLog } from "../../sources/logs/index.ts";
 import type { LabFolder } from "../../sources/files/index.ts";
 import { readClosedLog, type LogReadBudget } from "./closed-log.ts";
 import {
@@ -318,7 +318,7 @@ export class ClosedLogTracker {
     const others = () => this.#folder.view().labLogs.filter((log) => log.file !== file);
     const isOfRun =
       !mayBeOfEarlierRun(document) ||
-      !ofEarlierRuns([...others(), ...justRead, document]).has(document);
+      !findLogsOfEarlierRuns([...others(), ...justRead, document]).has(document);
     const statements = isOfRun ? document.statements.length : 0;
     const notice: FileNotice | null = isOfRun ? found.notice : { kind: "earlierRun" };
     this.#scannedFiles.set(file, {

@@ -21,13 +21,13 @@ import type { CommitEvidence } from "./rules/commitment.ts";
 import { readDocument, type Document, type WalEnd } from "./documents/documents.ts";
 import {
   analyseLeaders,
-  isOfNode,
+  computeReadStatistics,
+  isNodeStatement,
   looksLikeRaftLog,
-  whatWasRead,
   type LabLog,
   type LeaderAnalysis,
   type LineForm,
-  type WhatWasRead,
+  type LogReadStatistics,
 } from "../logs/index.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import { foldsOf } from "./editor/folds.ts";
@@ -168,9 +168,9 @@ export class LabFolder {
   }
 
   /** How much of the printed logs is understood. */
-  readStatistics(): WhatWasRead {
+  readStatistics(): LogReadStatistics {
     const { logs, clusters } = this.#currentAnalysis().labLogs;
-    return whatWasRead(logs, clusters);
+    return computeReadStatistics(logs, clusters);
   }
 
   /** The leaders of each run and Raft group in the printed logs. `pathOf` names a file for the user. */
@@ -329,7 +329,8 @@ function isCheckable(document: Document): boolean {
       return !isUnrecognisedOutput(document);
     case "labLog":
       return (
-        document.unread === null && document.statements.some(({ statement }) => isOfNode(statement))
+        document.unread === null &&
+        document.statements.some(({ statement }) => isNodeStatement(statement))
       );
     case "members":
     case "other":

@@ -2,7 +2,7 @@ import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { LabFolder } from "./lab-folder.ts";
 import type { TextLocation } from "../text/index.ts";
-import { clustersInSteps, lineKey, traceOf, type LoggedTrace } from "../logs/index.ts";
+import { buildTraceFromLogs, clustersInSteps, lineKey, type LoggedTrace } from "../logs/index.ts";
 
 /** The run that the logs of a folder describe, with the errors that were found in it. */
 export interface LoggedRun extends LoggedTrace {
@@ -17,7 +17,7 @@ export function* buildLoggedRun(folder: LabFolder): Generator<void, LoggedRun> {
     .flat()
     .filter(({ severity, code }) => severity === "error" && code !== "tester-complaint");
   const proofs = new Set(errors.flatMap(({ at, because }) => [at, ...because].map(keyOf)));
-  const trace = yield* traceOf(yield* clustersInSteps(folder.view().labLogs), proofs);
+  const trace = yield* buildTraceFromLogs(yield* clustersInSteps(folder.view().labLogs), proofs);
   const events = new Map<string, TraceEvent>();
   for (const [seq, statement] of trace.lines.entries()) {
     const key = statement && lineKey(statement.log.file, statement.line);

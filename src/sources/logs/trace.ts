@@ -13,17 +13,17 @@ import {
 } from "../../trace/index.ts";
 import { analyseLeadersInSteps, type LeaderAnalysis } from "./result/leader-analysis.ts";
 import { leaderSummaryLines, summarizeLeaders } from "./result/leader-summary.ts";
-import { timeToWin } from "./leaders/claims.ts";
+import { maxElectionMillis } from "./leaders/claims.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
-import { guessedLinesOf } from "./played/guessed-lines.ts";
-import { StatementLookahead } from "./played/statement-lookahead.ts";
-import { LoggedNodes, type TraceInProgress } from "./played/logged-nodes.ts";
-import { unknownSpansOf } from "./played/unknown-spans.ts";
+import { selectGuessedRunLines } from "./playback/guessed-lines.ts";
+import { StatementLookahead } from "./playback/statement-lookahead.ts";
+import { NodeEventBuilder, type TraceInProgress } from "./playback/node-event-builder.ts";
+import { unknownSpansOf } from "./playback/unknown-spans.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { isAddress } from "./runs/member-names.ts";
 import { termOf, type NodeStatement } from "./runs/node-statement.ts";
-import { othersIn } from "./runs/renamed.ts";
-import { twinsIn } from "./runs/twins.ts";
+import { otherNodesNamedIn } from "./runs/rename-nodes.ts";
+import { createAliasLookup } from "./runs/possible-aliases.ts";
 
 /** A trace made from the logs of other programs, which Raft Lab did not run itself. */
 export interface LoggedTrace {
@@ -51,7 +51,7 @@ const linesInStep = 500;
  * Makes a trace in which each cluster is a test. The trace contains only what the logs say. Each step takes a
  * few milliseconds. `proofs` has the `lineKey` of each line that proves an error.
  */
-export function* traceOf(
+export function* buildTraceFromLogs(
   clusters: readonly LoggedCluster[],
   proofs: ReadonlySet<string>,
 ): Generator<void, LoggedTrace> {
@@ -97,7 +97,7 @@ class Writer implements TraceInProgress {
     this.#isGuessed = isGuessedRun(whole);
     const reported = analysis?.history.leaderships ?? [];
     const { statements, leaderships } = this.#isGuessed
-      ? guessedLinesOf(whole, reported, proofs)
+      ? selectGuessedRunLines(whole, reported, proofs)
       : { statements: whole.statements, leaderships: reported };
     const cluster = this.#isGuessed ? { ...whole, statements } : whole;
     this.#statement = undefined;
@@ -124,7 +124,7 @@ class Writer implements TraceInProgress {
     const unknown = unknownSpansOf(cluster, analysis, { times, shift, ahead });
     for (const gap of unknown.gaps) this.gaps.push(gap);
     for (const end of unknown.ends) this.ends.push(end);
-    const nodes = new LoggedNodes(this, ahead, leaderships);
+    const nodes = new NodeEventBuilder(this, ahead, leaderships);
     const arrivals = arrivalsOfVotes(statements);
     const doubts = unknown.doubts.toReversed();
     for (const [at, each] of statements.entries()) {
@@ -252,7 +252,7 @@ function arrivalsOfVotes(statements: readonly NodeStatement[]) {
     const vote = open.get(`${said.voter} ${node}`);
     if (vote === undefined || arrivals.has(vote)) continue;
     const [given, counted] = [termOf(vote), said.term ?? each.ownTerm];
-    const isSoon = (time ?? 0) - (vote.time ?? Infinity) <= timeToWin;
+    const isSoon = (time ?? 0) - (vote.time ?? Infinity) <= maxElectionMillis;
     if (given === null || counted === null ? isSoon : given === counted) arrivals.set(vote, each);
   }
   return arrivals;
@@ -265,9 +265,11 @@ function arrivalsOfVotes(statements: readonly NodeStatement[]) {
 function membersIn({ statements, names }: LoggedCluster): readonly NodeId[] {
   const printing = new Set(statements.map(({ node }) => node));
   // A candidate that is refused may be no member.
-  const others = statements.flatMap(({ said }) => (said.kind === "refuses" ? [] : othersIn(said)));
+  const others = statements.flatMap(({ said }) =>
+    said.kind === "refuses" ? [] : otherNodesNamedIn(said),
+  );
   const haveAddresses = [...printing, ...(names?.keys() ?? [])].some(isAddress);
-  const twinsOf = twinsIn(statements);
+  const twinsOf = createAliasLookup(statements);
   return [...new Set([...printing, ...others])]
     .filter((node) => twinsOf(node).length === 0)
     .filter((node) => !haveAddresses || isAddress(node) || printing.has(node));

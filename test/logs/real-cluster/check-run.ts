@@ -1,6 +1,10 @@
 import { basename } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
-import type { Ending, LeaderAnalysis, Leadership } from "../../../src/sources/logs/index.ts";
+import type {
+  LeaderAnalysis,
+  Leadership,
+  LeadershipEnding,
+} from "../../../src/sources/logs/index.ts";
 import type { OperatorForm } from "./operator-forms.ts";
 import { realNodeNames } from "./real-nodes.ts";
 import type { LeadersOutput } from "./leaders-output.ts";
@@ -27,7 +31,7 @@ export interface RunMistake {
 export interface CheckedEnd {
   readonly fault: TrueFault;
   /** The stated kind of end. */
-  readonly kind: Ending["kind"];
+  readonly kind: LeadershipEnding["kind"];
   /** The width of the stated time without a leader. `open`: "at least". `none`: no time is stated. */
   readonly width: Millis | "open" | "none";
 }
@@ -93,7 +97,7 @@ function isWithin(time: Millis | null, window: TimeWindow | undefined): boolean 
 }
 
 interface Row extends Leadership {
-  readonly ending: Ending | null;
+  readonly ending: LeadershipEnding | null;
 }
 
 /** Gives each told leadership to the true one whose win is nearest, or in which its line lies. */
@@ -227,8 +231,11 @@ function* mistakesInOtherIntervals(
   }
 }
 
-function isRightKind(kind: Ending["kind"], { fault, hasSteppedDown }: TrueLeadership): boolean {
-  const isRight: Readonly<Record<Ending["kind"], boolean>> = {
+function isRightKind(
+  kind: LeadershipEnding["kind"],
+  { fault, hasSteppedDown }: TrueLeadership,
+): boolean {
+  const isRight: Readonly<Record<LeadershipEnding["kind"], boolean>> = {
     unknown: fault !== "none",
     crashed: fault === "killed",
     stopped: fault === "stopped" || fault === "initialized",
@@ -246,7 +253,7 @@ function mayBeHandover(real: TrueLeadership, timeoutMillis: Millis): boolean {
   return hadOpportunity && lengthsAfter(real).some(({ from }) => from < timeoutMillis / 2);
 }
 
-function widthOf(ending: Ending | null): CheckedEnd["width"] {
+function widthOf(ending: LeadershipEnding | null): CheckedEnd["width"] {
   if (ending?.leaderless == null) return "none";
   const { min, max } = ending.leaderless;
   return max === null ? "open" : max - min;

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import type { Ending, LeaderAnalysis, Leadership } from "../../../src/sources/logs/index.ts";
+import type {
+  LeaderAnalysis,
+  Leadership,
+  LeadershipEnding,
+} from "../../../src/sources/logs/index.ts";
 import { checkRun } from "../../logs/real-cluster/check-run.ts";
 import { readSavedRealRun, withClockAhead } from "../../logs/real-cluster/saved-run.ts";
 import { runLeadersCommand } from "../../logs/real-cluster/leaders-output.ts";
@@ -24,7 +28,7 @@ function mistakesWith(
   );
 }
 
-function withEnding(row: number, change: Partial<Ending>) {
+function withEnding(row: number, change: Partial<LeadershipEnding>) {
   return mistakesWith((account) => ({
     ...account,
     endings: account.endings.map((each, index) =>

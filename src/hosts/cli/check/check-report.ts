@@ -48,7 +48,7 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
 function resultText(analyses: readonly LeaderAnalysis[]): string {
   if (analyses.length === 0) return "";
   // "Nothing stands out" would contradict the findings.
-  const isPlain = analyses.every(({ standsOut }) => standsOut === null);
+  const isPlain = analyses.every(({ notableFact }) => notableFact === null);
   return `${leaderSummaryLines(summarizeLeaders(analyses))
     .slice(0, isPlain ? 2 : 3)
     .join("\n")}\n`;

@@ -1,18 +1,18 @@
 import { counted } from "../../../cluster/index.ts";
 import {
-  bothRead,
   emptyReadStatistics,
   formatLogLocation,
+  mergeReadStatistics,
+  type LogReadStatistics,
   type TesterLines,
-  type UnreadForm,
-  type WhatWasRead,
+  type UnrecognisedForm,
 } from "../../../sources/logs/index.ts";
 import { listed, sanitizeForDisplay } from "../../../sources/text/index.ts";
 import { oneLine, type SkippedFile } from "../../../sources/files/node/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
 export interface LogReadSummary {
-  readonly read: WhatWasRead;
+  readonly read: LogReadStatistics;
   readonly skipped: readonly SkippedFile[];
 }
 
@@ -30,7 +30,7 @@ export function mergeReadSummaries(
   });
   const { failedTests, complaints, firstGap, unreadForm } = read;
   return {
-    read: bothRead(before.read, {
+    read: mergeReadStatistics(before.read, {
       ...read,
       failedTests: moved(failedTests),
       complaints: moved(complaints),
@@ -73,7 +73,7 @@ export function formatReadSummary({ read, skipped }: LogReadSummary): string {
 const teaching = '"raft-lab teach FILES", which suggests a raft-lines.json.';
 
 /** Says where leaderships may be missing, and what the user can do about it. */
-function gapText(read: WhatWasRead): string | false {
+function gapText(read: LogReadStatistics): string | false {
   const { gaps, firstGap, unreadForm: form, guesses, missed } = read;
   if (firstGap === null) return false;
   const where = `Leaderships may be missing in ${counted(gaps, "place")}${gaps === 1 ? "," : ", first"} near ${formatLogLocation(firstGap.file, firstGap.line)}.`;
@@ -86,7 +86,7 @@ function gapText(read: WhatWasRead): string | false {
   return `${where} ${advice}`;
 }
 
-function unreadFormText({ count, text, file, line }: UnreadForm): string {
+function unreadFormText({ count, text, file, line }: UnrecognisedForm): string {
   const like = count === 1 ? "" : `, and ${count - 1} more like it`;
   return `Not understood: "${oneLine(sanitizeForDisplay(text.trim(), 160))}" at ${formatLogLocation(file, line)}${like}.`;
 }
@@ -105,7 +105,7 @@ function namesOf(files: readonly SkippedFile[], max: number): string {
   );
 }
 
-function countsText(read: WhatWasRead): string {
+function countsText(read: LogReadStatistics): string {
   const { logs, nodes, runs, groups, leaderships, mayLackLeaders, guesses, missed } = read;
   if (read.isGuessed) return `Read ${counted(logs, "log")}.`;
   // A student's node may print only lines that are not understood. Then it is not counted.
@@ -116,7 +116,7 @@ function countsText(read: WhatWasRead): string {
   return `Read ${counted(logs, "log")}: ${counted(runs, "run")}${ofGroups} with ${lines} of ${size}, ${atLeast}${counted(leaderships, "leadership")}.`;
 }
 
-function linesText({ understood, guesses, missed }: WhatWasRead): string {
+function linesText({ understood, guesses, missed }: LogReadStatistics): string {
   const all = `Understood ${understood} of ${counted(understood + missed, "line")} about Raft`;
   if (guesses === 0) return `${all}.`;
   return `${all}, ${guesses === understood ? "all" : guesses} by guessing from the wording.`;

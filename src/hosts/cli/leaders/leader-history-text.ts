@@ -2,24 +2,24 @@ import { counted } from "../../../cluster/index.ts";
 import { addToGroup, groupBy } from "../../../platform/index.ts";
 import {
   elapsedText,
-  endingTexts,
   formatDurationRange,
   formatIntervalWitnesses,
   formatLeaderChangeClue,
   formatLogDuration,
   historyGapText,
+  leadershipEndingTexts,
   logTimeText,
-  type Ending,
   type LeaderAnalysis,
   type LeaderHistory,
   type Leadership,
+  type LeadershipEnding,
   type ReplacedLeaderOutcome,
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
-type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "standsOut">;
+type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "notableFact">;
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than
@@ -109,13 +109,13 @@ function notesBetween(
 /** The first and the last rows, those that the result speaks of, and those after the first gaps. */
 function shownRows(
   { leaderships, gaps }: LeaderHistory,
-  { standsOut }: Remarks,
+  { notableFact }: Remarks,
   maxRows: number,
 ): readonly number[] {
   const all = [...leaderships.keys()];
   if (all.length <= maxRows) return all;
   const atEnds = Math.max(1, Math.floor(maxRows / 4));
-  const row = standsOut?.row ?? null;
+  const row = notableFact?.row ?? null;
   const shown = new Set([
     ...all.slice(0, atEnds),
     ...all.slice(-atEnds),
@@ -160,7 +160,11 @@ function guessText(leaderships: readonly Leadership[]): readonly string[] {
   ];
 }
 
-function rowOf(leadership: Leadership, ending: Ending | null, offset: number): readonly string[] {
+function rowOf(
+  leadership: Leadership,
+  ending: LeadershipEnding | null,
+  offset: number,
+): readonly string[] {
   const { leader, term, from } = leadership;
   const notes = notesOf(leadership);
   return [
@@ -190,7 +194,11 @@ function notesOf({
   ];
 }
 
-function endText({ basis, from, end }: Leadership, ending: Ending | null, offset: number): string {
+function endText(
+  { basis, from, end }: Leadership,
+  ending: LeadershipEnding | null,
+  offset: number,
+): string {
   if (ending?.kind === "crashed" || ending?.kind === "silent" || ending?.kind === "lostMajority") {
     const { kind, earliest, latest, noticed } = ending;
     const [min, max] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
@@ -199,7 +207,7 @@ function endText({ basis, from, end }: Leadership, ending: Ending | null, offset
     const when = isKnown
       ? `after ${lasted}`
       : `by ${logTimeText(Math.min(latest, noticed), offset)}`;
-    return `${endingTexts[kind]} ${when}${kind === "silent" ? ", and came back without a restart" : ""}`;
+    return `${leadershipEndingTexts[kind]} ${when}${kind === "silent" ? ", and came back without a restart" : ""}`;
   }
   if (ending !== null && (end.kind === "leadsOn" || end.kind === "unread"))
     return `was no longer followed at ${logTimeText(ending.noticed, offset)}`;
@@ -215,7 +223,8 @@ function endText({ basis, from, end }: Leadership, ending: Ending | null, offset
   if (end.kind === "lost") return `was no longer followed${at}`;
   if (end.kind === "restarted") return `was started again${at}, and no line shows its stop`;
   if (end.kind === "reelected") return `was elected again${when}`;
-  if (end.kind === "lostMajority" && ending === null) return `${endingTexts.lostMajority}${when}`;
+  if (end.kind === "lostMajority" && ending === null)
+    return `${leadershipEndingTexts.lostMajority}${when}`;
   if (end.kind !== "replaced") return `${ownEnds[end.kind]}${when}`;
   if (end.afterwards === null) return `was replaced${when}`;
   return `was replaced${when}, ${afterwardsText(end.afterwards.kind, between(end.time, end.afterwards.time))}`;

@@ -4,10 +4,10 @@ import { errorName } from "../../../cluster/index.ts";
 import {
   analyseLeaders,
   clustersIn,
+  computeReadStatistics,
   emptyReadStatistics,
   leaderSummaryLines,
   summarizeLeaders,
-  whatWasRead,
   type InputDoubt,
   type LabLog,
 } from "../../../sources/logs/index.ts";
@@ -117,7 +117,7 @@ async function leaders(
     const clusters = clustersIn(logs);
     read = mergeReadSummaries(
       read,
-      { read: whatWasRead(logs, clusters), skipped: [] },
+      { read: computeReadStatistics(logs, clusters), skipped: [] },
       (file) => file,
     );
     const analyses = analyseLeaders(clusters);

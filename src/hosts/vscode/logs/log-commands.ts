@@ -1,5 +1,5 @@
 import { commands, FileType, l10n, Location, Uri, window, workspace } from "vscode";
-import type { WhatWasRead } from "../../../sources/logs/index.ts";
+import type { LogReadStatistics } from "../../../sources/logs/index.ts";
 import { isArchive, listed } from "../../../sources/text/index.ts";
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
@@ -71,14 +71,14 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
 }
 
 /** Only an unread line can close a gap. If no leader was found at all, a guess may also have misread the wins. */
-function mayTeachingHelp(read: WhatWasRead, skippedFiles: number): boolean {
+function mayTeachingHelp(read: LogReadStatistics, skippedFiles: number): boolean {
   if (read.isGuessed) return true;
   const hasUnread = read.missed + skippedFiles > 0;
   if (read.leaderships === 0) return hasUnread || read.guesses > 0;
   return hasUnread && read.gaps > 0 && !read.isTaught;
 }
 
-function readSummarySentences(read: WhatWasRead): readonly string[] {
+function readSummarySentences(read: LogReadStatistics): readonly string[] {
   const { logs, runs, nodes, leaderships, understood, guesses, missed, failedTests, complaints } =
     read;
   const sentences = [

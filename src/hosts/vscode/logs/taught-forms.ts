@@ -1,5 +1,9 @@
 import { l10n, Uri, workspace } from "vscode";
-import { looksLikeRaftLog, unreadIn, type LineForm } from "../../../sources/logs/index.ts";
+import {
+  looksLikeRaftLog,
+  unsupportedProgramOfLog,
+  type LineForm,
+} from "../../../sources/logs/index.ts";
 import { findLinesFile, type FoundLinesFile } from "../../../sources/files/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
@@ -33,7 +37,8 @@ export async function findLinesFileForUri(uri: Uri): Promise<FoundLinesFile | nu
  * beginning, and `excerpt` has chosen lines from a longer part.
  */
 export async function isLabLog(uri: Uri, start: string, excerpt: string): Promise<boolean> {
-  if (unreadIn(start) !== null || unreadIn(excerpt) !== null) return false;
+  if (unsupportedProgramOfLog(start) !== null || unsupportedProgramOfLog(excerpt) !== null)
+    return false;
   const forms = (await findLinesFileForUri(uri))?.forms;
   return looksLikeRaftLog(start, forms) || looksLikeRaftLog(excerpt, forms);
 }

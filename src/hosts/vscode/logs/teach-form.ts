@@ -1,8 +1,8 @@
 import { l10n, Range, Uri, window, workspace } from "vscode";
 import {
-  learnedLines,
-  resultWith,
-  type LearnedLine,
+  learnLineForms,
+  previewWithForms,
+  type LearnedLineForm,
   type LineForm,
 } from "../../../sources/logs/index.ts";
 import { mayBeLog } from "../../../sources/text/index.ts";
@@ -138,17 +138,17 @@ async function learnFromLogs(
   paths: readonly string[],
   folder: Uri,
   { forms, signal, report }: LearnOptions,
-): Promise<Suggestions<LearnedLine>> {
+): Promise<Suggestions<LearnedLineForm>> {
   const { sample } = await sampledLogs(paths, {
     forms,
     folder: folder.fsPath,
     signal,
     progress: report,
   });
-  const all = await runStepsWithPauses(learnedLines(sample));
+  const all = await runStepsWithPauses(learnLineForms(sample));
   const sure = all.filter(({ isSure }) => isSure);
   const { leaderships, text } = await runStepsWithPauses(
-    resultWith(
+    previewWithForms(
       sample,
       sure.map(({ form }) => form),
     ),

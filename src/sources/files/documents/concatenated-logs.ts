@@ -1,16 +1,16 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import {
   isAddress,
-  moment,
+  nodeNameFromFileName,
+  reorderToleranceMillis,
   unnamedProcessesIn,
-  writerOf,
   type LabLog,
   type StatementAtLine,
 } from "../../logs/index.ts";
 
 /** Gives a log its parts, if it is the logs of several nodes one after the other, as `cat` joins them. */
 export function splitConcatenatedLog(log: LabLog): LabLog {
-  const { file, statements, healthWarnings, holes = [], counts } = log;
+  const { file, statements, healthWarnings, silences = [], counts } = log;
   // The text in front of a line, such as a host or a pod, tells the nodes apart by itself.
   const isBare = ({ statement }: StatementAtLine) =>
     !statement.isOfStudent && !/[a-z]/i.test(statement.source);
@@ -25,7 +25,7 @@ export function splitConcatenatedLog(log: LabLog): LabLog {
     const isOwn = ({ line }: { readonly line: number }) => line >= from && line < to;
     const [lastLine, lastTime] = [lines.at(-1)?.line ?? 0, timeOf(lines.at(-1))];
     return {
-      ownFile: `${writerOf(file)} (from line ${from + 1}).log`,
+      ownFile: `${nodeNameFromFileName(file)} (from line ${from + 1}).log`,
       statements: statements.filter(isOwn),
       healthWarnings: healthWarnings.filter(isOwn),
       counts: counts && {
@@ -33,7 +33,7 @@ export function splitConcatenatedLog(log: LabLog): LabLog {
         unread: { ...counts.unread, wins: counts.unread.wins.filter((line) => isOwn({ line })) },
       },
       // The first lines of the next file may say nothing about Raft.
-      holes: holes.filter(
+      silences: silences.filter(
         (silence) => isOwn(silence) && (silence.line <= lastLine || silence.from >= lastTime),
       ),
     };
@@ -52,7 +52,11 @@ function blocksIn(lines: Block): readonly Block[] {
   /** The last line that names a node. */
   let named = 0;
   for (const [at, placed] of lines.entries()) {
-    if (timeOf(placed) < timeOf(lines[at - 1]) - moment && cuts.push(at) > maxBlocks) return [];
+    if (
+      timeOf(placed) < timeOf(lines[at - 1]) - reorderToleranceMillis &&
+      cuts.push(at) > maxBlocks
+    )
+      return [];
     const { node, group } = placed.statement;
     if (node === null) continue;
     const names = getOrInsert(current, group, () => [node]);

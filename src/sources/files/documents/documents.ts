@@ -2,12 +2,12 @@ import { unreachable } from "../../../raft/index.ts";
 import { collectOutputFacts, type OutputFacts } from "../node-output/output-facts.ts";
 import { readOutputLine, type ParsedOutputLine } from "../node-output/output-line.ts";
 import {
+  maxLinesInSpan,
+  readStatement,
   statementsIn,
-  unreadIn,
+  unsupportedProgramOfLog,
   type LabLog,
   type LineForm,
-  linesInSpan,
-  readStatement,
   type Statement,
 } from "../../logs/index.ts";
 import {
@@ -149,7 +149,7 @@ export function* readDocument(
         earlier,
         text,
         (...location) => (isReport ? null : readStatement(...location, forms)),
-        linesInSpan,
+        maxLinesInSpan,
       );
       return splitConcatenatedLog({
         kind,
@@ -157,7 +157,7 @@ export function* readDocument(
         ...statementsIn(lines),
         lines,
         forms,
-        unread: unreadIn(text),
+        unread: unsupportedProgramOfLog(text),
         counts: null,
       });
     }

@@ -1,4 +1,4 @@
-import type { WhatWasRead } from "../../logs/index.ts";
+import type { LogReadStatistics } from "../../logs/index.ts";
 import type { LineHighlight } from "./highlights.ts";
 import type { LogFooter } from "./log-captions.ts";
 
@@ -20,7 +20,7 @@ export interface CheckFolderResponse {
   readonly errors: number;
   readonly warnings: number;
   /** Missing if the folder has no printed logs. */
-  readonly read?: WhatWasRead;
+  readonly read?: LogReadStatistics;
   /** The files that seem to be logs, but in which too little is understood. Missing if there are none. */
   readonly skipped?: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { receivesOf, sendOf, wholeLineLocation } from "../../logs/index.ts";
+import { findReceiveLines, findSendLine, wholeLineLocation } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
@@ -18,8 +18,8 @@ export function findSameEntryLocations(
 ): readonly TextLocation[] {
   if (document.kind === "labLog") {
     const at = { log: document, line: position.line };
-    const send = sendOf(at, labLogs) ?? at;
-    const receives = receivesOf(send, labLogs);
+    const send = findSendLine(at, labLogs) ?? at;
+    const receives = findReceiveLines(send, labLogs);
     return receives.length === 0 ? [] : [send, ...receives].map(wholeLineLocation);
   }
   const index = entryIndexAtPosition(document, position);
@@ -39,7 +39,7 @@ export function nextSameEntryLocation(
   analysis: FolderAnalysis,
 ): TextLocation | null {
   if (document.kind === "labLog") {
-    const send = sendOf({ log: document, line: position.line }, analysis.labLogs);
+    const send = findSendLine({ log: document, line: position.line }, analysis.labLogs);
     return send && wholeLineLocation(send);
   }
   const locations = findSameEntryLocations(document, position, analysis);

@@ -1,5 +1,5 @@
 import { groupBy } from "../../../platform/index.ts";
-import { noLineCounts, type StatementAtLine } from "../../logs/index.ts";
+import { emptyLineCounts, type StatementAtLine } from "../../logs/index.ts";
 import type { ExportedLog } from "./exports/export-row-buffer.ts";
 import { joinedNotices, type FileNotice, type LogReadResult } from "./notice.ts";
 
@@ -13,8 +13,8 @@ export function withExportLineNumbers(
     ...each,
     line: lineOf(each.line),
   });
-  const { statements, healthWarnings, holes = [], quotes = [], counts } = document;
-  const { unread, ...numbers } = counts ?? noLineCounts();
+  const { statements, healthWarnings, silences = [], quotes = [], counts } = document;
+  const { unread, ...numbers } = counts ?? emptyLineCounts();
   const forms = new Map([...unread.forms].map(([key, form]) => [key, moved(form)]));
   // Without labels, a line that names no node may be of any of the nodes.
   const ofPrograms = statements.filter(
@@ -35,7 +35,7 @@ export function withExportLineNumbers(
       ...(writer !== null && { ownFile: `${writer}.log` }),
       statements: kept.map(moved),
       healthWarnings: healthWarnings.filter(isPlaced).map(moved),
-      holes: areMixed ? [] : holes.map(moved),
+      silences: areMixed ? [] : silences.map(moved),
       quotes: new Map([...quotes].map(([line, text]) => [lineOf(line), text])),
       counts: {
         ...numbers,
@@ -64,7 +64,7 @@ export function mergeExportedLogs(
   const sumOf = (name: "understood" | "guesses" | "missed") =>
     logs.reduce((sum, log) => sum + (log.counts?.[name] ?? 0), 0);
   const counts = {
-    ...noLineCounts(),
+    ...emptyLineCounts(),
     understood: sumOf("understood"),
     guesses: sumOf("guesses"),
     missed: sumOf("missed"),
@@ -80,12 +80,12 @@ export function mergeExportedLogs(
       healthWarnings: logs.flatMap((log) => log.healthWarnings),
       quotes: new Map(logs.flatMap((log) => [...(log.quotes ?? [])])),
       counts,
-      parts: logs.map(({ ownFile, statements, healthWarnings, holes = [], counts: own }) => ({
+      parts: logs.map(({ ownFile, statements, healthWarnings, silences = [], counts: own }) => ({
         ...(ownFile && { ownFile }),
         counts: own,
         statements,
         healthWarnings,
-        holes,
+        silences,
       })),
     },
     notice: joinedNotices([notice, ofPart]),

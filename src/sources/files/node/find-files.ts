@@ -5,15 +5,15 @@ import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
 import { runFoldersIn, listFolder, retryRead } from "../../../platform/node/index.ts";
 import {
-  hasTwinAmong,
+  findLogsOfEarlierRuns,
+  groupNodeFolders,
+  hasNumberedSibling,
   isLogOfRaft,
+  isNodeStatement,
+  mayHoldOneNode,
   type InputDoubt,
   type LabLog,
-  isOfNode,
   type LineForm,
-  ofEarlierRuns,
-  mayHoldOneNode,
-  sideBySide,
 } from "../../logs/index.ts";
 import {
   detectReportFormat,
@@ -206,7 +206,7 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
     if (cluster !== undefined) {
       const [first = "", ...more] = new Set(cluster.logs.map(({ file }) => file.split("/")[0]));
       // The lines of the other nodes may not be understood. Then only the names show that these are nodes.
-      if (more.length === 0 && !hasTwinAmong(first, nodes)) return;
+      if (more.length === 0 && !hasNumberedSibling(first, nodes)) return;
       found.logs.push(...cluster.logs);
       for (const each of below) addRemarks(found, each);
       return;
@@ -340,7 +340,7 @@ async function* withNodesTogether(
     yield found;
   }
   if (budget.isExceeded) return;
-  for (const group of sideBySide(held)) {
+  for (const group of groupNodeFolders(held)) {
     const found = new FoundFiles("", null);
     found.logs = group.flatMap(({ logs }) => logs).map((log) => withInputDoubts(log, unread));
     yield found;
@@ -440,7 +440,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
 }
 
 function withoutEarlierRuns(found: FoundFiles): FoundFiles {
-  const earlier = ofEarlierRuns(found.logs);
+  const earlier = findLogsOfEarlierRuns(found.logs);
   found.logs = found.logs.filter((log) => !earlier.has(log));
   for (const { file } of earlier)
     found.notices.push({ name: file, notice: { kind: "earlierRun" } });
@@ -463,7 +463,8 @@ async function readNodeFile(
   if (start !== null && mayBePrinted(name, textOfBytes(start))) {
     const log = await readLabLog(path, options.forms ?? found.lines?.forms, options);
     if (options.budget.isExceeded) return take(found, shown, log, true);
-    const ofNodes = log?.document.statements.filter(({ statement }) => isOfNode(statement)) ?? [];
+    const ofNodes =
+      log?.document.statements.filter(({ statement }) => isNodeStatement(statement)) ?? [];
     if (ofNodes.length > (/\.log$/i.test(name) ? 0 : 1) || log?.document.unread != null)
       return take(found, shown, log, true);
   }

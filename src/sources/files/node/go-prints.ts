@@ -1,5 +1,5 @@
 import { blankCommentsAndStrings, findClosingBracket } from "../../go-tests/index.ts";
-import { readTemplate } from "../../logs/index.ts";
+import { parseLineTemplate } from "../../logs/index.ts";
 
 /** A call in a Go program that prints a line. */
 export interface GoPrintCall {
@@ -120,6 +120,6 @@ export function printCallTemplate(
 }
 
 /** A template that fits every line that this call can print. */
-export function looseTemplate(print: GoPrintCall): ReturnType<typeof readTemplate> {
-  return readTemplate(printCallTemplate(print, () => "{*}"));
+export function looseTemplate(print: GoPrintCall): ReturnType<typeof parseLineTemplate> {
+  return parseLineTemplate(printCallTemplate(print, () => "{*}"));
 }

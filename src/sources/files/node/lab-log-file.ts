@@ -3,16 +3,16 @@ import { basename } from "node:path";
 import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import {
-  charactersAround,
+  contextCharacters,
   countLine,
-  Holes,
+  emptyLineCounts,
   maxLookBackCharacters,
-  noLineCounts,
   prefilterKeywords,
   readStatement,
+  SilentPeriodFinder,
   spanAround,
   StatementCollector,
-  unreadProgram,
+  unsupportedProgramOfLine,
   type LineForm,
   type LineSpan,
   type StatementAtLine,
@@ -145,7 +145,7 @@ function unreadLog(file: string, forms: readonly LineForm[], notice: FileNotice)
     lines: null,
     forms,
     unread: null,
-    counts: noLineCounts(),
+    counts: emptyLineCounts(),
   } as const;
   return { document, notice };
 }
@@ -250,7 +250,7 @@ async function readText(
       const text = [rest, piece].join("");
       const end = Math.max(done, endOfWholeLines(text));
       if (end > done) reader.take(text, done, end);
-      const kept = end <= charactersAround ? 0 : text.indexOf("\n", end - charactersAround) + 1;
+      const kept = end <= contextCharacters ? 0 : text.indexOf("\n", end - contextCharacters) + 1;
       [rest, done] = [text.slice(kept), end - kept];
       if (rest.length - done > inputLimits.maxLineBytes) {
         longLines.add(reader.lineNumber);
@@ -323,7 +323,7 @@ class LogReader implements PartialReadResult {
   unread: string | null = null;
   readonly #quotes = new Map<number, string>();
   readonly #kept = new StatementCollector();
-  readonly #silences = new Holes();
+  readonly #silences = new SilentPeriodFinder();
   /** The end of the text that was read. */
   #before = "";
   readonly #texts = new StringInterner();
@@ -331,7 +331,7 @@ class LogReader implements PartialReadResult {
   /** For each form, a text that all its lines contain, in Latin-1: one character for each byte. */
   readonly #marks: readonly string[];
   #line = 0;
-  readonly #counts = noLineCounts();
+  readonly #counts = emptyLineCounts();
   readonly #budget: LineBudget;
 
   constructor(forms: readonly LineForm[], budget: LineBudget) {
@@ -393,7 +393,7 @@ class LogReader implements PartialReadResult {
       statements,
       healthWarnings: this.#kept.healthWarnings,
       // A log that was read in part does not end where the reading did.
-      holes: damage !== null ? [] : this.#silences.all(this.#before, this.#line),
+      silences: damage !== null ? [] : this.#silences.all(this.#before, this.#line),
       lines: null,
       quotes: this.#quotes,
       forms: this.#forms,
@@ -420,7 +420,7 @@ class LogReader implements PartialReadResult {
       const isQuoted = statement.isGuess && this.#quotes.size < room;
       if (isQuoted) this.#quotes.set(this.#line, quoteOf(decoded));
     } else if (this.unread === null && this.statements.length === 0) {
-      this.unread = unreadProgram(decoded);
+      this.unread = unsupportedProgramOfLine(decoded);
     }
   }
 }

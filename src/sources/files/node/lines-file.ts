@@ -3,8 +3,8 @@ import * as v from "valibot";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { readRegular } from "../../../platform/node/index.ts";
 import {
-  meanings,
-  readTemplate,
+  lineMeanings,
+  parseLineTemplate,
   requiredPlaceholder,
   type LineForm,
   type LineMeaning,
@@ -96,9 +96,10 @@ function formIn(each: Setting): LineForm | undefined {
   if (written === undefined) {
     return line.refuse(`"line" is missing: a line of your log, with placeholders such as {node}.`);
   }
-  const meaning = says.ifFits(v.picklist(meanings));
-  if (meaning === undefined) return says.refuse(`"says" must be one of ${meanings.join(", ")}.`);
-  const template = readTemplate(written);
+  const meaning = says.ifFits(v.picklist(lineMeanings));
+  if (meaning === undefined)
+    return says.refuse(`"says" must be one of ${lineMeanings.join(", ")}.`);
+  const template = parseLineTemplate(written);
   if (typeof template === "string") return line.refuse(template);
   const needed = requiredPlaceholder[meaning];
   const isThere = template.pieces.some(

@@ -1,4 +1,4 @@
-import { fit, Effort, withoutColours } from "../../logs/index.ts";
+import { MatchBudget, matchTemplate, withoutColours } from "../../logs/index.ts";
 import { findGoPrintsInFolder, type GoPrintInFile } from "./go-files.ts";
 import { looseTemplate } from "./go-prints.ts";
 
@@ -25,7 +25,8 @@ export function bestMatchingPrintCall<Print extends GoPrintInFile>(
   let best: { readonly print: Print; readonly length: number } | null = null;
   for (const print of prints) {
     const template = looseTemplate(print);
-    if (typeof template === "string" || fit(template, line, new Effort()) === null) continue;
+    if (typeof template === "string" || matchTemplate(template, line, new MatchBudget()) === null)
+      continue;
     const texts = template.pieces.filter((piece) => typeof piece === "string");
     const { length } = texts.join("");
     if (best === null || length > best.length) best = { print, length };

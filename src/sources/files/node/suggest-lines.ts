@@ -1,14 +1,14 @@
 import { basename } from "node:path";
 import {
-  readByForm,
+  guessStudentLineMeaning,
+  readLineWithForms,
+  readStatement,
+  statementText,
   type LineForm,
   type LineMeaning,
-  readStatement,
   type Statement,
-  statementText,
-  readWording,
 } from "../../logs/index.ts";
-import { meanings, readTemplate, requiredPlaceholder } from "../../logs/index.ts";
+import { lineMeanings, parseLineTemplate, requiredPlaceholder } from "../../logs/index.ts";
 import type { GoPrintInFile } from "./go-files.ts";
 import { printCallTemplate } from "./go-prints.ts";
 
@@ -37,7 +37,7 @@ export function suggestLineForms(
   const suggested = new Map<string, SuggestedLineForm>();
   for (const print of prints) {
     const line = printCallTemplate(print, placeholderOf);
-    const isNew = !suggested.has(line) && readByForm(exampleOf(line), known) === undefined;
+    const isNew = !suggested.has(line) && readLineWithForms(exampleOf(line), known) === undefined;
     const found = isNew ? suggestionFor(line, print) : null;
     if (found !== null) suggested.set(line, found);
   }
@@ -52,7 +52,7 @@ function suggestionFor(written: string, print: GoPrintInFile): SuggestedLineForm
   const says = namesNode ? meaningOf(example) : null;
   // Only lines about votes need the other node.
   const line = says === "votes" || says === "counts" ? written : written.replace("{other}", "{*}");
-  const template = readTemplate(line);
+  const template = parseLineTemplate(line);
   if (typeof template === "string") return null;
   if (says === null) {
     const isOpen = /\{(?:term|index|other)\}/.test(written) && !isEnglish.test(line);
@@ -60,7 +60,7 @@ function suggestionFor(written: string, print: GoPrintInFile): SuggestedLineForm
   }
   const needed = requiredPlaceholder[says];
   if (needed !== undefined && !line.includes(`{${needed}}`)) return null;
-  const taught = readByForm(example, [{ template, says }]);
+  const taught = readLineWithForms(example, [{ template, says }]);
   if (taught == null || isSame(taught, readStatement(example, 0, example.length))) return null;
   return {
     line,
@@ -109,8 +109,8 @@ function exampleOf(line: string): string {
 }
 
 function meaningOf(example: string): LineMeaning | null {
-  const said = readWording(example)?.said.kind;
-  const found = meanings.find((meaning) => meaning === said);
+  const said = guessStudentLineMeaning(example)?.said.kind;
+  const found = lineMeanings.find((meaning) => meaning === said);
   if (found !== undefined || said !== undefined) return found ?? null;
   return chinese.find(([pattern]) => pattern.test(example))?.[1] ?? null;
 }

@@ -1,6 +1,6 @@
 import { sanitizeForDisplay, type Hover, type HoverPart } from "../../text/index.ts";
-import type { LabLog, LabLogLine } from "../runs/document.ts";
-import { sendOf, wholeLineLocation, type LabLogs } from "./messages.ts";
+import type { LabLog, LabLogLine } from "../runs/lab-log.ts";
+import { findSendLine, wholeLineLocation, type LabLogs } from "./messages.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
 import { cachedLeaderAnalyses } from "./cached-leader-analyses.ts";
 import { lineReference } from "../rules/locations.ts";
@@ -44,7 +44,7 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
 }
 
 function senderOf(at: LabLogLine, logs: LabLogs): readonly HoverPart[] {
-  const send = sendOf(at, logs);
+  const send = findSendLine(at, logs);
   if (send === null) return [];
   return [
     { kind: "text", text: "Sender: " },

@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
-import { lineQuote, type LabLog, type LabLogLine } from "../runs/document.ts";
+import { lineQuote, type LabLog, type LabLogLine } from "../runs/lab-log.ts";
 import { isSameMessage, readMessageLine, type MessageLine } from "../programs/message-line.ts";
-import { frameOf } from "../programs/student.ts";
+import { parseStudentLineHeader } from "../programs/student.ts";
 
 // A log has very many lines about single messages, so most of them are not kept when the log is read. They
 // are searched for when the user asks about a message.
@@ -10,7 +10,10 @@ import { frameOf } from "../programs/student.ts";
 const linesSearched = 20_000;
 
 /** Finds the line that sends the message which this line receives: the last one before it that fits. */
-export function sendingLine({ log, line }: LabLogLine, logs: readonly LabLog[]): LabLogLine | null {
+export function searchSendingLine(
+  { log, line }: LabLogLine,
+  logs: readonly LabLog[],
+): LabLogLine | null {
   const received = messageIn(log, line);
   if (received?.isReceived !== true) return null;
   const isSend = (other: MessageLine) => isSameMessage(received, other);
@@ -25,7 +28,7 @@ export function sendingLine({ log, line }: LabLogLine, logs: readonly LabLog[]):
 }
 
 /** Finds the lines that may receive the message which this line sends. */
-export function receivingLines(
+export function searchReceivingLines(
   { log, line }: LabLogLine,
   logs: readonly LabLog[],
 ): readonly LabLogLine[] {
@@ -71,7 +74,11 @@ function lineBefore(log: LabLog, time: Millis): number {
     const middle = (low + high) >> 1;
     let at = middle;
     let found: Millis | null = null;
-    while (at < high && (found = frameOf(lineQuote({ log, line: at }) ?? "").time) === null) at++;
+    while (
+      at < high &&
+      (found = parseStudentLineHeader(lineQuote({ log, line: at }) ?? "").time) === null
+    )
+      at++;
     if (found === null || found > time) high = middle;
     else low = at + 1;
   }

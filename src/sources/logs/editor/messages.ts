@@ -1,7 +1,7 @@
 import { rangeInLine, type TextLocation } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { lineQuote, lineRange, type LabLog, type LabLogLine } from "../runs/document.ts";
-import { receivingLines, sendingLine } from "./message-search.ts";
+import { lineQuote, lineRange, type LabLog, type LabLogLine } from "../runs/lab-log.ts";
+import { searchReceivingLines, searchSendingLine } from "./message-search.ts";
 import { termNamedIn, type NodeStatement } from "../runs/node-statement.ts";
 
 /** The logs of other programs in a folder, and the clusters that they describe. */
@@ -14,22 +14,24 @@ export interface LabLogs {
  * Finds the line that sends the message which this line receives; null if there is none. For a line in which
  * a node votes, it is the line in which the candidate stands for election: the vote answers its request.
  */
-export function sendOf(at: LabLogLine, logs: LabLogs): LabLogLine | null {
+export function findSendLine(at: LabLogLine, logs: LabLogs): LabLogLine | null {
   const found = statementAt(at, logs);
   const byStatement = found === null ? null : sendOfStatement(found);
   const isVote = found !== null && found.statement.said.kind !== "appends";
   // An entry arrives in a message. If the log has a line about this message, that line is used.
-  return isVote && byStatement !== null ? byStatement : (sendingLine(at, logs.logs) ?? byStatement);
+  return isVote && byStatement !== null
+    ? byStatement
+    : (searchSendingLine(at, logs.logs) ?? byStatement);
 }
 
 /** Finds the lines that receive the message which this line sends. */
-export function receivesOf(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
+export function findReceiveLines(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
   const found = statementAt(at, logs);
   const responses = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
-  const lines = [...responses.slice(0, maxReceivers), ...receivingLines(at, logs.logs)];
+  const lines = [...responses.slice(0, maxReceivers), ...searchReceivingLines(at, logs.logs)];
   return lines
     .filter((each, position) => lines.findIndex((other) => isSameLine(each, other)) === position)
-    .filter((each) => isSameLine(at, sendOf(each, logs)));
+    .filter((each) => isSameLine(at, findSendLine(each, logs)));
 }
 
 /** The search for receivers ends after this many. */

@@ -3,13 +3,13 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import {
   hasOnlyWarnings,
   leaderNamedIn,
-  statementsInStep,
+  statementsPerStep,
   termNamedIn,
   termOf,
   type NodeStatement,
 } from "../runs/node-statement.ts";
-import { twinsIn } from "../runs/twins.ts";
-import type { FormerLeader, Takeover } from "../lines/statement.ts";
+import { createAliasLookup } from "../runs/possible-aliases.ts";
+import type { FormerLeader, TakeoverReason } from "../lines/statement.ts";
 import type {
   LeaderClaim,
   MissingLeaderHint,
@@ -17,7 +17,7 @@ import type {
   SelfReportedEndKind,
 } from "./leader-claim.ts";
 
-export interface WeighedClaims {
+export interface ClassifiedLeaderClaims {
   /** The leaderships, in the order of their first lines. */
   readonly confirmed: readonly LeaderClaim[];
   /** The lines that show a leader, but fit no leadership. */
@@ -27,25 +27,25 @@ export interface WeighedClaims {
 }
 
 /** Several rules ask for the claims of one cluster. In a long log, each copy would take many megabytes. */
-const knownClaims = new WeakMap<readonly NodeStatement[], WeighedClaims>();
+const knownClaims = new WeakMap<readonly NodeStatement[], ClassifiedLeaderClaims>();
 
 /** Finds the leaderships of a cluster, in the order of their first lines. */
-export function* claimsIn(
+export function* findLeaderClaims(
   statements: readonly NodeStatement[],
 ): Generator<void, readonly LeaderClaim[]> {
-  return (yield* weighedClaimsIn(statements)).confirmed;
+  return (yield* classifyLeaderClaims(statements)).confirmed;
 }
 
 /** Finds the claims of a cluster. A claim that is too weak for a leadership shows that one may be missing. */
-export function* weighedClaimsIn(
+export function* classifyLeaderClaims(
   statements: readonly NodeStatement[],
-): Generator<void, WeighedClaims> {
+): Generator<void, ClassifiedLeaderClaims> {
   const known = knownClaims.get(statements);
   if (known !== undefined) return known;
   const claims = new Claims();
   for (const [position, at] of statements.entries()) {
     claims.take({ at, position });
-    if (position % statementsInStep === statementsInStep - 1) yield;
+    if (position % statementsPerStep === statementsPerStep - 1) yield;
   }
   const isConfirmed = isConfirmedAmong(claims.all);
   const twice = possibleDuplicateClaims(claims.all, statements);
@@ -63,7 +63,7 @@ export function* weighedClaimsIn(
   const [first] = statements;
   if (first !== undefined && claims.all.length > 0 && hasOnlyWarnings(statements))
     doubts.push({ kind: "level", terms: null, step: { at: first, position: -1 } });
-  const found: WeighedClaims = {
+  const found: ClassifiedLeaderClaims = {
     confirmed: (byVerdict.get(true) ?? []).toSorted((a, b) => a.first.position - b.first.position),
     doubts: [...doubts, ...claims.doubts.values()],
     unused: weak.flatMap((claim) => claims.guessedLines.get(claim) ?? []),
@@ -75,11 +75,11 @@ export function* weighedClaimsIn(
 /** Two lines that one event causes, in different threads, are at most this far apart. */
 const sameEvent = 100;
 /** A line this long after another one may be of a later election. */
-const shortestTimeout = 300;
+const minTimeoutMillis = 300;
 /** All nodes have told of a change of leader within this time. */
 const sameChange = 1_000;
 /** A winner gets its votes within this time, also from a slow disk or over the tester's unreliable network. */
-export const timeToWin = 3_000;
+export const maxElectionMillis = 3_000;
 
 const basisRanks = { namedByOthers: 0, leaderWork: 1, win: 2 } as const;
 
@@ -102,7 +102,7 @@ function isConfirmedAmong(claims: readonly LeaderClaim[]): (claim: LeaderClaim) 
     if (!isGuess || firstWin === undefined) return true;
     // The log may begin after a win. Later, a program that prints its wins would have printed this one.
     const isBeforeAllWins = log === firstWin.at.log && first.position < firstWin.position;
-    const worksLong = millisBetween(first, last) >= shortestTimeout;
+    const worksLong = millisBetween(first, last) >= minTimeoutMillis;
     const printsNoWins = basis === "leaderWork" && !logsWithWins.has(log);
     return isBeforeAllWins || (term !== null && (wasElected || worksLong || printsNoWins));
   };
@@ -129,7 +129,7 @@ function possibleDuplicateClaims(
   const mayBeMerged =
     hasOnlyWarnings(statements) && statements.every(({ node }) => node === writer);
   if (mayBeMerged) return new Set(claims.filter(({ leader }) => leader === writer));
-  const twinsOf = twinsIn(statements);
+  const twinsOf = createAliasLookup(statements);
   const leaders = new Set(claims.map(({ leader }) => leader));
   return new Set(heard.filter(({ leader }) => twinsOf(leader).some((node) => leaders.has(node))));
 }
@@ -144,7 +144,7 @@ interface NodeState {
   /** The last vote for the node that has no term. */
   vote?: NumberedStatement;
   previous?: NumberedStatement;
-  takeover?: { readonly why: Takeover; readonly step: NumberedStatement };
+  takeover?: { readonly why: TakeoverReason; readonly step: NumberedStatement };
 }
 
 type OwnBasis = "win" | "leaderWork";
@@ -223,7 +223,7 @@ class Claims {
     if (isOlder && basis === "leaderWork" && step.at.isGuess) return undefined;
     const age = election && basis === "win" ? millisBetween(election.step, step) : 0;
     // Nobody is elected in term 0. Long after its election, a win is that of a later one, whose lines are missing.
-    const term = printed ?? (age > timeToWin ? null : election?.term || null);
+    const term = printed ?? (age > maxElectionMillis ? null : election?.term || null);
     const wasElected = election !== undefined && (election.term ?? term) === term;
     const newest = this.all.at(-1);
     const known =
@@ -232,7 +232,7 @@ class Claims {
       (basis === "leaderWork" && election === undefined ? justNamed(newest, step) : null);
     const claim = known ?? this.#add(step.at.node, term, basis, step);
     if (known === null) {
-      claim.isLateWin = age > shortestTimeout;
+      claim.isLateWin = age > minTimeoutMillis;
       const isOvertaken = (newest?.first.position ?? 0) > (election?.step.position ?? Infinity);
       claim.mayBeOlder = claim.isLateWin && isOvertaken && term === null;
     } else if (printed === null) this.#doubtIfLongAfter(known, step, basis);
@@ -245,7 +245,8 @@ class Claims {
     if (printed !== null) this.#setTerm(Object.assign(claim, { isTermPrinted: true }), printed);
     if (basisRanks[basis] > basisRanks[claim.basis]) Object.assign(claim, { basis, first: step });
     if (basis === "win" || wasElected) node.election = undefined;
-    if (takeover && millisBetween(takeover.step, step) < timeToWin) claim.takeover = takeover.why;
+    if (takeover && millisBetween(takeover.step, step) < maxElectionMillis)
+      claim.takeover = takeover.why;
     claim.wasElected ||= wasElected;
     if (claim.end === null) claim.last = step;
     else claim.actsAfterEnd = true;
@@ -265,7 +266,7 @@ class Claims {
     if (same !== undefined) return same.end !== null && hasStood ? null : same;
     if (claim === null || hasStood) return null;
     const isLongAfter = (later = claim.first) =>
-      millisBetween(claim.first, later) >= shortestTimeout;
+      millisBetween(claim.first, later) >= minTimeoutMillis;
     if (term !== null) {
       // A later line may show the term that the win did not print, or that the candidate had not yet raised.
       const lacksThisTerm = !claim.isTermPrinted && term <= (claim.term ?? term) + 1;
@@ -286,11 +287,11 @@ class Claims {
     const since = winsAgain ? (end ?? last) : end;
     // The library may print whole seconds, and its program fractions.
     const leftOut = (since?.at.time ?? 1) % 1000 === 0 ? (step.at.time ?? 0) % 1000 : 0;
-    if (since !== null && millisBetween(since, step) - leftOut >= shortestTimeout) {
+    if (since !== null && millisBetween(since, step) - leftOut >= minTimeoutMillis) {
       this.#doubt(winsAgain ? "secondWin" : "leader", leader, step);
     }
     const { vote = first } = this.#stateOf(leader);
-    if (millisBetween(first, vote) > timeToWin) this.#doubt("leader", leader, step);
+    if (millisBetween(first, vote) > maxElectionMillis) this.#doubt("leader", leader, step);
   }
 
   /** Takes a line in which a node names its leader. Returns that leadership; undefined if it is unknown. */

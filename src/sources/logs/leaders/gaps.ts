@@ -1,9 +1,9 @@
 import { addToGroup, countWhile, groupBy } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
-import { lineCountsOf, type LabLog } from "../runs/document.ts";
+import { lineCountsOf, type LabLog } from "../runs/lab-log.ts";
 import { isGuessedOrTaught, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { LeaderClaim, MissingLeaderHint } from "./leader-claim.ts";
-import { TermSurvey } from "./unclaimed-term-finder.ts";
+import { UnclaimedTermFinder } from "./unclaimed-term-finder.ts";
 
 /** A point in the history where the lines show that a leadership may be missing. */
 export interface HistoryGap {
@@ -38,13 +38,13 @@ export interface PositionedHistoryGap extends HistoryGap {
  * Tests the claims against all other lines. `claims` are in the order in which they are told. Terms decide where
  * the lines have them: no leadership fits between those of the terms 4 and 5, whatever else was printed.
  */
-export function gapsIn(
+export function findHistoryGaps(
   statements: readonly NodeStatement[],
   claims: readonly LeaderClaim[],
   doubts: readonly MissingLeaderHint[],
   isWholeTest: boolean,
 ): readonly PositionedHistoryGap[] {
-  const survey = new TermSurvey(statements, claims);
+  const survey = new UnclaimedTermFinder(statements, claims);
   const rowAfter = ({ step }: MissingLeaderHint) =>
     countWhile(claims, ({ first }) => first.position <= step.position);
   const startsUpTo = (position: number) => countWhile(survey.starts, (each) => each <= position);

@@ -2,9 +2,9 @@ import { addToGroup } from "../../../platform/index.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import type { LabLog } from "../runs/document.ts";
+import type { LabLog } from "../runs/lab-log.ts";
 import { leaderNamedIn } from "../runs/node-statement.ts";
-import { isUnnamed, nodeNumberInPath } from "../runs/writers.ts";
+import { isUnnamed, nodeNumberInPath } from "../runs/line-writer-resolver.ts";
 import { successionInSteps, successionOf, type Leadership } from "./leaderships.ts";
 
 // Ends, lengths and counts that rest on guessed lines are too often false. So only the leaders and their terms are

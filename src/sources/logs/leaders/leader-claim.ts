@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Takeover } from "../lines/statement.ts";
+import type { TakeoverReason } from "../lines/statement.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 
 /** What the lines say about one leadership. It may be printed many times, and by several nodes. */
@@ -30,7 +30,7 @@ export interface LeaderClaim {
   /** The node to which the leader began to transfer its leadership. */
   handsOverTo?: string;
   /** Set if the leader began its election on purpose, and not after a timeout. */
-  takeover?: Takeover;
+  takeover?: TakeoverReason;
   /** The first line in which a follower has lost this leader, unless a later line names the leader again. */
   lost?: NumberedStatement | undefined;
   /** The other name by which lines call this leader. */

@@ -1,13 +1,13 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { formatClockSkew } from "../runs/clocks.ts";
+import { formatClockSkew } from "../runs/clock-skew.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
-import { inputDoubtsOf, lineCountsOf, type LabLog } from "../runs/document.ts";
+import { inputDoubtsOf, lineCountsOf, type LabLog } from "../runs/lab-log.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
-import { retoldRefusal } from "../programs/refusals.ts";
-import { commonestForm, type UnreadForm } from "../lines/unrecognised-lines.ts";
+import { formatVoteRefusal } from "../programs/vote-refusals.ts";
+import { commonestForm, type UnrecognisedForm } from "../lines/unrecognised-lines.ts";
 import type { HistoryGap } from "./gaps.ts";
 import { successionOf, type Leadership } from "./leaderships.ts";
-import { wasRemoved } from "../programs/etcd-server.ts";
+import { removedMemberReason } from "../programs/etcd-server.ts";
 
 /** The leaders of a cluster and the time that each of them led, from the logs of other programs. */
 export interface LeaderHistory {
@@ -21,7 +21,7 @@ export interface LeaderHistory {
   /** True for a count that may be too low. It must be shown as "at least". */
   readonly isAtLeast: { readonly leaderships: boolean; readonly elections: boolean };
   /** The commonest form of line that was not understood and may close a gap; null if there is none. */
-  readonly unreadForm: UnreadForm | null;
+  readonly unreadForm: UnrecognisedForm | null;
   /** How often votes were refused, by reason. The reason is empty if the log does not tell it. */
   readonly refusals: ReadonlyMap<string, number>;
   /** The times of the first and the last line that have one; null if no line has a time. */
@@ -47,8 +47,8 @@ export function leaderHistoryOf(cluster: LoggedCluster): LeaderHistory {
   const { leaderships, gaps } = successionOf(cluster);
   const refusals = new Map<string, number>();
   for (const { said } of statements) {
-    if (said.kind !== "refuses" || said.why === wasRemoved) continue;
-    const why = retoldRefusal(said);
+    if (said.kind !== "refuses" || said.why === removedMemberReason) continue;
+    const why = formatVoteRefusal(said);
     refusals.set(why, (refusals.get(why) ?? 0) + 1);
   }
   const first = statements.find(({ time }) => time !== null);
@@ -62,7 +62,7 @@ export function leaderHistoryOf(cluster: LoggedCluster): LeaderHistory {
       leaderships: isIncomplete || gaps.length > 0,
       elections: isIncomplete || hidesElections || !elections.isAll,
     },
-    unreadForm: gaps.length === 0 ? null : unreadFormIn(statements),
+    unreadForm: gaps.length === 0 ? null : findUnrecognisedForm(statements),
     name: test?.name ?? group,
     leaderships: isIncomplete ? leaderships.map(withoutOpenEnd) : leaderships,
     elections: elections.count,
@@ -82,7 +82,9 @@ function withoutOpenEnd(leadership: Leadership): Leadership {
 }
 
 /** A known program has many lines that are left unread on purpose. Only those about a win are worth teaching. */
-export function unreadFormIn(statements: readonly NodeStatement[]): UnreadForm | null {
+export function findUnrecognisedForm(
+  statements: readonly NodeStatement[],
+): UnrecognisedForm | null {
   const logs = new Set<LabLog>();
   for (const { log } of statements) logs.add(log);
   return commonestForm(

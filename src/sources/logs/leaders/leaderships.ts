@@ -1,11 +1,11 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
-import { millisBetween, weighedClaimsIn } from "./claims.ts";
+import { classifyLeaderClaims, millisBetween } from "./claims.ts";
 import type { LeaderClaim, NumberedStatement, SelfReportedEndKind } from "./leader-claim.ts";
-import { gapsIn, type HistoryGap, type PositionedHistoryGap } from "./gaps.ts";
-import { moment } from "../lines/times.ts";
+import { findHistoryGaps, type HistoryGap, type PositionedHistoryGap } from "./gaps.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { lineCountsOf, type LabLog } from "../runs/document.ts";
+import { lineCountsOf, type LabLog } from "../runs/lab-log.ts";
 import {
   isGuessedOrTaught,
   leaderNamedIn,
@@ -92,7 +92,7 @@ export function* successionInSteps(cluster: Lines): Generator<void, LeaderSucces
 }
 
 function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuccession> {
-  const { confirmed: found, doubts } = yield* weighedClaimsIn(statements);
+  const { confirmed: found, doubts } = yield* classifyLeaderClaims(statements);
   yield;
   const course = courseOf(statements);
   yield;
@@ -104,7 +104,7 @@ function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuc
   yield;
   const lastTerm = claims.at(-1)?.term ?? null;
   const isWholeTest = test?.hasPassed != null && test.log.inputDoubts === undefined;
-  const gaps = gapsIn(statements, claims, doubts, isWholeTest);
+  const gaps = findHistoryGaps(statements, claims, doubts, isWholeTest);
   yield;
   const gapsBefore = new Map(gaps.map((gap) => [claims[gap.before] ?? null, gap]));
   let nextGap = 0;
@@ -125,7 +125,7 @@ function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuc
     const isOfNext = gap?.evidence.kind === "terms" && gap.terms?.from === (claim.term ?? NaN) + 1;
     const term = isOfNext && claim.isLateWin === true && !isTermPrinted ? null : claim.term;
     const { file } = log;
-    const why = transferOf(claim, successor ?? undefined) ?? claim.why;
+    const why = describeLeadershipTransfer(claim, successor ?? undefined) ?? claim.why;
     const leadership = {
       file,
       line,
@@ -144,10 +144,14 @@ function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuc
 }
 
 /** How the leadership has passed to the next leader on purpose; undefined if no line shows that. */
-export function transferOf(claim: LeaderClaim, next: LeaderClaim | undefined): string | undefined {
+export function describeLeadershipTransfer(
+  claim: LeaderClaim,
+  next: LeaderClaim | undefined,
+): string | undefined {
   if (next === undefined) return undefined;
   const { end, handsOverTo } = claim;
-  const givesWay = end?.how === "steppedDown" && Math.abs(millisBetween(end, next.first)) < moment;
+  const givesWay =
+    end?.how === "steppedDown" && Math.abs(millisBetween(end, next.first)) < reorderToleranceMillis;
   const takeover = givesWay && next.leader !== claim.leader ? next.takeover : undefined;
   if (takeover === "priority") return `${next.leader} took over, because it has a higher priority`;
   const isHandedOver = takeover === "request" || handsOverTo === next.leader;
@@ -291,7 +295,7 @@ function successorsOf(
 }
 
 /** A guessed line counts as the end only if it says so itself, and if the node leads no more after it. */
-export function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
+export function confirmedLeadershipEnd({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
   if (end?.how === "steppedDown" && end.at.log.hidesStarts === true) return null;
   // The user may have described a line that a leader prints, too.
   if (end?.how === "steppedDown" && actsAfterEnd === true && isGuessedOrTaught(end.at)) return null;
@@ -306,7 +310,7 @@ function endOf(
   course: Course,
 ): LeadershipEnd {
   const { term, lost, first, basis } = claim;
-  const end = clearEndOf(claim);
+  const end = confirmedLeadershipEnd(claim);
   if (basis === "namedByOthers" && end === null && lost !== undefined) {
     // If the only line about the leader is that of its loss, it must not seem to have led from then on.
     if (successor === null || lost.position === first.position)
@@ -371,7 +375,7 @@ function afterReplacementOf(
 ): ReplacedLeaderOutcome | null {
   if (!course.isOrdered || claim.basis === "namedByOthers") return null;
   const { last } = claim;
-  const end = clearEndOf(claim);
+  const end = confirmedLeadershipEnd(claim);
   const isLater = ({ time }: NodeStatement) => {
     return time !== null && first.at.time !== null && time - first.at.time >= course.blur;
   };

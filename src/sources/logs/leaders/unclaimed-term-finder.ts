@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import { termNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
-import { millisBetween, timeToWin } from "./claims.ts";
+import { maxElectionMillis, millisBetween } from "./claims.ts";
 import type { LeaderClaim, MissingLeaderHint, NumberedStatement } from "./leader-claim.ts";
 
 /** What the lines say about one term. */
@@ -28,7 +28,7 @@ interface Candidate {
 }
 
 /** Finds the terms that may have had a leader, though no claim has one. */
-export class TermSurvey {
+export class UnclaimedTermFinder {
   /** The positions of the lines in which a node starts an election. */
   readonly starts: number[] = [];
   readonly #winsWithoutStart: MissingLeaderHint[] = [];
@@ -137,7 +137,7 @@ export class TermSurvey {
       return { first: step, counted: new Set(), voters: new Set() };
     });
     // A start long after the votes is another one, of a node that has forgotten its term.
-    const isAnotherStart = millisBetween(candidate.first, step) >= timeToWin;
+    const isAnotherStart = millisBetween(candidate.first, step) >= maxElectionMillis;
     candidate.hasStood ||= !isAnotherStart && this.#hasStoodFor(name, term, at);
     if (name !== node) candidate.voters.add(node);
     const voter = said.kind === "counts" && stood === term ? said.voter : null;

@@ -1,23 +1,23 @@
 import type { LineMeaning } from "../programs/line-form.ts";
 import {
-  aloneShare,
-  distanceOf,
+  collectOccurrences,
+  firstLinesPerNodeAndTerm,
   isLikeHeartbeat,
+  meanPairDistance,
   newTermShare,
-  onceShare,
-  openingsOf,
+  nonRepeatedShare,
   pairedShare,
-  pairsOf,
+  pairWithNearestLines,
   shareOf,
-  sightingsIn,
-  type LineOfNode,
-} from "./behaviour.ts";
-import { suggestionIn, type Suggestion } from "./keyword-hints.ts";
+  singleNodeTermShare,
+  type LineOccurrence,
+} from "./line-statistics.ts";
+import { suggestMeaning, type SuggestedMeaning } from "./keyword-hints.ts";
 import type { LineGroup, LogSample } from "./log-sample.ts";
 import { findValuePositions, type ValuePositions } from "./value-positions.ts";
 
 /** What the lines of a group may mean. */
-export interface Guess {
+export interface LineMeaningGuess {
   readonly group: LineGroup;
   readonly positions: ValuePositions;
   readonly says: LineMeaning;
@@ -41,20 +41,22 @@ export type GuessReason =
   | "neverWon";
 
 /** A group with all that is known about it. */
-interface Studied {
+interface AnalysedGroup {
   readonly group: LineGroup;
   readonly positions: ValuePositions;
-  readonly lines: readonly LineOfNode[];
-  readonly words: Suggestion;
+  readonly lines: readonly LineOccurrence[];
+  readonly words: SuggestedMeaning;
   /** True if the lines are of a known program, of the tester, or of a form that the user has described. */
   readonly isCertain: boolean;
 }
 
 /** Guesses which lines tell who led when. The most useful guess comes first. */
-export function* guessesIn(sample: LogSample): Generator<void, readonly Guess[]> {
+export function* guessLineMeanings(
+  sample: LogSample,
+): Generator<void, readonly LineMeaningGuess[]> {
   const allPositions = yield* findValuePositions(sample);
-  const all: Studied[] = [];
-  for (const [group, lines] of yield* sightingsIn(sample, allPositions)) {
+  const all: AnalysedGroup[] = [];
+  for (const [group, lines] of yield* collectOccurrences(sample, allPositions)) {
     const positions = allPositions.get(group);
     if (positions === undefined || !/\p{L}/u.test(group.texts.join(""))) continue;
     const [words, isCertain] = [wordsOf(group), group.read?.isGuess === false];
@@ -85,20 +87,21 @@ export function* guessesIn(sample: LogSample): Generator<void, readonly Guess[]>
   ];
   // A group gets one meaning. A second choice is another matter: it is asked only after a no.
   const firsts = guesses.filter(({ isSecondChoice }) => !isSecondChoice);
-  const isFirst = (guess: Guess) => firsts.find(({ group }) => group === guess.group) === guess;
+  const isFirst = (guess: LineMeaningGuess) =>
+    firsts.find(({ group }) => group === guess.group) === guess;
   return guesses.filter(
     (each) => each.group.read?.isGuess !== false && (each.isSecondChoice || isFirst(each)),
   );
 }
 
 /** Each win has a new term. A number without a name that repeats is something else, such as the votes. */
-function withTestedTerm(studied: Studied): Studied {
+function withTestedTerm(studied: AnalysedGroup): AnalysedGroup {
   const { words, positions, lines } = studied;
   const isDoubted = words === "leads" && !positions.isTermNamed && newTermShare(lines) < 0.8;
   return isDoubted ? withoutTerm(studied) : studied;
 }
 
-function withoutTerm(studied: Studied): Studied {
+function withoutTerm(studied: AnalysedGroup): AnalysedGroup {
   const lines = studied.lines.map((line) => ({ ...line, term: null }));
   return { ...studied, lines, positions: { ...studied.positions, term: null, isTermNamed: false } };
 }
@@ -108,41 +111,44 @@ function isOfElection(kind: string): boolean {
 }
 
 /** What the student's reader or the user makes of the words, and else what they suggest. */
-function wordsOf({ read, texts }: LineGroup): Suggestion {
+function wordsOf({ read, texts }: LineGroup): SuggestedMeaning {
   const kind = read?.said.kind;
   const isByTag = read !== null && "isByTag" in read.said;
   if (!isByTag && (kind === "leads" || kind === "stands" || kind === "follows")) return kind;
   if (read?.isGuess === false) return kind === "actsAsLeader" ? kind : "denies";
-  const suggested = suggestionIn(texts);
+  const suggested = suggestMeaning(texts);
   return suggested === "unknown" && kind === "actsAsLeader" ? kind : suggested;
 }
 
 function guessOf(
-  { group, positions }: Studied,
+  { group, positions }: AnalysedGroup,
   says: LineMeaning,
   isSure: boolean,
   reasons: readonly (GuessReason | false)[],
-): Guess {
+): LineMeaningGuess {
   const given = reasons.filter((each) => each !== false);
   return { group, positions, says, isSure, isSecondChoice: false, reasons: given };
 }
 
 /** The groups that are most like a leader's heartbeats. */
-function* heartbeatsAmong(all: readonly Studied[]): Generator<void, readonly Studied[]> {
-  const beats: Studied[] = [];
+function* heartbeatsAmong(
+  all: readonly AnalysedGroup[],
+): Generator<void, readonly AnalysedGroup[]> {
+  const beats: AnalysedGroup[] = [];
   for (const each of all) {
     const isOpen = each.words === "actsAsLeader" || each.words === "unknown";
-    const isSaid = each.words === "actsAsLeader" && aloneShare(each.lines) >= 0.8;
+    const isSaid = each.words === "actsAsLeader" && singleNodeTermShare(each.lines) >= 0.8;
     if (isSaid || (isOpen && isLikeHeartbeat(each.lines))) beats.push(each);
     yield;
   }
-  const rank = ({ words, group }: Studied) => group.count * (words === "actsAsLeader" ? 20 : 1);
+  const rank = ({ words, group }: AnalysedGroup) =>
+    group.count * (words === "actsAsLeader" ? 20 : 1);
   return beats.toSorted((one, other) => rank(other) - rank(one)).slice(0, 4);
 }
 
 interface Win {
-  readonly studied: Studied;
-  readonly guess: Guess;
+  readonly studied: AnalysedGroup;
+  readonly guess: LineMeaningGuess;
   readonly score: number;
 }
 
@@ -151,10 +157,10 @@ const soon = 25;
 
 /** A win comes once in a term, from one node, after that node's election and right before its heartbeats. */
 function* rankedWins(
-  all: readonly Studied[],
-  beats: readonly Studied[],
+  all: readonly AnalysedGroup[],
+  beats: readonly AnalysedGroup[],
 ): Generator<void, readonly Win[]> {
-  const openings = beats.map(({ lines }) => openingsOf(lines));
+  const openings = beats.map(({ lines }) => firstLinesPerNodeAndTerm(lines));
   const elections = all.filter(({ words }) => words === "stands").slice(0, 8);
   const wins: Win[] = [];
   for (const studied of all) {
@@ -162,22 +168,22 @@ function* rankedWins(
     const { lines, words, positions, isCertain } = studied;
     const isSaid = words === "leads";
     if (isCertain || (!isSaid && words !== "unknown" && words !== "actsAsLeader")) continue;
-    const [alone, once] = [aloneShare(lines), onceShare(lines)];
+    const [alone, once] = [singleNodeTermShare(lines), nonRepeatedShare(lines)];
     if (isSaid ? namesOtherLeader(studied) : alone < 0.9 || once < 0.9) continue;
     const fits = beats.map((beat, at) => {
       if (beat === studied) return 0;
-      const after = pairsOf(lines, beat.lines, soon);
-      const begun = pairedShare(pairsOf(openings[at] ?? [], lines, -soon));
-      const amid = pairedShare(pairsOf(lines, beat.lines, -2));
-      return pairedShare(after) * begun * (1 - amid) - distanceOf(after) / 500;
+      const after = pairWithNearestLines(lines, beat.lines, soon);
+      const begun = pairedShare(pairWithNearestLines(openings[at] ?? [], lines, -soon));
+      const amid = pairedShare(pairWithNearestLines(lines, beat.lines, -2));
+      return pairedShare(after) * begun * (1 - amid) - meanPairDistance(after) / 500;
     });
     const fit = Math.max(0, ...fits);
     if (!isSaid && fit < 0.5) continue;
     const hasStood = elections.some(
-      (each) => pairedShare(pairsOf(lines, each.lines, -2 * soon)) >= 0.9,
+      (each) => pairedShare(pairWithNearestLines(lines, each.lines, -2 * soon)) >= 0.9,
     );
     const hasNode = lines.every((line) => line.hasNode);
-    // Many terms with several winners are rather clusters that write into one log. A sure line would accuse them.
+    // Many terms with several winners are rather clusters that write into one log. A sure line would report them.
     const isAlone = alone >= 0.6 || (lines.length <= 10 && (fit >= 0.5 || hasStood));
     const isBorneOut = isSaid ? isAlone && once >= 0.25 : fit >= 0.85 && lines.length > 1;
     const isSure = hasNode && isBorneOut;
@@ -189,7 +195,7 @@ function* rankedWins(
       !hasNode && "noNode",
     ]);
     const named = (positions.isTermNamed ? 0.3 : 0) + (positions.node === null ? 0 : 0.1);
-    const often = Math.min(openingsOf(lines).length, 10) / 50;
+    const often = Math.min(firstLinesPerNodeAndTerm(lines).length, 10) / 50;
     const score = (isSaid ? 1.5 + named + often : named / 100) + alone * (1 + once) + fit;
     wins.push({ studied, guess, score: score + (isSure ? 1 : 0) });
   }
@@ -197,19 +203,21 @@ function* rankedWins(
 }
 
 /** True for `S1 learns that the new leader is S2`. */
-function namesOtherLeader({ group, positions: { node, leader } }: Studied): boolean {
+function namesOtherLeader({ group, positions: { node, leader } }: AnalysedGroup): boolean {
   if (node === null || leader === null) return false;
   return group.lines.some(({ values }) => values[node] !== values[leader]);
 }
 
 /** The best line, and others that clearly tell of further wins: a program may print a win in two ways. */
-function chosenWins(ranked: readonly Win[], taught: readonly Studied[]): readonly Win[] {
+function chosenWins(ranked: readonly Win[], taught: readonly AnalysedGroup[]): readonly Win[] {
   const chosen: Win[] = [];
   for (const win of ranked.slice(0, 20)) {
     const before = [...taught, ...chosen.map(({ studied }) => studied)];
     const { lines, words, positions } = win.studied;
     const isNew = before.every((each) => {
-      const near = [soon, -soon].map((reach) => pairedShare(pairsOf(lines, each.lines, reach)));
+      const near = [soon, -soon].map((reach) =>
+        pairedShare(pairWithNearestLines(lines, each.lines, reach)),
+      );
       const terms = new Set(each.lines.map(({ run, term }) => `${run} ${term}`));
       return (
         Math.max(...near) === 0 &&
@@ -226,21 +234,26 @@ function chosenWins(ranked: readonly Win[], taught: readonly Studied[]): readonl
 
 /** Heartbeats show the leader if no line tells of its win, and they show its term if that line does not. */
 function leaderAtWork(
-  beats: readonly Studied[],
-  won: readonly LineOfNode[],
+  beats: readonly AnalysedGroup[],
+  won: readonly LineOccurrence[],
   isWinSure: boolean,
-): readonly Guess[] {
-  const isOfWinner = ({ lines }: Studied) =>
-    pairedShare(pairsOf(openingsOf(lines), won, -soon)) >= 0.9;
+): readonly LineMeaningGuess[] {
+  const isOfWinner = ({ lines }: AnalysedGroup) =>
+    pairedShare(pairWithNearestLines(firstLinesPerNodeAndTerm(lines), won, -soon)) >= 0.9;
   const useful = beats.filter(
     (each) => !isWinSure || (each.positions.isTermNamed && isOfWinner(each)),
   );
   const said = useful
     .filter(({ words }) => words === "actsAsLeader")
-    .toSorted((one, other) => openingsOf(other.lines).length - openingsOf(one.lines).length);
+    .toSorted(
+      (one, other) =>
+        firstLinesPerNodeAndTerm(other.lines).length - firstLinesPerNodeAndTerm(one.lines).length,
+    );
   // A line that only ever comes from one node may be about anything.
   const shared =
-    won.length > 0 && !isWinSure ? [] : useful.filter(({ lines }) => openingsOf(lines).length > 1);
+    won.length > 0 && !isWinSure
+      ? []
+      : useful.filter(({ lines }) => firstLinesPerNodeAndTerm(lines).length > 1);
   const best = said.find(({ positions }) => positions.isTermNamed) ?? said[0] ?? shared[0];
   if (best === undefined) return [];
   const [isSaid, repeats] = [said.includes(best), isLikeHeartbeat(best.lines)];
@@ -249,55 +262,62 @@ function leaderAtWork(
 }
 
 /** The line in which a node names another one as its leader. */
-function namedLeadersAmong(all: readonly Studied[]): readonly Guess[] {
+function namedLeadersAmong(all: readonly AnalysedGroup[]): readonly LineMeaningGuess[] {
   const named = all.filter((each) => each.words === "leads" && namesOtherLeader(each));
   // Several followers hear of each leader. If only one prints the line, the number may be something else.
   return commonest(named).map((each) =>
-    guessOf(each, "knowsLeader", aloneShare(each.lines) < 1, ["words"]),
+    guessOf(each, "knowsLeader", singleNodeTermShare(each.lines) < 1, ["words"]),
   );
 }
 
 /** Lines that are read as a win today, although their nodes have not won. */
-function misreadAmong(all: readonly Studied[], won: readonly LineOfNode[]): readonly Guess[] {
+function misreadAmong(
+  all: readonly AnalysedGroup[],
+  won: readonly LineOccurrence[],
+): readonly LineMeaningGuess[] {
   const misread = all.filter(({ group, lines }) => {
     if (group.read?.said.kind !== "leads" || group.read.node === null) return false;
-    const [after, before] = [pairsOf(lines, won, soon), pairsOf(lines, won, -Infinity)];
+    const [after, before] = [
+      pairWithNearestLines(lines, won, soon),
+      pairWithNearestLines(lines, won, -Infinity),
+    ];
     return pairedShare(after) + pairedShare(before) < 0.5;
   });
   // With few lines, the node may as well have won in a way that its program prints differently.
   return misread
     .slice(0, 2)
-    .map((each) => guessOf(each, "nothing", aloneShare(each.lines) < 0.5, ["neverWon"]));
+    .map((each) => guessOf(each, "nothing", singleNodeTermShare(each.lines) < 0.5, ["neverWon"]));
 }
 
 /** A node starts an election once in a term, and before each of its wins. */
 function* electionAmong(
-  all: readonly Studied[],
-  won: readonly LineOfNode[],
+  all: readonly AnalysedGroup[],
+  won: readonly LineOccurrence[],
   isWinSure: boolean,
-): Generator<void, readonly Guess[]> {
-  const found: { readonly guess: Guess; readonly score: number }[] = [];
+): Generator<void, readonly LineMeaningGuess[]> {
+  const found: { readonly guess: LineMeaningGuess; readonly score: number }[] = [];
   for (const each of all) {
     yield;
     const { lines, words, positions } = each;
     const isSaid = words === "stands";
     if (isSaid && each.isCertain) return [];
-    if ((!isSaid && words !== "unknown") || onceShare(lines) < (isSaid ? 0.3 : 0.9)) continue;
-    const pairs = pairsOf(won, lines, -2 * soon);
+    if ((!isSaid && words !== "unknown") || nonRepeatedShare(lines) < (isSaid ? 0.3 : 0.9))
+      continue;
+    const pairs = pairWithNearestLines(won, lines, -2 * soon);
     const before = shareOf(pairs, ({ partner }) => partner !== undefined);
     // Some programs print the line before they raise the term. No election is for term 0.
     const isTermRight = pairedShare(pairs) >= before * 0.8 && lines.every(({ term }) => term !== 0);
     const hasTerm = positions.term !== null && isTermRight;
     if (isSaid ? won.length > 0 && before < 0.5 : before < 0.9 || !hasTerm) continue;
     // A line that is already understood as something else does not start an election.
-    if (!isSaid && (distanceOf(pairs) === 0 || each.group.read !== null)) continue;
+    if (!isSaid && (meanPairDistance(pairs) === 0 || each.group.read !== null)) continue;
     const studied = hasTerm ? each : withoutTerm(each);
     const isSure = isSaid || (isWinSure && won.length > 1 && won[0]?.term !== null);
     const guess = guessOf(studied, "stands", isSure, [
       isSaid && "words",
       before > 0 && "beforeWin",
     ]);
-    const score = (isSaid ? 2 : 0) + (hasTerm ? 1 : 0) + before + distanceOf(pairs) / 500;
+    const score = (isSaid ? 2 : 0) + (hasTerm ? 1 : 0) + before + meanPairDistance(pairs) / 500;
     found.push({ guess, score });
   }
   const [best] = found.toSorted((one, other) => other.score - one.score);
@@ -306,13 +326,13 @@ function* electionAmong(
 
 /** The line with which a leader becomes a follower. It tells when a leadership ends. */
 function stepDownAmong(
-  all: readonly Studied[],
-  won: readonly LineOfNode[],
+  all: readonly AnalysedGroup[],
+  won: readonly LineOccurrence[],
   isWinSure: boolean,
-): readonly Guess[] {
+): readonly LineMeaningGuess[] {
   const ends = all.filter(({ words, lines }) => {
     if (words !== "follows") return false;
-    return pairsOf(lines, won, -Infinity).some(({ partner }) => partner !== undefined);
+    return pairWithNearestLines(lines, won, -Infinity).some(({ partner }) => partner !== undefined);
   });
   if (ends.some(({ group }) => group.read?.said.kind === "follows")) return [];
   // The line may name the term that the node leaves, or another node's. So its term is not used.
@@ -321,6 +341,6 @@ function stepDownAmong(
   );
 }
 
-function commonest(all: readonly Studied[]): readonly Studied[] {
+function commonest(all: readonly AnalysedGroup[]): readonly AnalysedGroup[] {
   return all.toSorted((one, other) => other.group.count - one.group.count).slice(0, 1);
 }

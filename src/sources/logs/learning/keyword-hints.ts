@@ -2,7 +2,13 @@
  * What the words of a line suggest, in many languages. These words are too vague for reading a log: a
  * suggestion is tested against the log, and the user confirms it.
  */
-export type Suggestion = "leads" | "actsAsLeader" | "stands" | "follows" | "denies" | "unknown";
+export type SuggestedMeaning =
+  | "leads"
+  | "actsAsLeader"
+  | "stands"
+  | "follows"
+  | "denies"
+  | "unknown";
 
 const leader =
   /l[eií]a?der|ldr|\bmaster|primary|\bchef|führer|leiter|\bcapo\b|лидер|лідер|领导|領導|主节点|リーダ|리더|lãnh đạo|pemimpin/;
@@ -26,7 +32,7 @@ const leaderInFront =
 const receives = /rec[ei]{0,2}v|\bgot\b|\bfrom\b|repl[yi]|respon|收到/;
 
 /** `texts` are the fixed texts of a line. */
-export function suggestionIn(texts: readonly string[]): Suggestion {
+export function suggestMeaning(texts: readonly string[]): SuggestedMeaning {
   const words = wordsOf(texts.join("#"));
   if (/\btry|\bif\b|\bnot (?:step|bec)/.test(words)) return "denies";
   if (stepsDown.test(words)) return "follows";
@@ -44,7 +50,7 @@ export function suggestionIn(texts: readonly string[]): Suggestion {
 }
 
 /** The role that a line names last, if the line tells of a change: `candidate -> leader`. */
-function roleAfterChange(words: string): Suggestion | null {
+function roleAfterChange(words: string): SuggestedMeaning | null {
   const roles = [
     ["leads", leader],
     ["stands", candidate],
@@ -75,9 +81,9 @@ export function describesRoleChange(text: string): boolean {
 }
 
 /** What the text before a value says about the value. */
-export type Label = "node" | "leader" | "other" | "term" | "amount" | "none";
+export type ValueLabel = "node" | "leader" | "other" | "term" | "amount" | "none";
 
-export function valueLabelOf(before: string): Label {
+export function valueLabelOf(before: string): ValueLabel {
   const words = wordsOf(before.slice(-40).replace(/[a-z]{1,5}:\/\/$/, "")).replace(
     /(?: is| of)?[\s:=#[({<'"：为是-]{0,8}$/,
     "",

@@ -1,21 +1,24 @@
 import { counted } from "../../../cluster/index.ts";
 import { groupBy } from "../../../platform/index.ts";
 import { clustersInSteps, type LoggedCluster } from "../runs/clusters.ts";
-import type { LabLog } from "../runs/document.ts";
+import type { LabLog } from "../runs/lab-log.ts";
 import { termNamedIn } from "../runs/node-statement.ts";
 import { successionOf } from "../leaders/leaderships.ts";
-import { readByForm, type LineForm } from "../programs/line-form.ts";
-import { readTemplate, startPlaceholder } from "../lines/line-template.ts";
+import { readLineWithForms, type LineForm } from "../programs/line-form.ts";
+import { parseLineTemplate, startPlaceholder } from "../lines/line-template.ts";
 import { readStatement } from "../programs/read-line.ts";
 import type { Statement, StatementAtLine } from "../lines/statement.ts";
-import { runsAndGroups } from "../what-was-read.ts";
+import { countRunsAndGroups } from "../read-statistics.ts";
 import { statementText } from "../lines/statement-text.ts";
-import { guessesIn, type Guess, type GuessReason } from "./guesses.ts";
+import { guessLineMeanings, type GuessReason, type LineMeaningGuess } from "./guesses.ts";
 import { LogSample } from "./log-sample.ts";
-import { namesAmong } from "./node-names.ts";
+import { findWordNodeNames } from "./node-names.ts";
 
 /** A line for `raft-lines.json` that was learned from the logs, for the user to confirm. */
-export interface LearnedLine extends Pick<Guess, "says" | "isSure" | "isSecondChoice"> {
+export interface LearnedLineForm extends Pick<
+  LineMeaningGuess,
+  "says" | "isSure" | "isSecondChoice"
+> {
   readonly line: string;
   readonly form: LineForm;
   /** A line of the logs, and where it is. */
@@ -28,10 +31,10 @@ export interface LearnedLine extends Pick<Guess, "says" | "isSure" | "isSecondCh
 }
 
 /** Learns which lines tell who led when. */
-export function* learnedLines(given: LogSample): Generator<void, readonly LearnedLine[]> {
+export function* learnLineForms(given: LogSample): Generator<void, readonly LearnedLineForm[]> {
   const sample = yield* withNames(given);
-  const learned: LearnedLine[] = [];
-  for (const guess of yield* guessesIn(sample)) {
+  const learned: LearnedLineForm[] = [];
+  for (const guess of yield* guessLineMeanings(sample)) {
     const line = templateText(guess);
     const loose = yield* tried(line, guess, sample);
     const found =
@@ -46,10 +49,10 @@ export function* learnedLines(given: LogSample): Generator<void, readonly Learne
 
 /** If the nodes have words as names, the lines are grouped again, with these words as values. */
 function* withNames(sample: LogSample): Generator<void, LogSample> {
-  const names = yield* namesAmong(sample.groups);
+  const names = yield* findWordNodeNames(sample.groups);
   if (names.length === 0) return sample;
   // Verbs take turns at the start of lines, too. If a number names the winner, the words are no names.
-  const [best] = yield* guessesIn(sample);
+  const [best] = yield* guessLineMeanings(sample);
   if (best?.isSure === true && best.says === "leads" && best.positions.node !== null) return sample;
   const named = new LogSample(1, sample.forms, names);
   for (const { file, line, text } of sample.lines) yield named.take(file, line, text);
@@ -59,17 +62,17 @@ function* withNames(sample: LogSample): Generator<void, LogSample> {
 
 /** A line about elections must not take a leadership away. If it does, its term is probably wrong. */
 function* hidesWins(
-  line: LearnedLine,
-  earlier: readonly LearnedLine[],
+  line: LearnedLineForm,
+  earlier: readonly LearnedLineForm[],
   sample: LogSample,
 ): Generator<void, boolean> {
   if (line.says !== "stands") return false;
   const forms = earlier.filter(({ isSure }) => isSure).map(({ form }) => form);
-  const before = yield* resultWith(sample, forms);
-  return (yield* resultWith(sample, [...forms, line.form])).leaderships < before.leaderships;
+  const before = yield* previewWithForms(sample, forms);
+  return (yield* previewWithForms(sample, [...forms, line.form])).leaderships < before.leaderships;
 }
 
-function templateText({ group, positions, says }: Guess): string {
+function templateText({ group, positions, says }: LineMeaningGuess): string {
   const placeholderAt = (at: number) => {
     if (at === positions.node) return "{node}";
     if (at === positions.term) return "{term}";
@@ -87,19 +90,19 @@ function templateText({ group, positions, says }: Guess): string {
 /** Null if the template does not read the guess's lines. It is exact if it reads no other lines. */
 function* tried(
   line: string,
-  { group, says, isSure, isSecondChoice, reasons }: Guess,
+  { group, says, isSure, isSecondChoice, reasons }: LineMeaningGuess,
   sample: LogSample,
-): Generator<void, { readonly learned: LearnedLine; readonly isExact: boolean } | null> {
-  const template = readTemplate(line);
+): Generator<void, { readonly learned: LearnedLineForm; readonly isExact: boolean } | null> {
+  const template = parseLineTemplate(line);
   const [first] = group.lines;
   if (typeof template === "string" || first === undefined) return null;
   const form = { template, says };
-  const read = readByForm(first.text, [form]);
+  const read = readLineWithForms(first.text, [form]);
   if (read === undefined || losesDetail(read, group.read)) return null;
   let isExact = true;
   for (const other of sample.groups) {
     const text = other === group ? undefined : other.lines[0]?.text;
-    if (text !== undefined && readByForm(text, [form]) !== undefined) {
+    if (text !== undefined && readLineWithForms(text, [form]) !== undefined) {
       isExact &&= lettersOf(other.texts) === lettersOf(group.texts);
     }
     yield;
@@ -142,17 +145,17 @@ const reasonTexts: Readonly<Record<GuessReason, string>> = {
   neverWon: "It is read as a win, but its nodes have not won.",
 };
 
-export interface LearnedResult {
+export interface LearnedFormsPreview {
   readonly leaderships: number;
   /** `9 leaderships in 3 runs`. */
   readonly text: string;
 }
 
 /** What the sampled lines show with these further forms. */
-export function* resultWith(
+export function* previewWithForms(
   sample: LogSample,
   added: readonly LineForm[],
-): Generator<void, LearnedResult> {
+): Generator<void, LearnedFormsPreview> {
   const forms = [...sample.forms, ...added];
   const logs: LabLog[] = [];
   for (const [file, lines] of groupBy(sample.lines, (each) => each.file)) {
@@ -181,7 +184,7 @@ export function* resultWith(
     count += length;
     yield;
   }
-  const { runs } = runsAndGroups(withLeader);
+  const { runs } = countRunsAndGroups(withLeader);
   const part = sample.isWhole ? "" : ` (in a sample of ${sample.lines.length} lines)`;
   const found = `${counted(count, "leadership")} in ${counted(runs, "run")}`;
   return { leaderships: count, text: `${count === 0 ? "no leader" : found}${part}` };

@@ -1,9 +1,9 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { LineForm } from "../programs/line-form.ts";
-import { printedLine } from "../lines/printed-line.ts";
+import { parsePrintedLine } from "../lines/printed-line.ts";
 import { readStatement } from "../programs/read-line.ts";
 import type { Statement } from "../lines/statement.ts";
-import { unwrapped } from "../lines/unwrapped.ts";
+import { unwrapJsonLine } from "../lines/unwrap-line.ts";
 import { lineShapeOf } from "./line-shape.ts";
 
 /** The lines that one print call has printed. */
@@ -66,8 +66,8 @@ export class LogSample {
   }
 
   take(file: string, line: number, written: string): void {
-    const text = unwrapped(written, 0, written.length);
-    const { message, time, source } = printedLine(text);
+    const text = unwrapJsonLine(written, 0, written.length);
+    const { message, time, source } = parsePrintedLine(text);
     if (message === "") return;
     this.count++;
     const { texts, values } = lineShapeOf(message, this.#names);

@@ -8,7 +8,9 @@ const notAName = /^(?:leader|follower|candidate|true|false|debug|info|warn\w{0,3
  * Finds the names of nodes that are words, such as `alpha` and `beta`. They show as groups that differ in
  * only one of their first words. The list is empty if the logs have no such names.
  */
-export function* namesAmong(groups: readonly LineGroup[]): Generator<void, readonly string[]> {
+export function* findWordNodeNames(
+  groups: readonly LineGroup[],
+): Generator<void, readonly string[]> {
   for (const position of [0, 1, 2]) {
     const names = yield* namesAt(position, groups);
     if (names.length > 0) return names;

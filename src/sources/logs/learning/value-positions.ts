@@ -1,5 +1,5 @@
 import { addToGroup, getOrInsert } from "../../../platform/index.ts";
-import { describesRoleChange, suggestionIn, valueLabelOf } from "./keyword-hints.ts";
+import { describesRoleChange, suggestMeaning, valueLabelOf } from "./keyword-hints.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 
 /** Which values of a group's lines are a node or a term, by their positions; null if none is. */
@@ -57,7 +57,7 @@ export function* findValuePositions(
 function isLeaderAt(group: LineGroup, at: number): boolean {
   const before = textAt(group, at);
   if (valueLabelOf(before) === "leader") return !describesRoleChange(before);
-  return valueLabelOf(before) === "node" && suggestionIn([textAt(group, at + 1)]) === "leads";
+  return valueLabelOf(before) === "node" && suggestMeaning([textAt(group, at + 1)]) === "leads";
 }
 
 function nodePosition(group: LineGroup, pools: Pools, nodes: ReadonlySet<string>): number | null {

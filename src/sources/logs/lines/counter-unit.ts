@@ -5,7 +5,7 @@ import type { StatementAtLine } from "./statement.ts";
  * A counter of six digits is read in the course's unit, but a student may have changed it. If the tester's own
  * times contradict the counter, its times are left out: no duration is better than a wrong one.
  */
-export function withoutWrongCounter(
+export function withoutWrongCounterTimes(
   statements: readonly StatementAtLine[],
 ): readonly StatementAtLine[] {
   if (!isContradicted(statements)) return statements;

@@ -1,6 +1,10 @@
 import { boundsOf, type Lines } from "../../text/index.ts";
 import { isAboutProcess, type Statement } from "./statement.ts";
-import { recordUnrecognisedLine, seemsToWin, type UnreadLines } from "./unrecognised-lines.ts";
+import {
+  looksLikeElectionWin,
+  recordUnrecognisedLine,
+  type UnrecognisedLines,
+} from "./unrecognised-lines.ts";
 
 /** How many lines of a log are about Raft. The tester's lines do not count. */
 export interface LineCounts {
@@ -12,12 +16,12 @@ export interface LineCounts {
 }
 
 export interface CountedLines extends LineCounts {
-  readonly unread: UnreadLines;
+  readonly unread: UnrecognisedLines;
   /** The first line that is understood, if it seems to have a date or a time that was not read. */
   unreadDate?: number;
 }
 
-export function noLineCounts(): CountedLines {
+export function emptyLineCounts(): CountedLines {
   return { understood: 0, guesses: 0, missed: 0, unread: { forms: new Map(), wins: [] } };
 }
 
@@ -31,7 +35,7 @@ export function countLine(
   if (statement === null ? raftWords.test(text) : hidesWin(statement, text)) {
     counts.missed++;
     recordUnrecognisedLine(counts.unread, text, line);
-  } else if (statement !== null && isOfNode(statement) && !isAboutProcess(statement.said)) {
+  } else if (statement !== null && isNodeStatement(statement) && !isAboutProcess(statement.said)) {
     const isFirst = counts.understood++ === 0;
     if (isFirst && statement.time === null && dateOrTime.test(text)) counts.unreadDate = line;
     if (statement.isGuess) counts.guesses++;
@@ -40,7 +44,7 @@ export function countLine(
 
 /** True if a line that seems to tell of a win was read as something that has no new leader in it. */
 function hidesWin({ isGuess, said: { kind } }: Statement, text: string): boolean {
-  return isGuess && harmless.has(kind) && seemsToWin(text);
+  return isGuess && harmless.has(kind) && looksLikeElectionWin(text);
 }
 
 const dateOrTime = /\b\d{4}[-/]\d\d[-/]\d\d|\b\d\d:\d\d:\d\d\b/;
@@ -48,7 +52,7 @@ const dateOrTime = /\b\d{4}[-/]\d\d[-/]\d\d|\b\d\d:\d\d:\d\d\b/;
 const harmless: ReadonlySet<string> = new Set(["counts", "names", "starts", "commits", "appends"]);
 
 export function lineCountsIn({ text, starts, lines }: Lines<Statement | null>): CountedLines {
-  const counts = noLineCounts();
+  const counts = emptyLineCounts();
   for (const [line, statement] of lines.entries()) {
     countLine(counts, text.slice(...boundsOf(text, starts, line)), line, statement);
   }
@@ -56,7 +60,7 @@ export function lineCountsIn({ text, starts, lines }: Lines<Statement | null>): 
 }
 
 /** False for a line of the tester. */
-export function isOfNode({ said: { kind } }: Statement): boolean {
+export function isNodeStatement({ said: { kind } }: Statement): boolean {
   return kind !== "testBegins" && kind !== "testEnds" && kind !== "complains";
 }
 

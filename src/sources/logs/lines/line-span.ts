@@ -7,7 +7,7 @@ export interface LineSpan {
 }
 
 /** A span has at most this many lines. So an edit may change the meaning of lines that are this near. */
-export const linesInSpan = 6;
+export const maxLinesInSpan = 6;
 
 /** Finds the lines that belong together with the line between `from` and `to`. */
 export function spanAround(text: string, from: number, to: number): LineSpan {
@@ -47,7 +47,7 @@ function ofColumn(text: string, from: number, to: number): LineSpan | null {
     return null;
   }
   const starts = [from];
-  for (let start = from; start > 0 && starts.length < linesInSpan;) {
+  for (let start = from; start > 0 && starts.length < maxLinesInSpan;) {
     start = startOfLineBefore(text, start);
     if (indentAt(text, start) !== indent) break;
     starts.unshift(start);
@@ -68,7 +68,7 @@ function endOfSentence(text: string, start: number, indent: number): number | nu
   if (name === undefined || (node === "0") !== (indent === 0)) return null;
   const width = indent === 0 ? widthNear(text, start) : indent / Number(node);
   let lines = 1;
-  for (; lines < linesInSpan && words.length <= width && end < text.length; lines++) {
+  for (; lines < maxLinesInSpan && words.length <= width && end < text.length; lines++) {
     const nextEnd = endOfLine(text, end + 1);
     const next = text.slice(end + 1, nextEnd).trim();
     const [word = ""] = next.split(" ", 1);
@@ -84,12 +84,12 @@ function endOfSentence(text: string, start: number, indent: number): number | nu
 const ofTester = /^(?:Test\b|=== |--- |PASS|FAIL|ok\s|exit status|panic:)/;
 
 /** This much text before and after a line shows whether it stands in a column. */
-export const charactersAround = 2_000;
+export const contextCharacters = 2_000;
 
 /** The width of the first column, by a line of another node; 0 if the text has no columns here. */
 function widthNear(text: string, at: number): number {
-  const from = Math.max(0, at - charactersAround);
-  const near = (from === 0 ? "\n" : "") + text.slice(from, at + charactersAround);
+  const from = Math.max(0, at - contextCharacters);
+  const near = (from === 0 ? "\n" : "") + text.slice(from, at + contextCharacters);
   const [, indent = "", node = "1"] = /\n( {12,900})S([1-9])\b/.exec(near) ?? [];
   return indent.length / Number(node);
 }

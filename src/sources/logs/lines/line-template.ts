@@ -1,5 +1,5 @@
 /** A line of a log, with named placeholders for the parts that change: `peer {node} 当选 term={term}`. */
-export interface Template {
+export interface LineTemplate {
   readonly pieces: readonly TemplatePiece[];
   /** The longest fixed word of the template. A line without this word cannot fit. */
   readonly mark: string;
@@ -22,7 +22,7 @@ export const linePlaceholderNames = [
 export type LinePlaceholderName = (typeof linePlaceholderNames)[number];
 
 /** Where a template fits a line. */
-export interface Fit {
+export interface TemplateMatch {
   /** Where the fitting part of the line begins. A clock or a topic may stand before it. */
   readonly start: number;
   readonly captured: CapturedValues;
@@ -43,7 +43,7 @@ const maxCharacters = 500;
 export const startPlaceholder = "{start}";
 
 /** Reads a template. If the template has a mistake, returns a sentence that explains it to the user. */
-export function readTemplate(text: string): Template | string {
+export function parseLineTemplate(text: string): LineTemplate | string {
   const isAtStart = text.trimStart().startsWith(startPlaceholder);
   const line = (isAtStart ? text.replace(startPlaceholder, "") : text).trim();
   if (line.length > maxCharacters) {
@@ -82,7 +82,7 @@ export function readTemplate(text: string): Template | string {
 }
 
 /** Limits the work on one line, so that no line and no template can take very long. */
-export class Effort {
+export class MatchBudget {
   #left = 20_000;
 
   /** Counts one step of work. Returns false when no more steps are allowed. */
@@ -95,7 +95,11 @@ export class Effort {
  * Fits a template to a line. The template may begin anywhere, because a clock or a topic often stands in front,
  * but it must reach the end of the line.
  */
-export function fit({ pieces, isAtStart }: Template, line: string, effort: Effort): Fit | null {
+export function matchTemplate(
+  { pieces, isAtStart }: LineTemplate,
+  line: string,
+  budget: MatchBudget,
+): TemplateMatch | null {
   if (pieces.some((piece) => typeof piece === "string" && !line.includes(piece))) return null;
   const to = line.trimEnd().length;
   const captured = new Map<LinePlaceholderName, { text: string; start: number }>();
@@ -111,7 +115,7 @@ export function fit({ pieces, isAtStart }: Template, line: string, effort: Effor
     let last = first;
     while (last < pieces.length && !isFree(pieces[last])) last++;
     const run = pieces.slice(first, last);
-    const found = findRun(run, { line, from: at, to, isLast: last === pieces.length }, effort);
+    const found = findRun(run, { line, from: at, to, isLast: last === pieces.length }, budget);
     if (found === null) return null;
     if (free !== null) captured.set(free.placeholder, textIn(line, free.start, found.start));
     if (begin === -1) begin = free === null ? found.start : free.start;
@@ -137,7 +141,11 @@ interface FoundRun {
 }
 
 /** Finds the first position where these pieces follow each other. None of them is `{*}` or `{command}`. */
-function findRun(run: readonly TemplatePiece[], stretch: Stretch, effort: Effort): FoundRun | null {
+function findRun(
+  run: readonly TemplatePiece[],
+  stretch: Stretch,
+  budget: MatchBudget,
+): FoundRun | null {
   const { line, from, to, isLast } = stretch;
   const [first] = run;
   for (let start = from; start <= to; start++) {
@@ -145,8 +153,8 @@ function findRun(run: readonly TemplatePiece[], stretch: Stretch, effort: Effort
       start = line.indexOf(first, start);
       if (start === -1) return null;
     } else if (start > 0 && isWordAt(line, start) && isWordAt(line, start - 1)) continue;
-    if (!effort.spend()) return null;
-    const found = fitRun(run, line, start, effort);
+    if (!budget.spend()) return null;
+    const found = fitRun(run, line, start, budget);
     if (found !== null && found.end <= to && (!isLast || found.end === to)) return found;
   }
   return null;
@@ -156,12 +164,12 @@ function fitRun(
   run: readonly TemplatePiece[],
   line: string,
   start: number,
-  effort: Effort,
+  budget: MatchBudget,
 ): FoundRun | null {
   const captured = new Map<LinePlaceholderName, { text: string; start: number }>();
   let at = start;
   for (const [which, piece] of run.entries()) {
-    if (!effort.spend()) return null;
+    if (!budget.spend()) return null;
     if (typeof piece === "string") {
       if (!line.startsWith(piece, at)) return null;
       at += piece.length;

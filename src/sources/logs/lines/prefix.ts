@@ -1,10 +1,10 @@
-import { journalTime, timeAtStart, type ParsedTimestamp } from "./times.ts";
+import { journalTime, timeAtStart, type ParsedTimestamp } from "./timestamps.ts";
 
 /**
  * The text that stands in front of a program's own line, because the line went through the system's journal,
  * Kubernetes or Docker: `Mar 02 10:15:04 host-a etcd[901]: ` or `[pod/etcd-0/etcd] `.
  */
-export interface Prefix {
+export interface LinePrefix {
   /** The host, container or process that the text names; empty if it names none. */
   readonly source: string;
   readonly time: ParsedTimestamp | null;
@@ -12,13 +12,13 @@ export interface Prefix {
   readonly end: number;
 }
 
-const none: Prefix = { source: "", time: null, end: 0 };
+const none: LinePrefix = { source: "", time: null, end: 0 };
 
 /** One tool may collect the output of another, such as the journal that of `docker compose`. */
 const maxLayers = 3;
 
 /** Reads the text in front of a line. Without such text, the line itself begins at 0. */
-export function prefixOf(line: string): Prefix {
+export function parseLinePrefix(line: string): LinePrefix {
   let all = none;
   for (let layers = 0; layers < maxLayers; layers++) {
     const rest = line.slice(all.end);
@@ -32,7 +32,7 @@ export function prefixOf(line: string): Prefix {
 }
 
 /** Reads what `kubectl logs --prefix` or `docker compose logs` writes. */
-function ofContainer(line: string): Prefix | null {
+function ofContainer(line: string): LinePrefix | null {
   if (!line.startsWith("[") && !line.includes("| ")) return null;
   const [whole, pod, container] =
     /^(?:\[pod\/([\w./-]{1,200})\]|([A-Za-z][\w.-]{0,79}\d(?:\.\w{1,30}@[\w.-]{1,60})?) {1,60}\|) /.exec(
@@ -45,7 +45,7 @@ function ofContainer(line: string): Prefix | null {
 }
 
 /** Reads what the journal, syslog or a container's log file writes: a time, and then a name. */
-function logged(line: string): Prefix | null {
+function logged(line: string): LinePrefix | null {
   const journal = journalTime(line);
   const time = journal ?? timeAtStart(line);
   if (time === null) return null;
@@ -69,7 +69,7 @@ const hostAndProcess = /^(\S{1,80} [\w./@-]{1,80}(?:\[\d{1,9}\])?): {1,8}/;
  * Names the process that printed a line, by the text in front of the line. Times are left out, and so is the
  * level of a logger that passes the line on. So all lines of a process have the same name.
  */
-export function sourceIn(prefix: string): string {
+export function sourceNameInPrefix(prefix: string): string {
   if (prefix === "") return "";
   return prefix
     .replace(

@@ -1,7 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { expandTrailingJsonFields, recordIn } from "./line-record.ts";
-import { prefixOf } from "./prefix.ts";
-import { clockAt, type ParsedTimestamp } from "./times.ts";
+import { expandTrailingJsonFields, parseStructuredLine } from "./structured-line.ts";
+import { parseLinePrefix } from "./prefix.ts";
+import { parseTimestampAt, type ParsedTimestamp } from "./timestamps.ts";
 
 /** A line, taken apart into the program's message and what loggers have put in front of it. */
 export interface PrintedLine {
@@ -24,10 +24,10 @@ export interface PrintedLine {
 }
 
 /** Takes apart a line that `unwrapped` has returned. */
-export function printedLine(line: string): PrintedLine {
-  const prefix = prefixOf(line);
+export function parsePrintedLine(line: string): PrintedLine {
+  const prefix = parseLinePrefix(line);
   const own = line.slice(prefix.end).trim();
-  const record = recordIn(own);
+  const record = parseStructuredLine(own);
   const front = new Front(record?.message ?? own);
   const inside = (record?.time ?? front.time) === null ? clockInside(front.message) : null;
   const time = record?.time ?? front.time ?? inside?.time ?? prefix.time;
@@ -49,7 +49,7 @@ function clockInside(
   message: string,
 ): { readonly time: ParsedTimestamp; readonly rest: string } | null {
   const start = message.search(/(?<=[\s[(=@])(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d/);
-  const time = start === -1 ? null : clockAt(message, start);
+  const time = start === -1 ? null : parseTimestampAt(message, start);
   if (time === null) return null;
   const [before, after] = [message.slice(0, start), message.slice(time.end)];
   const isInBrackets = /^\[[^\]]{1,40}$/.test(before);
@@ -134,7 +134,7 @@ class Front {
   #clock(): boolean {
     if (this.time !== null) return false;
     const opens = "[(<".indexOf(this.#line[this.#at] ?? " ");
-    const time = clockAt(this.#line, this.#at + (opens === -1 ? 0 : 1));
+    const time = parseTimestampAt(this.#line, this.#at + (opens === -1 ? 0 : 1));
     if (time === null) return false;
     this.time = time;
     this.#at = time.end;
@@ -150,7 +150,7 @@ class Front {
     if (this.time !== null) return null;
     const start = this.#at;
     const found = this.#take(wordBeforeDigits);
-    if (found !== null && clockAt(this.#line, this.#at) !== null) return found;
+    if (found !== null && parseTimestampAt(this.#line, this.#at) !== null) return found;
     this.#at = start;
     return null;
   }

@@ -1,8 +1,8 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { withoutWrongCounter } from "./counter-unit.ts";
+import { withoutWrongCounterTimes } from "./counter-unit.ts";
 import type { NodeHealthWarning, Statement, StatementAtLine } from "./statement.ts";
-import { withSteadySources } from "./steady-sources.ts";
-import { moment } from "./times.ts";
+import { keepRepeatedSources } from "./repeated-sources.ts";
+import { reorderToleranceMillis } from "./timestamps.ts";
 
 /** Lines of one node that say the same. The first one is kept at once, and the last one when the series ends. */
 interface Series {
@@ -41,7 +41,7 @@ export class StatementCollector {
   add(placed: StatementAtLine): void {
     const { statement } = placed;
     // The log of another node may have been appended, which complains at the same times.
-    if ((statement.time ?? NaN) < this.#time - moment) this.#complained.clear();
+    if ((statement.time ?? NaN) < this.#time - reorderToleranceMillis) this.#complained.clear();
     this.#time = statement.time ?? this.#time;
     if (statement.said.kind === "hasTrouble") return this.#addHealthWarning(placed, statement.said);
     const { kind } = statement.said;
@@ -67,10 +67,12 @@ export class StatementCollector {
   /** All kept statements, in the order of their lines. It also corrects the sources of the health warnings. */
   all(): readonly StatementAtLine[] {
     this.#endSeries();
-    const lines = withSteadySources([...this.healthWarnings, ...this.#kept]);
+    const lines = keepRepeatedSources([...this.healthWarnings, ...this.#kept]);
     const { length } = this.healthWarnings;
     this.healthWarnings = lines.slice(0, length);
-    return withoutWrongCounter(lines.slice(length).toSorted((one, other) => one.line - other.line));
+    return withoutWrongCounterTimes(
+      lines.slice(length).toSorted((one, other) => one.line - other.line),
+    );
   }
 
   #addHealthWarning(placed: StatementAtLine, { symptom, peer, isClosed }: NodeHealthWarning): void {

@@ -1,7 +1,7 @@
 import type { LogIndex, Millis, Term } from "../../../raft/index.ts";
 
 /** A statement without anything that a line need not say. */
-export const unframed = {
+export const statementDefaults = {
   time: null,
   offset: 0,
   source: "",
@@ -33,7 +33,7 @@ export interface Statement {
    */
   readonly group: string;
   /** The program, if the line shows it and the program has only one group. A journal may have several of them. */
-  readonly program: Program | null;
+  readonly program: KnownProgram | null;
   /** The node that printed the line, as the line names it: `S1`. Null if the line names no node. */
   readonly node: string | null;
   /** The node's own term, if the line begins with it; else null. */
@@ -48,8 +48,8 @@ export interface Statement {
   readonly said: StatementContent | PartialContent;
 }
 
-export const programs = ["etcd", "Consul", "Nomad", "Vault", "Kafka"] as const;
-export type Program = (typeof programs)[number];
+export const knownPrograms = ["etcd", "Consul", "Nomad", "Vault", "Kafka"] as const;
+export type KnownProgram = (typeof knownPrograms)[number];
 
 export interface StatementAtLine {
   readonly line: number;
@@ -151,7 +151,7 @@ export interface NodeHealthWarning {
 }
 
 /** Why a node replaces a healthy leader: it has a higher priority, or it was asked to. */
-export type Takeover = "priority" | "request";
+export type TakeoverReason = "priority" | "request";
 
 type Event =
   /** `term` is null if the line does not name a term. Then the node's own term is meant. */
@@ -186,7 +186,7 @@ type Event =
    */
   | { readonly kind: "asks"; readonly term: Term | null }
   /** The node is about to start an election, although it has not timed out. */
-  | { readonly kind: "takesOver"; readonly why: Takeover }
+  | { readonly kind: "takesOver"; readonly why: TakeoverReason }
   /** The leader says that this entry is committed, but the node's log ends before it. */
   | { readonly kind: "lacks"; readonly committed: LogIndex; readonly last: LogIndex }
   /** The node writes or sends too slowly. */
@@ -227,7 +227,7 @@ type Event =
       /** How long the test took, if the line says it. */
       readonly took?: Millis;
     }
-  | { readonly kind: "complains"; readonly complaint: Complaint };
+  | { readonly kind: "complains"; readonly complaint: TesterFailure };
 
 /** What a line says only in part. An earlier line of the same node says the rest. */
 export type PartialContent =
@@ -248,7 +248,7 @@ export type PartialContent =
   | { readonly kind: "seesNotLeading"; readonly member: string };
 
 /** A failure that the tester of MIT 6.5840 reports. */
-export type Complaint =
+export type TesterFailure =
   | { readonly about: "leaders"; readonly term: Term }
   | { readonly about: "agreement"; readonly command: string }
   | { readonly about: "applied"; readonly index: LogIndex }

@@ -1,5 +1,5 @@
 /** Lines about Raft that were not understood, and differ only in their numbers. */
-export interface UnreadForm {
+export interface UnrecognisedForm {
   readonly count: number;
   /** True if the words seem to tell of a win. */
   readonly isWin: boolean;
@@ -10,8 +10,8 @@ export interface UnreadForm {
 }
 
 /** What is kept of the lines about Raft that one log has, and that were not understood. */
-export interface UnreadLines {
-  readonly forms: Map<string, { count: number } & Omit<UnreadForm, "count" | "file">>;
+export interface UnrecognisedLines {
+  readonly forms: Map<string, { count: number } & Omit<UnrecognisedForm, "count" | "file">>;
   /** The numbers of the lines that seem to tell of a win. */
   readonly wins: number[];
 }
@@ -20,14 +20,14 @@ export interface UnreadLines {
 const [maxForms, maxWins, maxTextLength] = [200, 10_000, 400];
 
 export function recordUnrecognisedLine(
-  { forms, wins }: UnreadLines,
+  { forms, wins }: UnrecognisedLines,
   whole: string,
   line: number,
 ): void {
   const text = whole.slice(0, maxTextLength);
   const key = text.replaceAll(numbers, "");
   const known = forms.get(key);
-  const isWin = known?.isWin ?? seemsToWin(text);
+  const isWin = known?.isWin ?? looksLikeElectionWin(text);
   if (isWin && wins.length < maxWins) wins.push(line);
   if (known !== undefined) known.count++;
   else if (forms.size < (isWin ? 2 : 1) * maxForms) {
@@ -38,8 +38,10 @@ export function recordUnrecognisedLine(
 }
 
 /** The form that is most worth teaching: one about a win, else one about a leader, else any. */
-export function commonestForm(forms: readonly (UnreadForm | null)[]): UnreadForm | null {
-  const rankOf = ({ isWin, text }: UnreadForm) => (isWin ? 2 : Number(/leader/i.test(text)));
+export function commonestForm(
+  forms: readonly (UnrecognisedForm | null)[],
+): UnrecognisedForm | null {
+  const rankOf = ({ isWin, text }: UnrecognisedForm) => (isWin ? 2 : Number(/leader/i.test(text)));
   const [first = null] = forms
     .filter((form) => form !== null)
     .toSorted((one, other) => rankOf(other) - rankOf(one) || other.count - one.count);
@@ -47,7 +49,7 @@ export function commonestForm(forms: readonly (UnreadForm | null)[]): UnreadForm
 }
 
 /** True if the words of a line say that a node has become leader. */
-export function seemsToWin(text: string): boolean {
+export function looksLikeElectionWin(text: string): boolean {
   return winWords.test(text) && !denials.test(text);
 }
 

@@ -1,9 +1,9 @@
-import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
-import { timeInLine } from "../lines/times.ts";
+import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { statementDefaults, type Statement, type StatementContent } from "../lines/statement.ts";
+import { timeInLine } from "../lines/timestamps.ts";
 
 /** Why a node refuses all messages of another one, not only its requests for votes. */
-export const wasRemoved = "since it was removed";
+export const removedMemberReason = "since it was removed";
 
 export const etcdServerKeywords =
   /tocommit\(|heartbeat on time|fdatasync|sync duration|clock d|removed|rejected the stream|starting local member|starting member|hutting down|closing etcd|published /;
@@ -16,15 +16,15 @@ export const etcdServerKeywords =
 export function readEtcdServerLine(line: string): Statement | null {
   const said = lifeIn(line) ?? saidIn(line);
   if (said === null) return null;
-  const { source, time: logged, end } = prefixOf(line);
+  const { source, time: logged, end } = parseLinePrefix(line);
   const time = timeInLine(line.slice(end)) ?? logged;
   const node = /(?:"local-member-id":"|starting member )([\da-f]{1,16})\b/.exec(line)?.[1] ?? null;
   const own = Math.max(0, line.search(/\{"|\d{4}[-/]\d\d[-/]\d\d[T ]/));
   return {
-    ...unframed,
+    ...statementDefaults,
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source: source === "" ? sourceIn(line.slice(0, own)) : source,
+    source: source === "" ? sourceNameInPrefix(line.slice(0, own)) : source,
     node,
     said,
   };
@@ -58,7 +58,7 @@ function saidIn(line: string): StatementContent | null {
       /(?:timeout for |"(?:exceeded-duration|took)":"|duration of )([\d.hmsµn]{2,30})/.exec(
         line,
       )?.[1];
-    const seconds = took === undefined ? null : goSeconds(took);
+    const seconds = took === undefined ? null : parseGoDurationSeconds(took);
     return { kind: "isSlow", symptom: isLate ? "lateHeartbeat" : "slowDisk", peer: null, seconds };
   }
   const clock = clockIn(line);
@@ -68,7 +68,9 @@ function saidIn(line: string): StatementContent | null {
     : /reject(?:ed the stream from peer| message from removed member) ([\da-f]{1,16})\b/.exec(
         line,
       )?.[1];
-  return removed === undefined ? null : { kind: "refuses", candidate: removed, why: wasRemoved };
+  return removed === undefined
+    ? null
+    : { kind: "refuses", candidate: removed, why: removedMemberReason };
 }
 
 /** Reads how much the clock of another node differs. Older versions of etcd write it as a sentence. */
@@ -79,7 +81,9 @@ function clockIn(line: string): { readonly other: string; readonly seconds: numb
     );
   const other = sentence?.[1] ?? peerIn(line);
   const apart = sentence?.[2] ?? /"clock-drift":"-?([\d.hmsµn]{2,30})"/.exec(line)?.[1];
-  return other === undefined || apart === undefined ? null : { other, seconds: goSeconds(apart) };
+  return other === undefined || apart === undefined
+    ? null
+    : { other, seconds: parseGoDurationSeconds(apart) };
 }
 
 /** The other node that a line names, if etcd wrote it as JSON. */
@@ -88,7 +92,7 @@ function peerIn(line: string): string | undefined {
 }
 
 /** Reads a length of time as Go writes it: `1h0m0.2s`. */
-export function goSeconds(text: string): number {
+export function parseGoDurationSeconds(text: string): number {
   const units: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1, ms: 1e-3 };
   let seconds = 0;
   for (const [, count, unit = ""] of text.matchAll(/(\d{1,12}(?:\.\d{1,12})?)(h|ms|m|s)/g)) {

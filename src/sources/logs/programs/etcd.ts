@@ -1,10 +1,15 @@
 import type { Term } from "../../../raft/index.ts";
-import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { printedLine } from "../lines/printed-line.ts";
+import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { parsePrintedLine } from "../lines/printed-line.ts";
 import { withPrintedState } from "./etcd-state.ts";
-import { refused } from "./refusals.ts";
-import { everyGroup, unframed, type StatementContent, type Statement } from "../lines/statement.ts";
-import { timeAtStart, type ParsedTimestamp } from "../lines/times.ts";
+import { voteRefusalReasons } from "./vote-refusals.ts";
+import {
+  everyGroup,
+  statementDefaults,
+  type Statement,
+  type StatementContent,
+} from "../lines/statement.ts";
+import { timeAtStart, type ParsedTimestamp } from "../lines/timestamps.ts";
 
 /** A line from etcd's raft library. `text` is its sentence; the other fields come from the text around it. */
 interface Frame extends Pick<Statement, "time" | "offset" | "source" | "group"> {
@@ -49,7 +54,7 @@ export function readEtcdLine(printed: string): Statement | null {
   if (said === null) return null;
   const program = group === "" ? "etcd" : null;
   return {
-    ...unframed,
+    ...statementDefaults,
     time,
     offset,
     source,
@@ -68,8 +73,8 @@ function readUnnamedLine(line: string): Statement | null {
     [];
   const said = text === undefined ? null : leaderNamedIn(text, null, Number(term));
   if (said === null) return null;
-  const { time, offset, source } = textFrame(line) ?? printedLine(line);
-  return { ...unframed, time, offset, source, said };
+  const { time, offset, source } = textFrame(line) ?? parsePrintedLine(line);
+  return { ...statementDefaults, time, offset, source, said };
 }
 
 /** True for the other lines of etcd, TiKV and CockroachDB. They may look like a student's line. */
@@ -82,7 +87,7 @@ const ownLines =
 
 /** Where the frame of a line begins, and the time that it shows. */
 function around(line: string, start: number, time: ParsedTimestamp | null) {
-  const source = start === 0 ? "" : sourceIn(line.slice(0, start));
+  const source = start === 0 ? "" : sourceNameInPrefix(line.slice(0, start));
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source, group: "" };
 }
 
@@ -114,7 +119,7 @@ function textFrame(line: string): Frame | null {
     return { ...around(line, start, timeAtStart(date)), node: null, text };
   }
   // In the journal, etcd leaves out its own time.
-  const { source, time, end } = prefixOf(line);
+  const { source, time, end } = parseLinePrefix(line);
   const text = line.slice(end);
   if (time === null || source === "") return null;
   const isEtcd = /\betcd/.test(source) || /^(?:raft\.node: )?[\da-f]{12,16} /.test(text);
@@ -128,7 +133,7 @@ function anyFrame(line: string): Frame | null {
   if (line.startsWith("{")) return null;
   const text = /\b(?:raft\.node: |newRaft )?[\da-f]{14,16} [^"\t]{1,400}/.exec(line)?.[0];
   if (text === undefined) return null;
-  const { time, offset, source } = printedLine(line);
+  const { time, offset, source } = parsePrintedLine(line);
   return { time, offset, source, group: "", node: null, text: text.trimEnd() };
 }
 
@@ -247,7 +252,9 @@ function voteIn(text: string, term: Term | null): StatementContent | null {
     /\b(rejected|ignored) (MsgPreVote|MsgVote|vote) from ([\da-f]{1,16})\b/.exec(text) ?? [];
   if (candidate === undefined) return null;
   const isPreVote = request === "MsgPreVote";
-  const ignoredFor = text.includes("learner") ? "since it is a learner" : refused.hasLeader;
+  const ignoredFor = text.includes("learner")
+    ? "since it is a learner"
+    : voteRefusalReasons.hasLeader;
   const why = response === "ignored" ? ignoredFor : reasonIn(text, isPreVote);
   return { kind: "refuses", candidate, why, ...(isPreVote && { isPreVote }) };
 }
@@ -257,9 +264,9 @@ function reasonIn(text: string, isPreVote: boolean): string {
   const [own, other] = [...text.matchAll(/\blog_?term: (\d{1,15}), (?:log_)?index: (\d{1,15})/g)];
   if (own === undefined || other === undefined) return "";
   const lead = Number(own[1]) - Number(other[1]) || Number(own[2]) - Number(other[2]);
-  if (lead > 0) return refused.logIsBehind;
+  if (lead > 0) return voteRefusalReasons.logIsBehind;
   // A pre-vote is also refused if its term is too old, and the line does not show that term.
-  return !isPreVote && /\bvote: [1-9a-f]/.test(text) ? refused.hasVoted : "";
+  return !isPreVote && /\bvote: [1-9a-f]/.test(text) ? voteRefusalReasons.hasVoted : "";
 }
 
 function leaderNamedIn(

@@ -1,13 +1,13 @@
-import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { refused } from "./refusals.ts";
+import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { voteRefusalReasons } from "./vote-refusals.ts";
 import {
   newerTermReason,
-  unframed,
-  type Program,
-  type StatementContent,
+  statementDefaults,
+  type KnownProgram,
   type Statement,
+  type StatementContent,
 } from "../lines/statement.ts";
-import { clockAt, timeAtStart } from "../lines/times.ts";
+import { parseTimestampAt, timeAtStart } from "../lines/timestamps.ts";
 
 export const hashicorpKeywords =
   /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
@@ -36,13 +36,14 @@ export function readHashicorpLine(line: string): Statement | null {
   const isOfLibrary = node !== null || /(?:^|[.-])raft$/i.test(module);
   const said = isOfLibrary ? saidByLibrary(text) : saidByProgram(module, text);
   if (said === null) return null;
-  const time = date === "" ? prefixOf(line).time : (timeAtStart(date) ?? clockAt(date, 0));
-  const source = sourceIn(front);
+  const time =
+    date === "" ? parseLinePrefix(line).time : (timeAtStart(date) ?? parseTimestampAt(date, 0));
+  const source = sourceNameInPrefix(front);
   const program = programOf(module, source);
   const origin = { time: time?.time ?? null, offset: time?.offset ?? 0, source };
   const aliases = addressesIn(text);
   const named = aliases.length === 0 ? said : { ...said, aliases };
-  return { ...unframed, ...origin, program, node, said: named };
+  return { ...statementDefaults, ...origin, program, node, said: named };
 }
 
 /** `{Voter n1 10.0.0.1:8201}` or `ID:n1 Address:10.0.0.1:8201}`, and `leader=10.0.0.1:8201 leader-id=n1`. */
@@ -58,7 +59,7 @@ function addressesIn(text: string): readonly (readonly [string, string])[] {
 }
 
 /** Before 2019, the library's module is `raft` in every program. Then only the journal names the program. */
-function programOf(module: string, source: string): Program | null {
+function programOf(module: string, source: string): KnownProgram | null {
   const name = /^(agent\.server|consul|nomad|storage|ha|core)(?:\.raft)?$/.exec(module)?.[1];
   switch (name ?? / (consul|nomad|vault)\[/.exec(source)?.[1]) {
     case undefined:
@@ -131,7 +132,7 @@ function jsonFrame(line: string): Frame | null {
 
 /** In syslog, these programs leave out their own time, and often the level. */
 function syslogFrame(line: string): Frame | null {
-  const { time, source, end } = prefixOf(line);
+  const { time, source, end } = parseLinePrefix(line);
   if (time === null || source === "") return null;
   const [, module, text = ""] =
     /^(?:\[[A-Z]{3,6}\] {1,4})?([\w.-]{1,80}): (.{1,600})/.exec(line.slice(end)) ?? [];
@@ -217,7 +218,7 @@ function refusalIn(text: string): StatementContent {
   const candidate = /\b(?:candidate=|from[= ])"?([\w.:[\]-]{1,100})/.exec(text)?.[1] ?? null;
   const why = /\b(since [^:(]{1,100})/.exec(text)?.[1]?.trimEnd() ?? "";
   const leader =
-    why === refused.hasLeader
+    why === voteRefusalReasons.hasLeader
       ? /(?: leader="?|a leader: (?![\w-]{1,20}=))([\w.:[\]-]{1,100})/.exec(text)?.[1]
       : undefined;
   const isPreVote = text.includes("pre-vote");

@@ -1,12 +1,12 @@
-import { prefixOf } from "../lines/prefix.ts";
+import { parseLinePrefix } from "../lines/prefix.ts";
 import {
   everyGroup,
-  unframed,
+  statementDefaults,
   type FormerLeader,
-  type StatementContent,
   type Statement,
+  type StatementContent,
 } from "../lines/statement.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { timeAtStart } from "../lines/timestamps.ts";
 
 export const kraftKeywords =
   /RaftManager|eader|ecoming|4jController|signal|atal|ul shutdown|ajority|ote|ted transition/;
@@ -28,10 +28,10 @@ export function readKraftLine(line: string): Statement | null {
   const date = line.search(/\d{4}-\d\d-\d\d[T ]\d\d:/);
   const time = date === -1 ? null : timeAtStart(line.slice(date));
   return {
-    ...unframed,
+    ...statementDefaults,
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source: prefixOf(line).source,
+    source: parseLinePrefix(line).source,
     program: "Kafka",
     ...(id === undefined ? { group: everyGroup } : { node: nodeOf(id) }),
     said,

@@ -1,19 +1,19 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import {
-  Effort,
-  fit,
+  MatchBudget,
+  matchTemplate,
   type CapturedValues,
-  type Fit,
   type LinePlaceholderName,
-  type Template,
+  type LineTemplate,
+  type TemplateMatch,
 } from "../lines/line-template.ts";
-import { printedLine, type PrintedLine } from "../lines/printed-line.ts";
-import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
-import { nodesIn } from "./student.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { parsePrintedLine, type PrintedLine } from "../lines/printed-line.ts";
+import { statementDefaults, type Statement, type StatementContent } from "../lines/statement.ts";
+import { findNodeMentions } from "./student.ts";
+import { timeAtStart } from "../lines/timestamps.ts";
 
 /** The meanings that a user can give to a line. `nothing` is for lines that Raft Lab would misread. */
-export const meanings = [
+export const lineMeanings = [
   "stands",
   "votes",
   "counts",
@@ -27,11 +27,11 @@ export const meanings = [
   "applies",
   "nothing",
 ] as const;
-export type LineMeaning = (typeof meanings)[number];
+export type LineMeaning = (typeof lineMeanings)[number];
 
 /** A line that the user has described: how it looks, and what it means. */
 export interface LineForm {
-  readonly template: Template;
+  readonly template: LineTemplate;
   readonly says: LineMeaning;
 }
 
@@ -48,15 +48,18 @@ export const requiredPlaceholder: Readonly<Partial<Record<LineMeaning, LinePlace
  * Reads a line with the first form that fits it. Returns undefined if no form fits, and null if the line says
  * nothing about Raft.
  */
-export function readByForm(line: string, forms: readonly LineForm[]): Statement | null | undefined {
-  const effort = new Effort();
+export function readLineWithForms(
+  line: string,
+  forms: readonly LineForm[],
+): Statement | null | undefined {
+  const budget = new MatchBudget();
   const likely = forms.filter(({ template }) => line.includes(template.mark));
   if (likely.length === 0) return undefined;
-  const printed = printedLine(line);
+  const printed = parsePrintedLine(line);
   for (const { template, says } of likely) {
     // The message joins what a logger has spread over the line, such as the fields of JSON.
     for (const text of [line, printed.message]) {
-      const found = fit(template, text, effort);
+      const found = matchTemplate(template, text, budget);
       if (found === null) continue;
       return says === "nothing" ? null : statementOf(says, found, text, printed);
     }
@@ -66,19 +69,19 @@ export function readByForm(line: string, forms: readonly LineForm[]): Statement 
 
 function statementOf(
   says: Exclude<LineMeaning, "nothing">,
-  { start, captured }: Fit,
+  { start, captured }: TemplateMatch,
   line: string,
   frame: PrintedLine,
 ): Statement {
   // Many programs print the node at the start of every line: `[S1 T2] 当选`.
-  const [inFront] = nodesIn(line.slice(0, start));
+  const [inFront] = findNodeMentions(line.slice(0, start));
   const time = captured.get("time");
   const node = nodeIn(captured, "node", line) ?? inFront?.name ?? null;
   const term = numberIn(captured, "term");
   // In a line about a committed or applied entry, the term is the node's own, and not the entry's.
   const isOwn = says === "commits" || says === "applies";
   return {
-    ...unframed,
+    ...statementDefaults,
     time: time === undefined ? frame.time : timeOf(time.text),
     offset: frame.offset,
     source: frame.source,

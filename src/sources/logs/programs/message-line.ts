@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { withoutColours } from "../lines/unwrapped.ts";
-import { frameOf, nodesIn } from "./student.ts";
+import { withoutColours } from "../lines/unwrap-line.ts";
+import { findNodeMentions, parseStudentLineHeader } from "./student.ts";
 import { termIn } from "./student-line-meaning.ts";
 
 /** A line about a message that a node sends or receives: `S1 -> S0 AppendEntries T1`. */
@@ -16,8 +16,8 @@ export interface MessageLine {
 
 /** Reads a line about a message; null if the line is not about a message, or does not name the sender. */
 export function readMessageLine(text: string): MessageLine | null {
-  const { time, ownTerm, rest } = frameOf(withoutColours(text.slice(0, 1_000)));
-  const [self, other] = nodesIn(rest);
+  const { time, ownTerm, rest } = parseStudentLineHeader(withoutColours(text.slice(0, 1_000)));
+  const [self, other] = findNodeMentions(rest);
   if (self === undefined || self.start > 40) return null;
   const words = rest.slice(self.end);
   const about = aboutIn(words);

@@ -1,7 +1,7 @@
-import { sourceIn } from "../lines/prefix.ts";
-import { refused } from "./refusals.ts";
-import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { sourceNameInPrefix } from "../lines/prefix.ts";
+import { voteRefusalReasons } from "./vote-refusals.ts";
+import { statementDefaults, type Statement, type StatementContent } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/timestamps.ts";
 
 export const mongoKeywords =
   /lect|ote|ajority|PRIMARY|new term|tate transition|is in new state|is now in state|tarting|signal|hutting|in the config|elf in config|config in use|to SECONDARY/;
@@ -34,10 +34,10 @@ export function readMongoLine(line: string): Statement | null {
   if (said === null) return null;
   const time = timeAtStart(date);
   return {
-    ...unframed,
+    ...statementDefaults,
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source: sourceIn(line.slice(0, start)),
+    source: sourceNameInPrefix(line.slice(0, start)),
     group: replicaSet,
     node: id === foundSelf ? hostIn(text) : selfIn(text),
     said,
@@ -218,9 +218,9 @@ function responseIn(text: string): Statement["said"] | null {
 }
 
 const reasons: readonly (readonly [RegExp, string])[] = [
-  [/staler than mine/, refused.logIsBehind],
-  [/healthy primary/, refused.hasLeader],
-  [/already voted/, refused.hasVoted],
-  [/lower than mine/, refused.termIsOld],
-  [/config/, refused.otherMembers],
+  [/staler than mine/, voteRefusalReasons.logIsBehind],
+  [/healthy primary/, voteRefusalReasons.hasLeader],
+  [/already voted/, voteRefusalReasons.hasVoted],
+  [/lower than mine/, voteRefusalReasons.termIsOld],
+  [/config/, voteRefusalReasons.otherMembers],
 ];

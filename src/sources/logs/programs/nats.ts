@@ -1,6 +1,6 @@
-import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { everyGroup, statementDefaults, type Statement } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/timestamps.ts";
 
 export const natsKeywords =
   /ote|eader|ollow|quorum|ootstrapping|ecovering st|Stepping|append entry|Starting nats|INF\]   Name|g Shutdown|m Shutdown|\] Shutdown|\] Deleted|ver Exiting|Trapped "/;
@@ -23,11 +23,11 @@ export function readNatsLine(line: string): Statement | null {
   const found = lines.exec(line);
   if (found === null) {
     const notice = noticeIn(line) ?? ofProcess(line);
-    return notice && { ...unframed, ...frameOf(line), ...notice };
+    return notice && { ...statementDefaults, ...frameOf(line), ...notice };
   }
   const [, node = "", group = "", text = ""] = found;
   const said = saidIn(text);
-  return said && { ...unframed, ...frameOf(line), group: `group ${group}`, node, said };
+  return said && { ...statementDefaults, ...frameOf(line), group: `group ${group}`, node, said };
 }
 
 /** Reads a line of the level "info". It names neither its node nor a term. */
@@ -73,17 +73,17 @@ function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
   const begin = begins.exec(line);
   const { source, time } =
     begin === null
-      ? prefixOf(line)
+      ? parseLinePrefix(line)
       : {
           // Several servers can write into one log. Then only the number of the process tells them apart.
-          source: sourceIn(line.slice(0, begin.index + begin[0].indexOf(" "))),
+          source: sourceNameInPrefix(line.slice(0, begin.index + begin[0].indexOf(" "))),
           time: timeAtStart(begin[1] ?? ""),
         };
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
 }
 
 /** True for any line of NATS. Its first number is that of a process, but looks like a student's node. */
-export function isOfNats(line: string): boolean {
+export function isNatsLine(line: string): boolean {
   return begins.test(line);
 }
 

@@ -1,13 +1,13 @@
-import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { refused } from "./refusals.ts";
+import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { voteRefusalReasons } from "./vote-refusals.ts";
 import {
-  newerTermReason,
   everyGroup,
-  unframed,
-  type StatementContent,
+  newerTermReason,
+  statementDefaults,
   type Statement,
+  type StatementContent,
 } from "../lines/statement.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { timeAtStart } from "../lines/timestamps.ts";
 
 export const rabbitKeywords =
   /eader|ote|ollow|lect|starting system|sked to stop|hutting|terminating with|-> terminating_|recovered -> /;
@@ -35,7 +35,7 @@ export function readRabbitLine(line: string): Statement | null {
   // A vote also tells in which term the node was before.
   const before = /\bprevious term was (\d{1,15})/.exec(text)?.[1];
   const ownTerm = before === undefined ? null : Number(before);
-  return { ...unframed, ...frameOf(line), group, node, ownTerm, said };
+  return { ...statementDefaults, ...frameOf(line), group, node, ownTerm, said };
 }
 
 function groupIn(line: string): { group: string; node: string | null; text: string } | null {
@@ -54,7 +54,7 @@ function readProcessLine(line: string): Statement | null {
   if (whole === undefined) return null;
   const said: StatementContent =
     starts === undefined ? { kind: "stops" } : { kind: "starts", term: null };
-  return { ...unframed, ...frameOf(line), group: everyGroup, said };
+  return { ...statementDefaults, ...frameOf(line), group: everyGroup, said };
 }
 
 /** True if this is the name of a Raft group of RabbitMQ. */
@@ -73,8 +73,8 @@ function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
   const start = begin?.index ?? line.indexOf('{"');
   const { source, time } =
     date === undefined
-      ? prefixOf(line)
-      : { source: sourceIn(line.slice(0, Math.max(0, start))), time: timeAtStart(date) };
+      ? parseLinePrefix(line)
+      : { source: sourceNameInPrefix(line.slice(0, Math.max(0, start))), time: timeAtStart(date) };
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
 }
 
@@ -112,7 +112,7 @@ function saidIn(text: string): StatementContent | null {
   if (Number.isNaN(term)) return null;
   if (what.startsWith("detected")) return { kind: "follows", term, leader: node };
   if (what.startsWith("granting")) return { kind: "votes", candidate: node, term };
-  const why = what.endsWith("for") ? refused.logIsBehind : refused.termIsOld;
+  const why = what.endsWith("for") ? voteRefusalReasons.logIsBehind : voteRefusalReasons.termIsOld;
   const isPreVote = what.includes("pre-vote");
   return { kind: "refuses", candidate: node, why, ...(isPreVote && { isPreVote }) };
 }

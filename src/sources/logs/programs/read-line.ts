@@ -1,18 +1,18 @@
-import { healthWarningKeywords, readComplaintLine } from "./process-complaints.ts";
+import { healthWarningKeywords, readHealthWarningLine } from "./health-warnings.ts";
 import { etcdKeywords, isEtcdLine, readEtcdLine } from "./etcd.ts";
 import { hashicorpKeywords, isHashicorpLine, readHashicorpLine } from "./hashicorp.ts";
 import { isKafkaLine, kraftKeywords, readKraftLine } from "./kraft.ts";
-import { readByForm, type LineForm } from "./line-form.ts";
+import { readLineWithForms, type LineForm } from "./line-form.ts";
 import { spanAround } from "../lines/line-span.ts";
 import { isMongoLine, mongoKeywords, readMongoLine } from "./mongodb.ts";
-import { isOfNats, natsKeywords, readNatsLine } from "./nats.ts";
+import { isNatsLine, natsKeywords, readNatsLine } from "./nats.ts";
 import { isRabbitLine, rabbitKeywords, readRabbitLine } from "./rabbitmq.ts";
-import { unframed, type Statement } from "../lines/statement.ts";
+import { statementDefaults, type Statement } from "../lines/statement.ts";
 import { readStudentLine, studentKeywords } from "./student.ts";
 import { readSystemdLine, systemdKeywords } from "./systemd.ts";
 import { readTesterLine, testerKeywords } from "./tester.ts";
 import { etcdServerKeywords, readEtcdServerLine } from "./etcd-server.ts";
-import { unwrapped } from "../lines/unwrapped.ts";
+import { unwrapJsonLine } from "../lines/unwrap-line.ts";
 
 /**
  * Reads the line between the positions `from` and `to`; null if it says nothing about Raft that we
@@ -26,13 +26,13 @@ export function readStatement(
 ): Statement | null {
   const span = spanAround(text, from, to);
   if (span.main !== from) return null;
-  const line = unwrapped(text, span.from, span.to);
-  const taught = forms.length === 0 ? undefined : readByForm(line, forms);
+  const line = unwrapJsonLine(text, span.from, span.to);
+  const taught = forms.length === 0 ? undefined : readLineWithForms(line, forms);
   if (taught !== undefined) return taught;
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
   if (isMongoLine(line))
     return (
-      readMongoLine(line) ?? (healthWarningKeywords.test(line) ? readComplaintLine(line) : null)
+      readMongoLine(line) ?? (healthWarningKeywords.test(line) ? readHealthWarningLine(line) : null)
     );
   for (const { words, read } of dialects) {
     const ofProgram = words.test(line) ? read(line) : null;
@@ -43,7 +43,7 @@ export function readStatement(
   const ofNode = loggedByNode.test(line) ? readStudentLine(line) : null;
   if (ofNode !== null) return ofNode;
   const said = readTesterLine(line);
-  if (said !== null) return { ...unframed, isOfStudent: true, said };
+  if (said !== null) return { ...statementDefaults, isOfStudent: true, said };
   if (programOf(line) !== null || ofPrograms.some((isOf) => isOf(line))) return null;
   return readStudentLine(line);
 }
@@ -56,7 +56,7 @@ const loggedByNode =
   /^[ \t]{1,8}(?:(?!\w{0,40}(?:test|config))\w{1,40}\.go:\d{1,6}: |\w{1,40}\.go:\d{1,6}: (?:\[|S\d|\d\d[\d:]{2}))/;
 
 /** The other lines of a known program are not guessed at, as those of a student are. */
-const ofPrograms = [isOfNats, isRabbitLine, isEtcdLine, isHashicorpLine, isKafkaLine];
+const ofPrograms = [isNatsLine, isRabbitLine, isEtcdLine, isHashicorpLine, isKafkaLine];
 /** The same for lines in JSON. */
 const fieldsOfPrograms =
   /"(?:@module|local-member-id|__REALTIME_TIMESTAMP|MESSAGE)":|"logger":"raft"|"caller":"(?:etcd|v[23]|raft[@h]|mvcc|embed|membership|traceutil|wal\/|snap\/|lease\/|txn\/)|"pid":"<|\bmodule=raft\b/;
@@ -70,7 +70,7 @@ const dialects = [
   { words: rabbitKeywords, read: readRabbitLine },
   { words: systemdKeywords, read: readSystemdLine },
   { words: etcdServerKeywords, read: readEtcdServerLine },
-  { words: healthWarningKeywords, read: readComplaintLine },
+  { words: healthWarningKeywords, read: readHealthWarningLine },
 ];
 
 /**
@@ -88,8 +88,8 @@ export const prefilterKeywords: readonly RegExp[] = [
 ];
 
 /** Names the program that wrote a line, if it is one whose logs we cannot read; null for other lines. */
-export function unreadProgram(line: string): string | null {
-  return programOf(unwrapped(line, 0, line.length));
+export function unsupportedProgramOfLine(line: string): string | null {
+  return programOf(unwrapJsonLine(line, 0, line.length));
 }
 
 function programOf(printed: string): string | null {

@@ -1,10 +1,10 @@
 import type { Term } from "../../../raft/index.ts";
 import type { StatementContent, Statement } from "../lines/statement.ts";
-import { Clause, containsAnyWord } from "../wording/clause.ts";
-import { entryEventIn } from "../wording/entries.ts";
-import { eventIn } from "../wording/grammar.ts";
-import { studentSentenceOf, type Sentence } from "../wording/sentence.ts";
-import { tokensOf } from "../wording/tokens.ts";
+import { Clause, containsAnyWord } from "../sentence-parser/clause.ts";
+import { parseEntryEvent } from "../sentence-parser/entries.ts";
+import { parseElectionEvent } from "../sentence-parser/grammar.ts";
+import { parseStudentSentence, type Sentence } from "../sentence-parser/sentence.ts";
+import { tokenizeSentence } from "../sentence-parser/tokens.ts";
 
 /**
  * Guesses what a student's line says, and which node printed it. Null if the line is unclear, because a wrong
@@ -13,12 +13,14 @@ import { tokensOf } from "../wording/tokens.ts";
  * The line becomes tokens, in which all spellings of a word are one. Its front names the writer, and the grammar
  * looks for an event in the rest.
  */
-export function readWording(line: string): Pick<Statement, "node" | "ownTerm" | "said"> | null {
-  const sentence = studentSentenceOf(
+export function guessStudentLineMeaning(
+  line: string,
+): Pick<Statement, "node" | "ownTerm" | "said"> | null {
+  const sentence = parseStudentSentence(
     line.includes("%!") ? line.replaceAll(wrongVerb, " $1") : line,
   );
-  const event = eventIn(sentence);
-  const said = event?.said ?? entryEventIn(sentence) ?? senderIn(sentence) ?? stateIn(sentence);
+  const event = parseElectionEvent(sentence);
+  const said = event?.said ?? parseEntryEvent(sentence) ?? senderIn(sentence) ?? stateIn(sentence);
   if (said === null) return null;
   if (event?.node === null) return { node: null, ownTerm: null, said };
   const isOfLeader = besideRole.has(said.kind) && taggedRoleIn(sentence) === "leader";
@@ -129,7 +131,8 @@ function stateIn(sentence: Sentence): StatementContent | null {
 /** Finds the first term in a text that is not the term of an entry. `T0 -> T1` means term 1. */
 export function termIn(text: string): Term | null {
   return (
-    tokensOf(text).find(({ word, owner }) => word === "TERM" && owner !== "past")?.term ?? null
+    tokenizeSentence(text).find(({ word, owner }) => word === "TERM" && owner !== "past")?.term ??
+    null
   );
 }
 

@@ -1,8 +1,8 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { printedLine } from "../lines/printed-line.ts";
-import { unframed, type Statement } from "../lines/statement.ts";
-import { readWording } from "./student-line-meaning.ts";
-import { tokensOf } from "../wording/tokens.ts";
+import { parsePrintedLine } from "../lines/printed-line.ts";
+import { statementDefaults, type Statement } from "../lines/statement.ts";
+import { guessStudentLineMeaning } from "./student-line-meaning.ts";
+import { tokenizeSentence } from "../sentence-parser/tokens.ts";
 
 /** Roles, elections, entries and the life of a node; then in Chinese: elect, vote, become, heartbeat, leader, follow. */
 export const studentKeywords = [
@@ -19,13 +19,13 @@ export const studentKeywords = [
  */
 export function readStudentLine(line: string): Statement | null {
   if (marksOfPrograms.test(line)) return null;
-  const { time, offset, source, ownTerm, message } = printedLine(line);
-  const read = readWording(message);
+  const { time, offset, source, ownTerm, message } = parsePrintedLine(line);
+  const read = guessStudentLineMeaning(message);
   // hashicorp/raft has this logger, and so have some students. Only they name the node.
   if (read === null || (read.node === null && /\] {1,2}raft: |^\[raft\] \d/.test(line)))
     return null;
   return {
-    ...unframed,
+    ...statementDefaults,
     ...read,
     isOfStudent: true,
     isGuess: true,
@@ -50,8 +50,8 @@ interface Frame {
 }
 
 /** Reads the beginning of a line. `rest` is the text after it. */
-export function frameOf(line: string): Frame {
-  const { time, ownTerm, message } = printedLine(line);
+export function parseStudentLineHeader(line: string): Frame {
+  const { time, ownTerm, message } = parsePrintedLine(line);
   return { time, ownTerm, rest: message };
 }
 
@@ -64,12 +64,14 @@ export interface NodeMention {
   readonly end: number;
 }
 
-export function nodesIn(text: string): readonly NodeMention[] {
-  return tokensOf(text).flatMap(({ word, text: name, term, start, end, isTag }, at, tokens) => {
-    if (word !== "NODE") return [];
-    const inTag = tokens
-      .slice(at + 1, at + 3)
-      .find((next) => isTag && next.isTag && next.word === "TERM");
-    return [{ name, term: term ?? inTag?.term ?? null, start, end: inTag?.end ?? end }];
-  });
+export function findNodeMentions(text: string): readonly NodeMention[] {
+  return tokenizeSentence(text).flatMap(
+    ({ word, text: name, term, start, end, isTag }, at, tokens) => {
+      if (word !== "NODE") return [];
+      const inTag = tokens
+        .slice(at + 1, at + 3)
+        .find((next) => isTag && next.isTag && next.word === "TERM");
+      return [{ name, term: term ?? inTag?.term ?? null, start, end: inTag?.end ?? end }];
+    },
+  );
 }

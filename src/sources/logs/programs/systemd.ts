@@ -1,5 +1,5 @@
-import { prefixOf } from "../lines/prefix.ts";
-import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
+import { parseLinePrefix } from "../lines/prefix.ts";
+import { everyGroup, statementDefaults, type Statement } from "../lines/statement.ts";
 
 export const systemdKeywords = /ain process exited/;
 
@@ -13,9 +13,9 @@ export function readSystemdLine(line: string): Statement | null {
       line,
     )?.[1];
   if (unit === undefined) return null;
-  const { source, time } = prefixOf(line);
+  const { source, time } = parseLinePrefix(line);
   return {
-    ...unframed,
+    ...statementDefaults,
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
     source: source.replace("systemd[1]", unit),

@@ -1,4 +1,4 @@
-import type { Complaint, StatementContent } from "../lines/statement.ts";
+import type { StatementContent, TesterFailure } from "../lines/statement.ts";
 
 export const testerKeywords =
   /Test \(|Test: |=== RUN|--- |Passed|FAIL|\.go:|eader|greement|pply|signal|xc000013a|anic: |atal|DATA RACE|illed/;
@@ -46,7 +46,7 @@ function tookIn(line: string): { readonly took?: number } {
   return seconds === undefined ? {} : { took: Number(seconds) * 1000 };
 }
 
-function complaintIn(line: string): Complaint | null {
+function complaintIn(line: string): TesterFailure | null {
   const signal = interrupt.exec(line)?.[1];
   if (signal !== undefined) return { about: "signal", text: signal };
   const leaders = /\bterm (\d{1,9}) has \d{1,4} \(>1\) leaders/.exec(line);

@@ -14,17 +14,17 @@ import {
   periodText,
 } from "../lines/format-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { statementAtLine } from "../runs/document.ts";
+import { statementAtLine } from "../runs/lab-log.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
-import { hasOnlyWarnings, isStart, type NodeStatement } from "../runs/node-statement.ts";
-import { maxInitialTerm } from "../runs/terms-across.ts";
-import { leadershipEndingOf, type Ending } from "./endings.ts";
+import { hasOnlyWarnings, isFreshStart, type NodeStatement } from "../runs/node-statement.ts";
+import { maxInitialTerm } from "../runs/term-continuity.ts";
+import { leadershipEndingOf, type LeadershipEnding } from "./leadership-endings.ts";
 import {
+  findLeaderlessIntervals,
   formatLeaderlessInterval,
-  leaderlessIn,
+  indexPeriods,
   leaderlessWarningMillis,
   notableLeaderlessMillis,
-  periodSpans,
   type LeaderlessInterval,
 } from "./leaderless.ts";
 import { quotedLinesOf, type QuotedLine } from "./quoted-lines.ts";
@@ -35,8 +35,8 @@ import {
   type LeaderChangeClue,
   type LineFact,
 } from "./leader-change-clues.ts";
-import { Spans } from "./spans.ts";
-import { formatStormRate, stormsIn } from "./storms.ts";
+import { TimeSpanIndex } from "./time-span-index.ts";
+import { findElectionStorms, formatStormRate } from "./election-storms.ts";
 
 /**
  * The leaders of one run or Raft group, with what a reader wants to know about them. It is plain data.
@@ -51,13 +51,13 @@ export interface LeaderAnalysis {
   /** For each leadership, what the logs say at its end. */
   readonly clues: readonly (readonly LeaderChangeClue[])[];
   /** For each leadership, how and when it ended; null if the lines do not show it. */
-  readonly endings: readonly (Ending | null)[];
+  readonly endings: readonly (LeadershipEnding | null)[];
   /** The times without a leader, in order. */
   readonly intervals: readonly ReportedLeaderlessInterval[];
   /** True if there may be times without a leader that the lines do not show. */
   readonly mayHideIntervals: boolean;
   /** The most important thing to say about the leaders; null if nothing stands out. */
-  readonly standsOut: NotableFact | null;
+  readonly notableFact: NotableFact | null;
   /** Set if the wording is guessed. Then the analysis has only leaders and terms, a storm, and the tester's verdict. */
   readonly guess?: LeaderGuessDetails;
 }
@@ -156,7 +156,7 @@ function* guessedAnalysisOf(
     endings: [],
     intervals: [],
     mayHideIntervals: true,
-    standsOut: failureOf(cluster) ?? (guessed.doubt === null ? guessedStorm(cluster) : null),
+    notableFact: failureOf(cluster) ?? (guessed.doubt === null ? guessedStorm(cluster) : null),
     guess: { doubt: guessed.doubt, quotes: yield* quotedLinesOf(cluster, guessed) },
   };
 }
@@ -173,7 +173,7 @@ function* analysisOf(
   const { statements, raftGroup = null } = cluster;
   const succession = successionOf(cluster);
   const { leaderships, gaps } = history;
-  const leaderless = yield* leaderlessIn(statements);
+  const leaderless = yield* findLeaderlessIntervals(statements);
   const finder = new LeaderChangeClueFinder(cluster);
   yield;
   const isOneNode = finder.nodeCount <= 1;
@@ -193,7 +193,7 @@ function* analysisOf(
     clockError: cluster.clockError ?? 0,
   };
   const afterGaps = new Set(gaps.map(({ before }) => before));
-  const endings: (Ending | null)[] = [];
+  const endings: (LeadershipEnding | null)[] = [];
   const clues: (readonly LeaderChangeClue[])[] = [];
   const named = <Fact extends LineFact>(fact: Fact) => ({ ...fact, file: pathOf(fact.file) });
   for (const [row, leadership] of leaderships.entries()) {
@@ -221,7 +221,7 @@ function* analysisOf(
     const from = Math.min(ending.latest - lines.grain, leaderships[row + 1]?.from ?? Infinity);
     return [{ nodes, from, millis, max, endsWith: "leader", mayHaveHadLeader, row, isListed }];
   });
-  const spans = periodSpans(
+  const spans = indexPeriods(
     changes.map(({ from, millis }) => ({ from, millis: millis + lines.grain })),
   );
   const isShutDown = endsWithShutdown(statements, leaderships.at(-1));
@@ -245,7 +245,7 @@ function* analysisOf(
   const { ofNodes } = leaderless;
   return {
     ...facts,
-    standsOut: findNotableFact({ ...facts, cluster, isOfStudent, restart, ofNodes, pathOf }),
+    notableFact: findNotableFact({ ...facts, cluster, isOfStudent, restart, ofNodes, pathOf }),
   };
 }
 
@@ -258,7 +258,7 @@ function searchIntervals(
 ): readonly ReportedLeaderlessInterval[] {
   const showsWins = nodeCount > 1 && leaderships.some(({ basis }) => basis === "win");
   const missesWins = leaderships.slice(1).some(({ basis }) => basis === "leaderWork");
-  const gapSpans = new Spans(
+  const gapSpans = new TimeSpanIndex(
     gaps.map(({ from, to }) => ({ from: from ?? -Infinity, to: to ?? Infinity })),
   );
   return searches.flatMap((interval) => {
@@ -281,7 +281,7 @@ function beginsInChange(
 ): boolean {
   if (first === undefined || (first.term ?? Infinity) <= maxInitialTerm) return false;
   const before = statements.slice(0, first.first.position);
-  if (before.some(isStart)) return false;
+  if (before.some(isFreshStart)) return false;
   return first.basis === "win" || before.some(({ said }) => said.kind !== "starts");
 }
 
@@ -318,10 +318,10 @@ interface Facts extends Pick<LeaderAnalysis, "history" | "clues" | "endings" | "
   readonly pathOf: (file: string) => string;
 }
 
-type Remarkable = Omit<NotableFact, "rank"> | null;
+type UnrankedFact = Omit<NotableFact, "rank"> | null;
 
 /** The most important one is first. */
-const remarks: readonly ((facts: Facts) => Remarkable)[] = [
+const remarks: readonly ((facts: Facts) => UnrankedFact)[] = [
   uncertainReading,
   twoLeaders,
   longWithoutLeader,
@@ -355,12 +355,12 @@ function findNotableFact(facts: Facts): NotableFact | null {
   return failure;
 }
 
-function uncertainReading({ cluster, pathOf }: Facts): Remarkable {
+function uncertainReading({ cluster, pathOf }: Facts): UnrankedFact {
   const why = formatContradiction(cluster, pathOf);
   return why === null ? null : { text: `${uncertainText}: ${why}`, size: 0, row: null };
 }
 
-function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remarkable {
+function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): UnrankedFact {
   if (cluster.mayBeSeveralRuns) return null;
   const row = leaderships.findIndex(({ term, leader, isTermPrinted, basis }, at) => {
     const before = leaderships[at - 1];
@@ -377,10 +377,12 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
   return { text, size: 0, row };
 }
 
-function longWithoutLeader(facts: Facts): Remarkable {
+function longWithoutLeader(facts: Facts): UnrankedFact {
   const { history, intervals, endings, ofNodes } = facts;
-  const ofCluster = longestOf(intervals.filter(({ millis }) => millis >= leaderlessWarningMillis));
-  const interval = ofCluster ?? longestOf(ofNodes);
+  const ofCluster = longestByDuration(
+    intervals.filter(({ millis }) => millis >= leaderlessWarningMillis),
+  );
+  const interval = ofCluster ?? longestByDuration(ofNodes);
   if (interval === undefined) return null;
   const row =
     ofCluster?.row ??
@@ -396,7 +398,7 @@ function longWithoutLeader(facts: Facts): Remarkable {
 }
 
 /** How a leadership has ended, as it follows the name of the leader. */
-export const endingTexts = {
+export const leadershipEndingTexts = {
   crashed: "ended without a stop",
   silent: "fell silent",
   stopped: "was stopped",
@@ -411,10 +413,12 @@ export function formatEndingClause(
 ): string {
   const { kind = "unknown" } = endings[row] ?? {};
   const leader = sanitizeForDisplay(history.leaderships[row]?.leader ?? "");
-  return kind === "unknown" ? "" : `, after ${leader} ${endingTexts[kind]}`;
+  return kind === "unknown" ? "" : `, after ${leader} ${leadershipEndingTexts[kind]}`;
 }
 
-export function longestOf<T extends { readonly millis: Millis }>(all: readonly T[]): T | undefined {
+export function longestByDuration<T extends { readonly millis: Millis }>(
+  all: readonly T[],
+): T | undefined {
   return all.reduce<T | undefined>(
     (max, each) => (each.millis > (max?.millis ?? -1) ? each : max),
     undefined,
@@ -432,8 +436,8 @@ function evidenceText({ clues, endings }: Facts, row: number): string {
 
 /** `check` reports this storm, so the short result must not hide it. */
 function guessedStorm(cluster: LoggedCluster): NotableFact | null {
-  const storms = resultOf(stormsIn(cluster));
-  const found = longestOf(storms.filter(({ isFault }) => isFault || cluster.test === null));
+  const storms = resultOf(findElectionStorms(cluster));
+  const found = longestByDuration(storms.filter(({ isFault }) => isFault || cluster.test === null));
   if (found === undefined) return null;
   const text = `a leader seems to be elected ${formatStormRate(found)}, ${found.claims.length} times in a row`;
   return {
@@ -444,8 +448,10 @@ function guessedStorm(cluster: LoggedCluster): NotableFact | null {
   };
 }
 
-function storm(facts: Facts): Remarkable {
-  const found = longestOf(resultOf(stormsIn(facts.cluster)).filter(({ isFault }) => isFault));
+function storm(facts: Facts): UnrankedFact {
+  const found = longestByDuration(
+    resultOf(findElectionStorms(facts.cluster)).filter(({ isFault }) => isFault),
+  );
   if (found === undefined) return null;
   const { claims, millis } = found;
   const from = claims[0]?.first.at.time ?? 0;
@@ -453,7 +459,7 @@ function storm(facts: Facts): Remarkable {
   return { text: `${text}${commonClueText(facts)}`, size: claims.length, row: null };
 }
 
-function nobodyWins({ history: { leaderships, elections } }: Facts): Remarkable {
+function nobodyWins({ history: { leaderships, elections } }: Facts): UnrankedFact {
   if (leaderships.length > 0 || elections < 2) return null;
   return {
     text: `no recognised line shows a winner of the ${elections} elections`,
@@ -463,7 +469,7 @@ function nobodyWins({ history: { leaderships, elections } }: Facts): Remarkable 
 }
 
 /** A cluster that people run keeps its leader for days. */
-function frequentChanges(facts: Facts): Remarkable {
+function frequentChanges(facts: Facts): UnrankedFact {
   const { leaderships } = facts.history;
   const changes = leaderships.length - 1;
   const millis = (leaderships.at(-1)?.from ?? NaN) - (leaderships[0]?.from ?? NaN);
@@ -474,7 +480,7 @@ function frequentChanges(facts: Facts): Remarkable {
 }
 
 /** Tells of the change that has cost the most time. The tests of a student change the leader on purpose. */
-function changeOfLeader(facts: Facts): Remarkable {
+function changeOfLeader(facts: Facts): UnrankedFact {
   const { history, clues, endings } = facts;
   const changes = endings.flatMap((ending, row) => {
     // That a node is stopped at the end of its log is the usual way for a log to end.
@@ -482,7 +488,7 @@ function changeOfLeader(facts: Facts): Remarkable {
     if (ending === null || isShutdown || (ending.isHandover && clues[row] === noSigns)) return [];
     return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.min ?? 0) };
   });
-  const worst = longestOf(changes);
+  const worst = longestByDuration(changes);
   // A node that was down learns of a change, but not how it came about.
   const isUnwitnessed =
     worst?.kind === "unknown" && facts.restart !== undefined && clues[worst.row] === noSigns;
@@ -490,7 +496,9 @@ function changeOfLeader(facts: Facts): Remarkable {
   const { kind, row, earliest, latest, noticed } = worst;
   const leader = sanitizeForDisplay(history.leaderships[row]?.leader ?? "");
   const what =
-    kind === "unknown" ? `the leadership of ${leader} ended` : `${leader} ${endingTexts[kind]}`;
+    kind === "unknown"
+      ? `the leadership of ${leader} ended`
+      : `${leader} ${leadershipEndingTexts[kind]}`;
   const when = `${latest - (earliest ?? -Infinity) < 1_500 ? "at" : "by"} ${logTimeText(Math.min(latest, noticed), history.offset)}`;
   const others = changes.filter((each) => !each.isHandover && each !== worst).length;
   const more =
@@ -498,13 +506,13 @@ function changeOfLeader(facts: Facts): Remarkable {
   return { text: `${what} ${when}${evidenceText(facts, row)}${more}`, size: worst.millis, row };
 }
 
-function onlyNodeWasDown({ restart, history, pathOf }: Facts): Remarkable {
+function onlyNodeWasDown({ restart, history, pathOf }: Facts): UnrankedFact {
   if (restart?.time == null) return null;
   const text = `${sanitizeForDisplay(restart.node)} starts again at ${logTimeText(restart.time, history.offset)} (${formatLogLocation(pathOf(restart.log.file), restart.line)}), and its log cannot show what happened while it was down`;
   return { text, size: 0, row: null };
 }
 
-function gapsInHistory({ history: { gaps } }: Facts): Remarkable {
+function gapsInHistory({ history: { gaps } }: Facts): UnrankedFact {
   if (gaps.length === 0) return null;
   return {
     text: `the history has ${counted(gaps.length, "gap")}, in which leaders may be missing`,

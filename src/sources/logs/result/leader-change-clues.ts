@@ -1,7 +1,7 @@
 import { countWhile, getOrInsert, groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
-import { sameEvent } from "./leaderless.ts";
+import { sameEventToleranceMillis } from "./leaderless.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
@@ -9,9 +9,9 @@ import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { FollowerTimeout, NodeHealthWarning, StatementContent } from "../lines/statement.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { statementAtLine, type LabLog } from "../runs/document.ts";
+import { statementAtLine, type LabLog } from "../runs/lab-log.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import type { NodeRenames } from "../runs/renamed.ts";
+import type { NodeRenames } from "../runs/rename-nodes.ts";
 
 export interface LineFact {
   /** A sentence without its full stop: `m2 loses contact with m1`. */
@@ -70,7 +70,7 @@ export type LostConnection = Omit<ClueLine, "said"> &
 export interface SignOfLife extends Pick<ClueLine, "log" | "line" | "time"> {
   readonly next: Millis;
   /** False if lines that are not about Raft may stand in between. */
-  readonly isHole: boolean;
+  readonly isSilence: boolean;
 }
 
 /** The lines of one log that are no statements of a cluster, and what is needed to read them as such. */
@@ -191,20 +191,24 @@ export class LeaderChangeClueFinder {
       line,
       time: (isOwn ? printedAt : null) ?? -Infinity,
       next,
-      isHole: false,
+      isSilence: false,
     };
     const printed = statementAtLine(log, line)?.statement;
     if (last === undefined || printed?.time == null) return logged;
-    const [holes, shift] = [log.holes ?? [], logged.time - printed.time];
-    const until = countWhile(holes, ({ from }) => from + shift <= time && from + shift < next);
-    const hole = holes
+    const [silences, shift] = [log.silences ?? [], logged.time - printed.time];
+    const until = countWhile(silences, ({ from }) => from + shift <= time && from + shift < next);
+    const silence = silences
       .slice(Math.max(0, until - maxLinesPerSide), until)
       .findLast(({ source }) =>
         source === "" ? this.#firsts.get(log)?.size === 1 : printed.source.includes(source),
       );
-    if (hole === undefined || printed.time - hole.from > sameEvent) return logged;
-    const [from, to] = [Math.max(logged.time, hole.from + shift), Math.min(next, hole.to + shift)];
-    return { log, line: hole.line, time: from, next: to, isHole: true };
+    if (silence === undefined || printed.time - silence.from > sameEventToleranceMillis)
+      return logged;
+    const [from, to] = [
+      Math.max(logged.time, silence.from + shift),
+      Math.min(next, silence.to + shift),
+    ];
+    return { log, line: silence.line, time: from, next: to, isSilence: true };
   }
 
   /** The signs at the time `end`, at which the leadership ended. It began at `start`. */

@@ -10,7 +10,7 @@ import {
 } from "../lines/format-time.ts";
 import {
   formatEndingClause,
-  longestOf,
+  longestByDuration,
   type LeaderAnalysis,
   type ReportedLeaderlessInterval,
 } from "./leader-analysis.ts";
@@ -36,7 +36,7 @@ export function summarizeLeaders(analyses: readonly LeaderAnalysis[]): LeaderSum
   const ofInput = guessed.flatMap(({ doubts }) => doubts).filter(({ kind }) => kind === "input");
   const guesses = `${guessedLeadersText(guessed)}${ofInput.length > 0 ? ` Also, ${summaryOf(ofInput)}.` : ""}`;
   if (known.length === 0) {
-    const isRemarkable = guessed.some((each) => each.standsOut !== null);
+    const isRemarkable = guessed.some((each) => each.notableFact !== null);
     return {
       leaders: `Leaders: ${guesses}`,
       leaderless: "",
@@ -95,8 +95,8 @@ export function leaderSummaryLines({
 /** The one that stands out most is first. Of the others, those with more leaderships come earlier. */
 export function byImportance(one: LeaderAnalysis, other: LeaderAnalysis): number {
   return (
-    (other.standsOut?.rank ?? 0) - (one.standsOut?.rank ?? 0) ||
-    (other.standsOut?.size ?? 0) - (one.standsOut?.size ?? 0) ||
+    (other.notableFact?.rank ?? 0) - (one.notableFact?.rank ?? 0) ||
+    (other.notableFact?.size ?? 0) - (one.notableFact?.size ?? 0) ||
     other.history.leaderships.length - one.history.leaderships.length
   );
 }
@@ -162,7 +162,7 @@ function leaderlessText(analyses: readonly LeaderAnalysis[]): string {
   const intervals = analyses.flatMap((analysis) =>
     analysis.intervals.map((interval) => ({ interval, analysis, millis: interval.millis })),
   );
-  const { interval, analysis } = longestOf(intervals) ?? {};
+  const { interval, analysis } = longestByDuration(intervals) ?? {};
   const mayHide = analyses.some(({ mayHideIntervals }) => mayHideIntervals);
   const length = formatDurationRange(interval?.millis ?? 0, interval?.max ?? null);
   const isOpenEnded = usefulUpperBound(interval?.millis ?? 0, interval?.max ?? null) === null;
@@ -210,13 +210,13 @@ export function formatIntervalWitnesses({
 
 function standsOutText(analyses: readonly LeaderAnalysis[]): string {
   const [first, ...others] = analyses
-    .filter(({ standsOut }) => standsOut !== null)
+    .filter(({ notableFact }) => notableFact !== null)
     .toSorted(byImportance);
-  if (first?.standsOut == null) return "nothing in the recognised lines";
-  if (analyses.length === 1) return first.standsOut.text;
-  const alike = others.filter(({ standsOut }) => standsOut?.rank === first.standsOut?.rank);
+  if (first?.notableFact == null) return "nothing in the recognised lines";
+  if (analyses.length === 1) return first.notableFact.text;
+  const alike = others.filter(({ notableFact }) => notableFact?.rank === first.notableFact?.rank);
   const more = alike.length === 0 ? "" : `. It is similar in ${formatClusterCount(alike, "more ")}`;
-  return `in ${titleOf(first)}, ${first.standsOut.text}${more}`;
+  return `in ${titleOf(first)}, ${first.notableFact.text}${more}`;
 }
 
 function titleOf({ title }: LeaderAnalysis): string {

@@ -1,18 +1,18 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
-import { claimsIn } from "../leaders/claims.ts";
+import { findLeaderClaims } from "../leaders/claims.ts";
 import { formatLogDuration, logTimeText, periodText } from "../lines/format-time.ts";
-import { moment } from "../lines/times.ts";
-import { refused } from "../programs/refusals.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
+import { voteRefusalReasons } from "../programs/vote-refusals.ts";
 import {
   hasOnlyWarnings,
   leaderNamedIn,
-  statementsInStep,
+  statementsPerStep,
   termOf,
   type NodeStatement,
 } from "../runs/node-statement.ts";
-import { Spans } from "./spans.ts";
+import { TimeSpanIndex } from "./time-span-index.ts";
 
 /** A time in which some nodes knew no leader. A node whose log is missing may have had one. */
 export interface LeaderlessInterval extends Period {
@@ -27,7 +27,7 @@ export interface LeaderlessInterval extends Period {
 }
 
 /** A node looks for a leader since this time. */
-export interface LeaderSearch {
+export interface NodeLeaderSearch {
   readonly node: string;
   readonly time: Millis;
   readonly first: NodeStatement;
@@ -38,13 +38,13 @@ export interface LeaderSearch {
   deadline: Millis;
 }
 
-export interface Leaderless {
+export interface LeaderlessIntervals {
   /** The intervals in which no line of any node shows a leader: those of a second or more, and one at the end. */
   readonly ofCluster: LeaderlessInterval[];
   /** The long intervals of single nodes, while a leader was at work. */
   readonly ofNodes: LeaderlessInterval[];
   /** For each leadership, the followers that had left it when the next one began, the first one first. */
-  readonly departures: Map<LeaderClaim, readonly LeaderSearch[]>;
+  readonly departures: Map<LeaderClaim, readonly NodeLeaderSearch[]>;
 }
 
 /** An interval of this length gets a row among the leaderships. */
@@ -52,19 +52,21 @@ export const notableLeaderlessMillis: Millis = 10_000;
 /** An interval of this length gets a warning. */
 export const leaderlessWarningMillis: Millis = 60_000;
 /** Lines that are closer than this may be about one event, and threads may print them in any order. */
-export const sameEvent: Millis = 200;
+export const sameEventToleranceMillis: Millis = 200;
 
-const known = new WeakMap<readonly NodeStatement[], Leaderless>();
+const known = new WeakMap<readonly NodeStatement[], LeaderlessIntervals>();
 
 /** Finds the times in which nodes look for a leader. */
-export function* leaderlessIn(statements: readonly NodeStatement[]): Generator<void, Leaderless> {
+export function* findLeaderlessIntervals(
+  statements: readonly NodeStatement[],
+): Generator<void, LeaderlessIntervals> {
   const before = known.get(statements);
   if (before !== undefined) return before;
-  const claims = yield* claimsIn(statements);
+  const claims = yield* findLeaderClaims(statements);
   const watch = new Watch(hasOnlyWarnings(statements));
   let next = 0;
   for (const [position, at] of statements.entries()) {
-    if (position % statementsInStep === 0) yield;
+    if (position % statementsPerStep === 0) yield;
     while (claims[next]?.first.position === position) watch.change(claims[next++], at);
     if (at.time !== null) watch.take(at, at.time);
   }
@@ -74,8 +76,8 @@ export function* leaderlessIn(statements: readonly NodeStatement[]): Generator<v
 }
 
 class Watch {
-  readonly found: Leaderless = { ofCluster: [], ofNodes: [], departures: new Map() };
-  readonly #open = new Map<string, LeaderSearch>();
+  readonly found: LeaderlessIntervals = { ofCluster: [], ofNodes: [], departures: new Map() };
+  readonly #open = new Map<string, NodeLeaderSearch>();
   readonly #starts = new Map<string, Millis>();
   readonly #earlierLeaders = new Set<string>();
   #claim: LeaderClaim | undefined;
@@ -96,7 +98,8 @@ class Watch {
     if (said.kind === "starts") this.#starts.set(node, time);
     if (open !== undefined) {
       // A node knows nothing of the time in which it was down. One that has just lost a leader had one.
-      const hasLostLeader = said.former !== undefined && time - open.time > sameEvent;
+      const hasLostLeader =
+        said.former !== undefined && time - open.time > sameEventToleranceMillis;
       const isUnknown = time > open.deadline || said.kind === "starts" || hasLostLeader;
       if (isUnknown || hasLeader) this.#close(open, isUnknown ? null : at);
       else if (said.kind === "follows") open.deadline = time + timeoutAfter(at);
@@ -141,14 +144,14 @@ class Watch {
   }
 
   /** Ends the search of one node. `led` is the line in which it has a leader; null if no line shows the end. */
-  #close(search: LeaderSearch, led: NodeStatement | null): void {
+  #close(search: NodeLeaderSearch, led: NodeStatement | null): void {
     this.#open.delete(search.node);
     const isOfCluster = led === null && search.time >= this.#ledAt && this.#open.size === 0;
     this.#add([search], led, led === null ? "unknown" : "leader", isOfCluster);
   }
 
   #add(
-    searches: readonly LeaderSearch[],
+    searches: readonly NodeLeaderSearch[],
     led: NodeStatement | null,
     endsWith: LeaderlessInterval["endsWith"],
     isOfCluster: boolean,
@@ -168,7 +171,7 @@ class Watch {
       ? notableLeaderlessMillis
       : endsWith === "log" || isLoss
         ? 0
-        : moment;
+        : reorderToleranceMillis;
     const shortest = isOfCluster ? ofCluster : leaderlessWarningMillis;
     // That a student's node prints no line about a leader does not show that it has none.
     if (millis < shortest || (first.isGuess && !isOfCluster)) return;
@@ -213,8 +216,10 @@ export interface Period {
   readonly millis: Millis;
 }
 
-export function periodSpans(periods: readonly Period[]) {
-  return new Spans(periods.map(({ from, millis }) => ({ from, millis, to: from + millis })));
+export function indexPeriods(periods: readonly Period[]) {
+  return new TimeSpanIndex(
+    periods.map(({ from, millis }) => ({ from, millis, to: from + millis })),
+  );
 }
 
 /** A node of a known program that looks for a leader says so again and again. A follower soon starts an election. */
@@ -226,7 +231,7 @@ function timeoutAfter({ said: { kind }, isGuess }: NodeStatement): Millis {
 function isOfOldElection(at: NodeStatement, claim: LeaderClaim | undefined): boolean {
   const [term, led] = [termIn(at), claim?.term ?? null];
   const isOfElection = at.said.kind === "stands" || at.said.kind === "votes";
-  const isSoon = (at.time ?? 0) - (claim?.first.at.time ?? -Infinity) < sameEvent;
+  const isSoon = (at.time ?? 0) - (claim?.first.at.time ?? -Infinity) < sameEventToleranceMillis;
   if (term === null || led === null) return isOfElection && isSoon;
   // A student's follower may print its new role before it increments its term.
   const isNewTry = at.isGuess && at.said.kind === "stands" && !isSoon;
@@ -242,7 +247,7 @@ function seeksLeader({ said: { kind, former } }: NodeStatement): boolean {
 
 /** Few students print that a node has found a leader. But only such a node gets new entries. */
 function showsSomeLeader({ said, isGuess }: NodeStatement): boolean {
-  if (said.kind === "refuses") return said.why === refused.hasLeader;
+  if (said.kind === "refuses") return said.why === voteRefusalReasons.hasLeader;
   return isGuess && (said.kind === "appends" || said.kind === "commits" || said.kind === "applies");
 }
 

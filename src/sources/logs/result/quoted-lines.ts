@@ -1,11 +1,11 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import { successionOf } from "../leaders/leaderships.ts";
-import { seemsToWin } from "../lines/unrecognised-lines.ts";
-import { withoutColours } from "../lines/unwrapped.ts";
+import { looksLikeElectionWin } from "../lines/unrecognised-lines.ts";
+import { withoutColours } from "../lines/unwrap-line.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { lineCountsOf, lineQuote, type LabLog } from "../runs/document.ts";
-import { leaderNamedIn, statementsInStep } from "../runs/node-statement.ts";
+import { lineCountsOf, lineQuote, type LabLog } from "../runs/lab-log.ts";
+import { leaderNamedIn, statementsPerStep } from "../runs/node-statement.ts";
 
 export interface QuotedLine {
   readonly file: string;
@@ -31,13 +31,13 @@ function* linesLikeWins(run: LoggedCluster): Generator<void, readonly QuotedLine
   const firsts = new Set(successionOf(run).claims.map(({ first }) => first.at));
   const logs = new Map<LabLog, { first: number; last: number; wins: QuotedLine[] }>();
   for (const [position, at] of run.statements.entries()) {
-    if (position % statementsInStep === 0) yield;
+    if (position % statementsPerStep === 0) yield;
     const { log, line, said } = at;
     const ofLog = getOrInsert(logs, log, () => ({ first: line, last: line, wins: [] }));
     ofLog.last = line;
     if (leaderNamedIn(at) === null) continue;
     const text = textAt(log, line);
-    if (said.kind === "leads" || firsts.has(at) || seemsToWin(text))
+    if (said.kind === "leads" || firsts.has(at) || looksLikeElectionWin(text))
       ofLog.wins.push({ file: log.file, line, text });
   }
   return [...logs].flatMap(([log, { first, last, wins }]) => {

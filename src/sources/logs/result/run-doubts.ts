@@ -2,7 +2,7 @@ import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import type { GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { inputDoubtsOf } from "../runs/document.ts";
+import { inputDoubtsOf } from "../runs/lab-log.ts";
 
 /** A reason not to trust the leaders of a whole run. Every output shows it, as `every-output.test.ts` checks. */
 export interface RunDoubt {

@@ -2,9 +2,9 @@ import type { LogIndex } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { isStatementOf, statementsInStep, type NodeStatementOf } from "../runs/node-statement.ts";
-import { lineReference, related } from "./locations.ts";
-import type { Breach, LogVerdicts } from "./verdicts.ts";
+import { isStatementOf, statementsPerStep, type NodeStatementOf } from "../runs/node-statement.ts";
+import { lineReference, relatedLogLocation } from "./locations.ts";
+import type { LogViolationReporter, SuspectedViolation } from "./violation-reporter.ts";
 
 type Applied = NodeStatementOf<"applies">;
 
@@ -21,17 +21,17 @@ const minInOrder = 3;
 /** §5.4.3: all nodes apply the same command at an index, and each node applies the indexes in order. */
 export function* checkAppliedEntries(
   cluster: LoggedCluster,
-  verdicts: LogVerdicts,
+  reporter: LogViolationReporter,
 ): Generator<void, void> {
   const first = new Map<LogIndex, Applied>();
   const last = new Map<string, { readonly at: Applied; readonly inOrder: number }>();
   const conflicts: (readonly [Applied, Applied])[] = [];
-  const gaps: Breach[] = [];
+  const gaps: SuspectedViolation[] = [];
   /** If two nodes agree on a command, the lines are read correctly. */
   let haveAgreed = false;
   let count = 0;
   for (const [at, applied] of cluster.statements.entries()) {
-    if (at % statementsInStep === statementsInStep - 1) yield;
+    if (at % statementsPerStep === statementsPerStep - 1) yield;
     const { node } = applied;
     if (applied.said.kind === "restores" || applied.said.kind === "starts") last.delete(node);
     if (!isStatementOf(applied, "applies")) continue;
@@ -56,11 +56,11 @@ export function* checkAppliedEntries(
     isComplaint === true || haveAgreed
       ? null
       : "the nodes agree on no command at all, so the commands may be misread";
-  const breaches = conflicts.map(([known, applied]) => conflictOf(known, applied, doubt));
-  yield* verdicts.weigh(different, cluster, breaches, count);
+  const violations = conflicts.map(([known, applied]) => conflictOf(known, applied, doubt));
+  yield* reporter.weigh(different, cluster, violations, count);
   const isInGap = gaps.length > 0 && hasMissingTerms(cluster);
   const skips = gaps.map((each) => ({ ...each, isInGap }));
-  yield* verdicts.weigh(outOfOrder, cluster, skips, count);
+  yield* reporter.weigh(outOfOrder, cluster, skips, count);
 }
 
 /** True if elections are missing in a log that prints them. Then other lines may be missing, too. */
@@ -71,7 +71,7 @@ function hasMissingTerms(cluster: LoggedCluster): boolean {
   );
 }
 
-function conflictOf(known: Applied, at: Applied, doubt: string | null): Breach {
+function conflictOf(known: Applied, at: Applied, doubt: string | null): SuspectedViolation {
   const claim = `${at.node} applies ${at.said.command} at index ${at.said.index}, where ${known.node} applied ${known.said.command}`;
   return {
     at,
@@ -82,13 +82,13 @@ function conflictOf(known: Applied, at: Applied, doubt: string | null): Breach {
       fact: `${claim} (${lineReference(known, at)}).`,
       explanation:
         "All nodes must apply the same command at an index, so one of these entries was not committed.",
-      because: [related(known, `What ${known.node} applied there.`)],
+      because: [relatedLogLocation(known, `What ${known.node} applied there.`)],
     }),
   };
 }
 
 /** The entries that the node has applied in order before confirm that its lines are read correctly. */
-function gapBetween(before: Applied, at: Applied): Breach {
+function gapBetween(before: Applied, at: Applied): SuspectedViolation {
   const claim = `${at.node} applies entry ${at.said.index} after entry ${before.said.index}`;
   return {
     at,
@@ -99,7 +99,7 @@ function gapBetween(before: Applied, at: Applied): Breach {
       fact: `${claim}, and no line shows anything in between.`,
       explanation:
         "Unless a snapshot came or the log was cut, an entry is missing: apply each index after the one before it.",
-      because: [related(before, "The entry before.")],
+      because: [relatedLogLocation(before, "The entry before.")],
     }),
   };
 }

@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
 
 /** What the lines say about the elections of a cluster. It confirms a guess about a vote or a win. */
-export class Candidacies {
+export class CandidacyTracker {
   /** The first line in which a node starts an election, by term and node. */
   readonly #starts = new Map<string, NodeStatement>();
   /** The votes that a candidate has received, by term, candidate and voter. */

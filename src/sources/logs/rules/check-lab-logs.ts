@@ -1,16 +1,16 @@
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { lineRange, type LabLog } from "../runs/document.ts";
+import { lineRange, type LabLog } from "../runs/lab-log.ts";
 import { checkAppliedEntries } from "./applied.ts";
 import { checkClockSkew } from "./clocks.ts";
-import { explainComplaints } from "./complaints.ts";
+import { explainTesterFailures } from "./tester-failures.ts";
 import { checkElections } from "./elections.ts";
 import { checkLeaders } from "./leaders.ts";
 import { checkLostEntries } from "./lost-entries.ts";
 import { reportSeveralClusters } from "./several-clusters.ts";
 import { checkSlowness } from "./slowness.ts";
 import { checkTerms } from "./terms.ts";
-import { LogVerdicts } from "./verdicts.ts";
+import { LogViolationReporter } from "./violation-reporter.ts";
 import { checkVotes } from "./votes.ts";
 
 const unread: ProblemKind = { rule: "unknown-lines", severity: "information" };
@@ -35,10 +35,10 @@ export function* checkLabLogs(
     }));
   }
   reportSeveralClusters(clusters, found);
-  const verdicts = new LogVerdicts(found, clusters);
+  const reporter = new LogViolationReporter(found, clusters);
   for (const cluster of clusters) {
     for (const check of weighedRules) {
-      yield* check(cluster, verdicts);
+      yield* check(cluster, reporter);
       yield;
     }
     for (const check of otherRules) {
@@ -47,9 +47,9 @@ export function* checkLabLogs(
       yield;
     }
   }
-  verdicts.finish();
+  reporter.finish();
   for (const document of documents) {
-    explainComplaints(document, clusters, found);
+    explainTesterFailures(document, clusters, found);
     yield;
   }
 }

@@ -1,8 +1,8 @@
 import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
-import { formatClockSkew } from "../runs/clocks.ts";
+import { formatClockSkew } from "../runs/clock-skew.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { secondsText, statementText } from "../lines/statement-text.ts";
-import { locationOfLogLine, related } from "./locations.ts";
+import { locationOfLogLine, relatedLogLocation } from "./locations.ts";
 
 const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 
@@ -23,7 +23,7 @@ export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
       fact: `${sign}.`,
       explanation: `So ${formatClockSkew(wrong)}. Raft Lab compares the logs by corrected times.`,
       because: proof.map((each) =>
-        related(each, statementText(each.said, sanitizeForDisplay(each.node), null)),
+        relatedLogLocation(each, statementText(each.said, sanitizeForDisplay(each.node), null)),
       ),
     }));
   }

@@ -1,24 +1,28 @@
 import type { Term } from "../../../raft/index.ts";
 import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
 import {
+  findLeaderlessIntervals,
   formatLeaderlessInterval,
-  leaderlessIn,
+  indexPeriods,
   leaderlessWarningMillis,
-  periodSpans,
   type LeaderlessInterval,
   type Period,
 } from "../result/leaderless.ts";
-import { formatStormRate, stormsIn, type LeaderStorm } from "../result/storms.ts";
-import { claimsIn } from "../leaders/claims.ts";
+import {
+  findElectionStorms,
+  formatStormRate,
+  type ElectionStorm,
+} from "../result/election-storms.ts";
+import { findLeaderClaims } from "../leaders/claims.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import type { LabLog } from "../runs/document.ts";
+import type { LabLog } from "../runs/lab-log.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
-import { visitLinesInSteps } from "../runs/nodes.ts";
+import { visitLinesInSteps } from "../runs/node-term-tracker.ts";
 import { formatLogDuration } from "../lines/format-time.ts";
 import type { StatementAtLine } from "../lines/statement.ts";
-import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
-import { lineReference, locationOfLogLine, related } from "./locations.ts";
+import { checkFailingCandidates, maxElectionPauseMillis } from "./failing-candidates.ts";
+import { lineReference, locationOfLogLine, relatedLogLocation } from "./locations.ts";
 
 const storm: ProblemKind = { rule: "election-storm", severity: "warning" };
 const excusableStorm: ProblemKind = { ...storm, severity: "information" };
@@ -59,7 +63,7 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
   }
   yield;
   const isExcused = cluster.test !== null && cluster.test.hasPassed !== false;
-  for (const each of yield* stormsIn(cluster))
+  for (const each of yield* findElectionStorms(cluster))
     if (each.isFault || !isExcused) reportStorm(each, found);
   if (isExcused) return;
   const elections = yield* electionsOf(cluster);
@@ -80,8 +84,8 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
   }
   if (cluster.test !== null) return;
   const lonely = checkFailingCandidates(cluster, { reportedKeys, telling, mayHideWin }, found);
-  const periods = periodSpans([...reportedSeries, ...lonely].map(periodOf));
-  const { ofCluster, ofNodes } = yield* leaderlessIn(cluster.statements);
+  const periods = indexPeriods([...reportedSeries, ...lonely].map(periodOf));
+  const { ofCluster, ofNodes } = yield* findLeaderlessIntervals(cluster.statements);
   for (const interval of [...ofCluster, ...ofNodes]) {
     // The first node of a cluster waits until the others are started.
     const isOpening = interval.isFirst && interval.endsWith === "leader";
@@ -97,7 +101,7 @@ function periodOf(lines: readonly NodeStatement[]): Period {
 
 /** Returns none if too few elections can be without a leader. */
 function* electionsOf(cluster: LoggedCluster): Generator<void, readonly Election[]> {
-  const claims = yield* claimsIn(cluster.statements);
+  const claims = yield* findLeaderClaims(cluster.statements);
   const led = new Set(claims.map(({ term }) => term));
   // A long log may have many elections that all have a leader. Following each of them would take long.
   const unled = cluster.statements.filter(
@@ -151,7 +155,7 @@ function seriesIn(elections: readonly Election[]): readonly (readonly Election[]
   return all.filter(({ length }) => length >= minInSeries);
 }
 
-function reportStorm(series: LeaderStorm, found: Findings): void {
+function reportStorm(series: ElectionStorm, found: Findings): void {
   const { claims, millis, isFault } = series;
   const [first, last] = [claims[0]?.first.at, claims.at(-1)?.first.at];
   if (first === undefined || last === undefined) return;
@@ -161,7 +165,10 @@ function reportStorm(series: LeaderStorm, found: Findings): void {
     explanation:
       "If no node is stopped or cut off, heartbeats come too late for the election timeout, or do not reset it.",
     because: someOf(claims).map(({ leader, term, first: { at } }) =>
-      related(at, `${sanitizeForDisplay(leader)} leads${term === null ? "" : ` in term ${term}`}.`),
+      relatedLogLocation(
+        at,
+        `${sanitizeForDisplay(leader)} leads${term === null ? "" : ` in term ${term}`}.`,
+      ),
     ),
   }));
 }
@@ -189,7 +196,7 @@ function reportWithoutLeader(
       explanation:
         "If a majority of the nodes is up and connected, their election timeouts are too similar, or votes are not counted.",
       because: someOf(elections).map(({ at, term }) =>
-        related(at, `${sanitizeForDisplay(at.node)} is a candidate in term ${term}.`),
+        relatedLogLocation(at, `${sanitizeForDisplay(at.node)} is a candidate in term ${term}.`),
       ),
     };
   });
@@ -207,7 +214,7 @@ function reportInterval(interval: LeaderlessInterval, found: Findings): void {
     explanation:
       "Nodes whose logs are missing may have had one. Check whether a majority of the nodes is up and connected.",
     because: [
-      related(
+      relatedLogLocation(
         last,
         endsWith === "leader"
           ? "The cluster has a leader again here."

@@ -1,7 +1,7 @@
 import { addToGroup } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
-import { claimsIn } from "../leaders/claims.ts";
+import { findLeaderClaims } from "../leaders/claims.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -11,33 +11,33 @@ import {
   type NodeStatement,
   type NodeStatementOf,
 } from "../runs/node-statement.ts";
-import { visitLinesInSteps, type KnownNode } from "../runs/nodes.ts";
-import { Candidacies } from "./candidacies.ts";
-import { lineReference, related } from "./locations.ts";
-import type { Breach, LogVerdicts } from "./verdicts.ts";
+import { visitLinesInSteps, type NodeTermState } from "../runs/node-term-tracker.ts";
+import { CandidacyTracker } from "./candidacies.ts";
+import { lineReference, relatedLogLocation } from "./locations.ts";
+import type { LogViolationReporter, SuspectedViolation } from "./violation-reporter.ts";
 
 const twoLeaders: ProblemKind = { rule: "election-safety", severity: "error" };
 const oldVotes: ProblemKind = { rule: "votes-of-old-term", severity: "error" };
 
 interface Leader {
   readonly statement: NodeStatement;
-  readonly before: KnownNode;
+  readonly before: NodeTermState;
   readonly claim: LeaderClaim;
 }
 
 /** §5.2: a term has at most one leader, and this leader was a candidate in the same term. */
 export function* checkLeaders(
   cluster: LoggedCluster,
-  verdicts: LogVerdicts,
+  reporter: LogViolationReporter,
 ): Generator<void, void> {
   const claims = new Map<NodeStatement, LeaderClaim>();
   const isContested = new Map<Term | null, boolean>();
-  for (const claim of yield* claimsIn(cluster.statements)) {
+  for (const claim of yield* findLeaderClaims(cluster.statements)) {
     if (claim.basis === "namedByOthers") continue;
     claims.set(claim.first.at, claim);
     isContested.set(claim.term, isContested.has(claim.term));
   }
-  const candidacies = new Candidacies(cluster.statements);
+  const candidacies = new CandidacyTracker(cluster.statements);
   const terms = new Map<Term, readonly [first: Leader, second?: Leader]>();
   /** Most terms have one leader and nothing suspicious. They are only counted, to save memory. */
   let plainTerms = 0;
@@ -58,17 +58,17 @@ export function* checkLeaders(
       terms.set(term, [first, leader]);
     }
   });
-  const [doubles, stale]: [Breach[], Breach[]] = [[], []];
+  const [doubles, stale]: [SuspectedViolation[], SuspectedViolation[]] = [[], []];
   for (const [term, [first, second]] of terms) {
     if (second !== undefined) {
       const doubt = doubtAboutTwo(cluster, term, [first, second], candidacies);
       const isInGap = [first, second].some((leader) => hasTermFromGap(leader, cluster));
-      const breach = breachByTwo(term, [first, second], votes.get(term) ?? []);
-      doubles.push({ ...breach, doubt, isInGap });
-    } else stale.push(...breachByOldVotes(first, term, candidacies));
+      const violation = violationByTwo(term, [first, second], votes.get(term) ?? []);
+      doubles.push({ ...violation, doubt, isInGap });
+    } else stale.push(...violationByOldVotes(first, term, candidacies));
   }
-  yield* verdicts.weigh(twoLeaders, cluster, doubles, terms.size + plainTerms);
-  yield* verdicts.weigh(oldVotes, cluster, stale, terms.size + plainTerms);
+  yield* reporter.weigh(twoLeaders, cluster, doubles, terms.size + plainTerms);
+  yield* reporter.weigh(oldVotes, cluster, stale, terms.size + plainTerms);
 }
 
 /** A win without a term takes that of the node's last election. A gap beside it may hide a later one. */
@@ -88,7 +88,7 @@ function doubtAboutTwo(
   { test }: LoggedCluster,
   term: Term,
   leaders: readonly [Leader, Leader],
-  candidacies: Candidacies,
+  candidacies: CandidacyTracker,
 ): string | null {
   const isComplaint = test?.complaints.some(({ complaint }) => {
     return complaint.about === "leaders" && complaint.term === term;
@@ -110,11 +110,11 @@ function doubtAboutTwo(
   return candidacies.doubtAboutRun(leaders[0].statement, leaders[1].statement);
 }
 
-function breachByTwo(
+function violationByTwo(
   term: Term,
   [first, second]: readonly [Leader, Leader],
   votes: readonly NodeStatementOf<"votes">[],
-): Omit<Breach, "doubt"> {
+): Omit<SuspectedViolation, "doubt"> {
   const culprit = [first, second].find((leader) => countedOldVotes(leader, term));
   const at = (culprit ?? second).statement;
   const other = (culprit === first ? second : first).statement;
@@ -128,10 +128,10 @@ function breachByTwo(
           ? twiceText(twice, at)
           : `${at.node} ${oldVotesText(culprit, term)} ${oldVotesExplanation(culprit, term)}`,
       because: [
-        related(other, `${other.node} leads in term ${term}, too.`),
+        relatedLogLocation(other, `${other.node} leads in term ${term}, too.`),
         ...(culprit === undefined ? [] : proofOf(culprit)),
         ...(twice ?? []).map((vote) =>
-          related(vote, `${vote.node} votes for ${vote.said.candidate}.`),
+          relatedLogLocation(vote, `${vote.node} votes for ${vote.said.candidate}.`),
         ),
       ],
     };
@@ -139,7 +139,11 @@ function breachByTwo(
   return { at, others: [other], claim, details };
 }
 
-function breachByOldVotes(leader: Leader, term: Term, candidacies: Candidacies): readonly Breach[] {
+function violationByOldVotes(
+  leader: Leader,
+  term: Term,
+  candidacies: CandidacyTracker,
+): readonly SuspectedViolation[] {
   const { statement: at, before, claim } = leader;
   const { since, stood } = before;
   if (since?.said.kind !== "votes" || stood === null || !countedOldVotes(leader, term)) return [];
@@ -189,9 +193,11 @@ function oldVotesExplanation({ before: { stood } }: Leader, term: Term): string 
 
 function proofOf({ statement: { node }, before: { stood, since } }: Leader) {
   return [
-    ...(stood === null ? [] : [related(stood.at, `${node} is a candidate in term ${stood.term}.`)]),
+    ...(stood === null
+      ? []
+      : [relatedLogLocation(stood.at, `${node} is a candidate in term ${stood.term}.`)]),
     ...(since?.said.kind === "votes"
-      ? [related(since, `${node} votes for ${since.said.candidate}, in the newer term.`)]
+      ? [relatedLogLocation(since, `${node} votes for ${since.said.candidate}, in the newer term.`)]
       : []),
   ];
 }

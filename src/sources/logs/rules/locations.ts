@@ -1,11 +1,11 @@
 import { sanitizeForDisplay, type RelatedLocation } from "../../text/index.ts";
-import { lineRange, type LabLogLine } from "../runs/document.ts";
+import { lineRange, type LabLogLine } from "../runs/lab-log.ts";
 
 export function locationOfLogLine({ log, line }: LabLogLine) {
   return { file: log.file, range: lineRange(log, line) };
 }
 
-export function related(statement: LabLogLine, message: string): RelatedLocation {
+export function relatedLogLocation(statement: LabLogLine, message: string): RelatedLocation {
   return { ...locationOfLogLine(statement), message };
 }
 

@@ -1,9 +1,9 @@
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { statementAtLine } from "../runs/document.ts";
-import { isStart, isStatementOf } from "../runs/node-statement.ts";
-import { visitLinesInSteps } from "../runs/nodes.ts";
-import { lineReference, locationOfLogLine, related } from "./locations.ts";
+import { statementAtLine } from "../runs/lab-log.ts";
+import { isFreshStart, isStatementOf } from "../runs/node-statement.ts";
+import { visitLinesInSteps } from "../runs/node-term-tracker.ts";
+import { lineReference, locationOfLogLine, relatedLogLocation } from "./locations.ts";
 
 const lost: ProblemKind = { rule: "entries-lost", severity: "error" };
 const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
@@ -33,7 +33,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
     // Every node of a new run starts without data.
     if (cluster.mayBeSeveralRuns) return;
     // An address may get a new node, but an id of etcd stays with its data.
-    if (!isStart(statement) || term < 2 || since === null || lacking.has(node)) return;
+    if (!isFreshStart(statement) || term < 2 || since === null || lacking.has(node)) return;
     if (!/^[\da-f]{9,16}$/.test(statementAtLine(log, statement.line)?.statement.node ?? "")) return;
     reported.add(node);
     found.add(log.file, empty, () => ({
@@ -41,7 +41,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
       fact: `${node} starts without data, though it was in term ${term} before (${lineReference(since, statement)}), and the others go on.`,
       explanation:
         "It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.",
-      because: [related(since, `${node} is in term ${term}.`)],
+      because: [relatedLogLocation(since, `${node} is in term ${term}.`)],
     }));
   });
 }

@@ -2,8 +2,8 @@ import { getOrInsert } from "../../../platform/index.ts";
 import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import { visitLines } from "../runs/nodes.ts";
-import { locationOfLogLine, related } from "./locations.ts";
+import { visitLines } from "../runs/node-term-tracker.ts";
+import { locationOfLogLine, relatedLogLocation } from "./locations.ts";
 
 const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
 
@@ -27,7 +27,7 @@ export function reportSeveralClusters(clusters: readonly LoggedCluster[], found:
         fact: `These logs are from clusters that have no node in common, so they were checked separately: ${sanitizeForDisplay(other.group, 100)}; ${sanitizeForDisplay(group, 100)}.`,
         explanation:
           "If they should be one cluster, it was started twice: each new node must join the first one.",
-        because: [related(other.at, `${other.at.node} leads in term ${term}, too.`)],
+        because: [relatedLogLocation(other.at, `${other.at.node} leads in term ${term}, too.`)],
       }));
     });
   }

@@ -1,9 +1,9 @@
 import type { Term } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { visitLinesInSteps } from "../runs/nodes.ts";
-import { related } from "./locations.ts";
-import type { Breach, LogVerdicts } from "./verdicts.ts";
+import { visitLinesInSteps } from "../runs/node-term-tracker.ts";
+import { relatedLogLocation } from "./locations.ts";
+import type { LogViolationReporter, SuspectedViolation } from "./violation-reporter.ts";
 
 const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", certainty: "likely" };
 
@@ -11,8 +11,11 @@ const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", ce
  * §5.1: a node's term never falls, not even by a restart. Only lines that begin with the node's own term
  * are checked: a term within a sentence may be that of a message.
  */
-export function* checkTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
-  const falls = new Map<string, Breach>();
+export function* checkTerms(
+  cluster: LoggedCluster,
+  reporter: LogViolationReporter,
+): Generator<void, void> {
+  const falls = new Map<string, SuspectedViolation>();
   /** For each node whose last line shows a fall, the term before the fall. */
   const highest = new Map<string, Term>();
   yield* visitLinesInSteps(cluster, (at, _term, { since }) => {
@@ -35,10 +38,10 @@ export function* checkTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
           fact: `The term of ${node} falls from ${before} to ${ownTerm}, but a term never goes back.`,
           explanation:
             "Is it saved before the node stops? If it is, this line may be printed without the lock, with an old value.",
-          because: [related(since, `${node} is in term ${before}.`)],
+          because: [relatedLogLocation(since, `${node} is in term ${before}.`)],
         }),
       });
     }
   });
-  yield* verdicts.weigh(kind, cluster, [...falls.values()], cluster.statements.length);
+  yield* reporter.weigh(kind, cluster, [...falls.values()], cluster.statements.length);
 }

@@ -8,10 +8,10 @@ import {
   type NodeStatement,
   type NodeStatementOf,
 } from "../runs/node-statement.ts";
-import { visitLinesInSteps } from "../runs/nodes.ts";
-import { Candidacies } from "./candidacies.ts";
-import { lineReference, related } from "./locations.ts";
-import type { Breach, LogVerdicts } from "./verdicts.ts";
+import { visitLinesInSteps } from "../runs/node-term-tracker.ts";
+import { CandidacyTracker } from "./candidacies.ts";
+import { lineReference, relatedLogLocation } from "./locations.ts";
+import type { LogViolationReporter, SuspectedViolation } from "./violation-reporter.ts";
 
 const kind: ProblemKind = { rule: "one-vote-per-term", severity: "error" };
 
@@ -20,9 +20,12 @@ const ownVoteDoubt = "a candidate may print its term before it increments it";
 type Vote = NodeStatementOf<"votes">;
 
 /** §5.2: a node votes for at most one candidate in a term. Votes without a term prove nothing. */
-export function* checkVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
+export function* checkVotes(
+  cluster: LoggedCluster,
+  reporter: LogViolationReporter,
+): Generator<void, void> {
   const votes = new TermVotes<Vote>();
-  const candidacies = new Candidacies(cluster.statements);
+  const candidacies = new CandidacyTracker(cluster.statements);
   const twice: (readonly [first: Vote, second: Vote, term: Term])[] = [];
   let count = 0;
   yield* visitLinesInSteps(cluster, (vote, term) => {
@@ -32,7 +35,7 @@ export function* checkVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
     const before = votes.otherVoteOf(vote.node, term, vote.said.candidate, vote);
     if (before !== undefined) twice.push([before, vote, term]);
   });
-  const breaches = twice.map(([before, vote, term]): Breach => {
+  const violations = twice.map(([before, vote, term]): SuspectedViolation => {
     const claim = `${vote.node} votes for ${vote.said.candidate} in term ${term}, after it voted for ${before.said.candidate}`;
     return {
       at: vote,
@@ -46,15 +49,15 @@ export function* checkVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
       details: () => ({
         fact: `${claim} (${lineReference(before, vote)}).`,
         explanation: "A node votes once in a term, or two candidates could both get a majority.",
-        because: [related(before, "Its first vote in this term.")],
+        because: [relatedLogLocation(before, "Its first vote in this term.")],
       }),
     };
   });
-  yield* verdicts.weigh(kind, cluster, breaches, count);
+  yield* reporter.weigh(kind, cluster, violations, count);
 }
 
 /** Why no other line confirms a guessed vote; null if the candidate's election or its count does. */
-function doubtAbout(vote: Vote, term: Term, candidacies: Candidacies): string | null {
+function doubtAbout(vote: Vote, term: Term, candidacies: CandidacyTracker): string | null {
   const { node, said, isGuess } = vote;
   const { candidate } = said;
   if (!isGuess || candidacies.hasCounted(candidate, node, term)) return null;

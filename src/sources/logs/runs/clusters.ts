@@ -2,57 +2,57 @@ import { addToGroup, getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
 import { listed } from "../../text/index.ts";
-import { isUnique, splitByMembers } from "./apart.ts";
-import { comparedClocks, corrected, type WrongClock } from "./clocks.ts";
+import { isGloballyUniqueName, splitByMembers } from "./split-by-members.ts";
+import { correctClockSkew, detectClockSkew, type ClockSkew } from "./clock-skew.ts";
 import {
-  misreadingIn,
+  findContradiction,
   moveWinsBeforeAnnouncements,
   oldestFirst,
-  withFieldsReread,
+  reinterpretContradictedFields,
   withoutFalseSuccessors,
   type Contradiction,
 } from "./contradictions.ts";
-import type { LabLog } from "./document.ts";
+import type { LabLog } from "./lab-log.ts";
 import {
   anotherRunText,
-  leftoversText,
+  flagPossiblySameRuns,
+  leftoverLinesText,
+  noCommonClockText,
   severalGroupsText,
-  unpairedText,
-  withDoubtsBetween,
 } from "./doubts.ts";
 import {
-  goesBack,
   hasDate,
   haveCommonClock,
-  inOrder,
-  joinedLogs,
-  logsOfSources,
+  mergeLogsInOrder,
+  splitBySource,
+  splitConcatenatedNodes,
+  timeGoesBackwards,
 } from "./merge-logs.ts";
-import { inContext } from "./in-context.ts";
-import { Leftovers, type RunStatements } from "./leftovers.ts";
-import { LogSectionSplitter, type LogSection, type Test } from "./log-section-splitter.ts";
+import { resolveStatementsInContext } from "./resolve-in-context.ts";
+import { LeftoverLineFilter, type RunStatements } from "./leftover-line-filter.ts";
+import { LogSectionSplitter, type LoggedTest, type LogSection } from "./log-section-splitter.ts";
 import { aliasesIn, distinctFileLabels, namesByFile, withMemberNames } from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
-import { hasTermWonTwice, mayBeginAgain, splitByNewRuns } from "./new-runs.ts";
+import { hasTermWonTwice, mayContainNewRun, splitByNewRuns } from "./new-runs.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { rabbitNames } from "./rabbitmq-node-names.ts";
-import { withPhasesJoined } from "./phases.ts";
-import { isProgram, mixPrograms } from "./processes.ts";
-import { allRenamed, type NodeRenames } from "./renamed.ts";
+import { inferRabbitNodeNames } from "./rabbitmq-node-names.ts";
+import { joinTestPhases } from "./phases.ts";
+import { hasSeveralPrograms, isProgram } from "./processes.ts";
+import { renameNodes, type NodeRenames } from "./rename-nodes.ts";
 import { logsOfNodes } from "./logs-of-nodes.ts";
-import { withOneSpelling } from "./spellings.ts";
+import { normalizeNodeNames } from "./node-name-spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
 import { quarterHour } from "./time-zones.ts";
-import { firstDated, Years } from "./years.ts";
+import { firstTimeWithYear, YearInference } from "./year-inference.ts";
 
-export type { Test } from "./log-section-splitter.ts";
+export type { LoggedTest } from "./log-section-splitter.ts";
 
 /** The statements of one cluster's nodes, in order, and the test that used the cluster. */
 export interface LoggedCluster {
   /** The test that started the cluster; null outside of tests. */
-  readonly test: Test | null;
+  readonly test: LoggedTest | null;
   /**
    * The region (TiKV), range (CockroachDB), group (NATS) or queue (RabbitMQ) of the cluster. If the logs are
    * of several clusters, its nodes or its logs. If they are of several runs, also `run 2, from line 4,012`.
@@ -78,7 +78,7 @@ export interface LoggedCluster {
   /** The names in `statements`, by the ids and addresses that the lines have. A log's `healthWarnings` need them. */
   readonly names?: NodeRenames;
   /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
-  readonly wrongClocks: readonly WrongClock[];
+  readonly wrongClocks: readonly ClockSkew[];
   /** How far the times of two nodes may still be apart, where lines show that their clocks differ. */
   readonly clockError?: Millis;
 }
@@ -104,21 +104,21 @@ export function* clustersInSteps(
   const ofTests: typeof clusters = [];
   /** The statements outside of tests, by group, and then by log. */
   const outside = new Map<string, Statements[]>();
-  const dated = firstDated(logs);
-  const areMixed = mixPrograms(logs);
+  const dated = firstTimeWithYear(logs);
+  const areMixed = hasSeveralPrograms(logs);
   const [ofStudents, nameless] = [new Set<LabLog>(), new Set<LabLog>()];
   const reportedClocks = new Map<LabLog | undefined, Millis>();
   /** For the first file of a log, the file from which it may go on. */
   const undecided = new Map<LabLog, LabLog>();
   for (const { files, mayFollow } of logsOfNodes(logs)) {
     if (files[0] !== undefined && mayFollow !== undefined) undecided.set(files[0], mayFollow);
-    const parts = new LogSectionSplitter(files, new Years(dated), areMixed);
+    const parts = new LogSectionSplitter(files, new YearInference(dated), areMixed);
     yield* parts.read();
     for (const log of files) {
       if (parts.writers.isOfStudent) ofStudents.add(log);
       if (parts.writers.isNameless) nameless.add(log);
     }
-    const sections = yield* withPhasesJoined(parts.sections);
+    const sections = yield* joinTestPhases(parts.sections);
     // The lines before the first test may be those of one node. After a test, they are those of a whole cluster.
     const [first] = sections;
     const untested = first?.test === null ? first.groups : [];
@@ -128,11 +128,11 @@ export function* clustersInSteps(
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
   const files = distinctFileLabels([...outside.values()]);
-  const ofRabbit = rabbitNames(outside);
+  const ofRabbit = inferRabbitNodeNames(outside);
   for (const [title, printed] of outside) {
     const aliases = isRabbitGroup(title) ? ofRabbit : aliasesIn(printed);
     const ofLogs: Statements[] = [];
-    for (const log of printed) ofLogs.push(yield* allRenamed(log, aliases));
+    for (const log of printed) ofLogs.push(yield* renameNodes(log, aliases));
     const group = isProgram(title) ? "" : title;
     const areSplit = group === "" || ofLogs.some(isOfStudent);
     const sets = areSplit ? splitByRuns(ofLogs, isOfStudent) : [ofLogs];
@@ -155,11 +155,11 @@ export function* clustersInSteps(
   const all: LoggedCluster[] = [];
   for (const cluster of [...clusters, ...ofTests].flat()) {
     const log = cluster.statements[0]?.log;
-    const contradiction = cluster.contradiction ?? (yield* misreadingIn(cluster.statements));
+    const contradiction = cluster.contradiction ?? (yield* findContradiction(cluster.statements));
     const isUnsure = contradiction !== undefined || (log !== undefined && nameless.has(log));
     all.push(isUnsure ? { ...cluster, contradiction, mayBeSeveralRuns: true } : cluster);
   }
-  return logs.length < 2 ? all : withDoubtsBetween(all, undecided);
+  return logs.length < 2 ? all : flagPossiblySameRuns(all, undecided);
 }
 
 /** The tests of a sharded store run several groups at once, and each group has its own `S0`. */
@@ -180,11 +180,13 @@ function* clustersOfTests(
     });
   });
   const all = parts.map(({ statements }): Statements => statements);
-  const spelt = isOfStudent ? yield* withFieldsReread(yield* withOneSpelling(all)) : all;
-  const leftovers = new Map<string, Leftovers>();
+  const spelt = isOfStudent
+    ? yield* reinterpretContradictedFields(yield* normalizeNodeNames(all))
+    : all;
+  const leftovers = new Map<string, LeftoverLineFilter>();
   const clusters: LoggedCluster[] = [];
   for (const [position, { test, group }] of parts.entries()) {
-    const ofGroup = getOrInsert(leftovers, group, () => new Leftovers());
+    const ofGroup = getOrInsert(leftovers, group, () => new LeftoverLineFilter());
     const runs = yield* runsOfSection(test, group, yield* ofGroup.without(spelt[position] ?? []));
     for (const [at, run] of runs.entries()) {
       const where = `${test === null ? "no test" : `run ${at + 1}`}, from line ${lineText(run)}`;
@@ -204,13 +206,13 @@ function* clustersOfTests(
 
 /** A test has one cluster, unless a term is won twice. If the test has not passed, that may be the reason. */
 function* runsOfSection(
-  test: Test | null,
+  test: LoggedTest | null,
   group: string,
   { statements, mayBeSeveralRuns }: RunStatements,
 ): Generator<void, readonly RunStatements[]> {
   const isSharded = group === "" && ofSeveralGroups.test(test?.name ?? "");
   const whole = { statements, mayBeSeveralRuns: mayBeSeveralRuns || isSharded };
-  if (mayBeSeveralRuns && test !== null) return [{ ...whole, doubt: leftoversText }];
+  if (mayBeSeveralRuns && test !== null) return [{ ...whole, doubt: leftoverLinesText }];
   if (test !== null && !hasTermWonTwice(statements)) return [whole];
   if (isSharded) return [{ ...whole, doubt: severalGroupsText }];
   const runs = yield* splitByNewRuns(statements);
@@ -233,16 +235,18 @@ function* clustersOfLogs(
   reportedClocks: Map<LabLog | undefined, Millis>,
   { files, aliases }: Record<"files" | "aliases", NodeRenames>,
 ): Generator<void, readonly LoggedCluster[]> {
-  const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
+  const spelt = isOfStudent ? yield* normalizeNodeNames(printed) : printed;
   const areWhole = group === "" || group === metaGroup || group === replicaSet;
   const { logs, untold, ...clocks } = yield* onOneClock(spelt, areWhole, reportedClocks);
   if (isOfStudent) {
     // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
     const isUnsure = logs.length > spelt.length && !logs.every(hasDate);
-    const runs = yield* runsOfStudent(yield* withFieldsReread(logs), isUnsure);
+    const runs = yield* runsOfStudent(yield* reinterpretContradictedFields(logs), isUnsure);
     return named(runs, { name, isApart: false, wrongClocks: untold, ...clocks });
   }
-  const ordered = withoutFalseSuccessors(yield* inContext(yield* inOrder(logs)));
+  const ordered = withoutFalseSuccessors(
+    yield* resolveStatementsInContext(yield* mergeLogsInOrder(logs)),
+  );
   const byFile = namesByFile(ordered, files);
   const { statements, ...early } = yield* moveWinsBeforeAnnouncements(ordered, byFile);
   // A queue may be deleted and declared again, and each shard has a replica set.
@@ -250,14 +254,15 @@ function* clustersOfLogs(
   const areNamesUnique =
     group === metaGroup ||
     hasReusedName ||
-    (group === "" && statements.every(({ node }) => isUnique(node)));
+    (group === "" && statements.every(({ node }) => isGloballyUniqueName(node)));
   const apart = areNamesUnique ? splitByMembers(statements) : [statements];
   const clusters: (readonly LoggedCluster[])[] = [];
   for (const withIds of apart) {
     yield;
     const { statements: each, names } = yield* withMemberNames(withIds, byFile, aliases);
     // Each cluster of Kafka has its own node 1. An excerpt of any program may lack the lines of a new start.
-    const mayComeAgain = hasReusedName || (group === "" && !areNamesUnique) || mayBeginAgain(each);
+    const mayComeAgain =
+      hasReusedName || (group === "" && !areNamesUnique) || mayContainNewRun(each);
     const runs = mayComeAgain
       ? yield* splitByNewRuns(each, hasReusedName)
       : [{ statements: each, mayBeSeveralRuns: false }];
@@ -287,18 +292,20 @@ function* onOneClock(
   zones: Map<LabLog | undefined, Millis>,
 ) {
   const whole = files.flatMap((log) =>
-    joinedLogs(oldestFirst(corrected(log, zones.get(log[0]?.log)))),
+    splitConcatenatedNodes(oldestFirst(correctClockSkew(log, zones.get(log[0]?.log)))),
   );
-  const ofSources = whole.map(logsOfSources);
-  const { wrong, ...left } = yield* comparedClocks(ofSources.flat(), areWhole);
+  const ofSources = whole.map(splitBySource);
+  const { wrong, ...left } = yield* detectClockSkew(ofSources.flat(), areWhole);
   const untold = wrong.filter(({ at }) => !zones.has(at.log));
   for (const { at, ahead } of untold) {
     const hasOwnFile = ofSources.flat().filter(([first]) => first?.log === at.log).length === 1;
     zones.set(at.log, hasOwnFile && ahead % quarterHour === 0 ? ahead : 0);
   }
   const logs = whole
-    .flatMap((log, at) => (wrong.length > 0 || goesBack(log) ? (ofSources[at] ?? []) : [log]))
-    .map((log) => corrected(log, wrong.find(({ node }) => node === log[0]?.node)?.ahead));
+    .flatMap((log, at) =>
+      wrong.length > 0 || timeGoesBackwards(log) ? (ofSources[at] ?? []) : [log],
+    )
+    .map((log) => correctClockSkew(log, wrong.find(({ node }) => node === log[0]?.node)?.ahead));
   return { ...left, logs, untold };
 }
 
@@ -309,12 +316,12 @@ function* runsOfStudent(
 ): Generator<void, readonly RunStatements[]> {
   const sets = logs.length === 1 || haveCommonClock(logs) ? [logs] : logs.map((log) => [log]);
   const ofSets: (readonly RunStatements[])[] = [];
-  for (const set of sets) ofSets.push(yield* splitByNewRuns(yield* inOrder(set)));
+  for (const set of sets) ofSets.push(yield* splitByNewRuns(yield* mergeLogsInOrder(set)));
   const runs = ofSets.flat().map((run) => (isUnsure ? { ...run, mayBeSeveralRuns: true } : run));
   if (sets.length === 1) return runs;
   if (runs.length > sets.length)
-    return runs.map((run) => ({ ...run, doubt: run.doubt ?? unpairedText }));
-  const statements = yield* inOrder(runs.map((run) => run.statements));
+    return runs.map((run) => ({ ...run, doubt: run.doubt ?? noCommonClockText }));
+  const statements = yield* mergeLogsInOrder(runs.map((run) => run.statements));
   return [{ mayBeSeveralRuns: false, ...runs.find((run) => run.mayBeSeveralRuns), statements }];
 }
 

@@ -2,21 +2,21 @@ import { addToGroup, countWhile } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
 import { formatLogDuration } from "../lines/format-time.ts";
-import { moment } from "../lines/times.ts";
-import { lineCountsOf, type LabLogLine } from "./document.ts";
-import { withoutIdleTimers } from "./idle-timers.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
+import { lineCountsOf, type LabLogLine } from "./lab-log.ts";
+import { withoutLeaderTimerLines } from "./idle-timers.ts";
 import {
   isGuessedOrTaught,
   leaderNamedIn,
-  statementsInStep,
+  statementsPerStep,
   termOf,
   type NodeStatement,
 } from "./node-statement.ts";
-import type { NodeRenames } from "./renamed.ts";
-import { nodeIdentityOf } from "./spellings.ts";
+import type { NodeRenames } from "./rename-nodes.ts";
+import { nodeIdentityOf } from "./node-name-spellings.ts";
 
 // A wrong reading often contradicts itself. Each sign of that is answered here with another reading: of the order
-// of the lines, or of a field. (`clocks.ts` tries another time zone.) A sign that remains is told to the user.
+// of the lines, or of a field. (`clock-skew.ts` tries another time zone.) A sign that remains is told to the user.
 
 type Statements = readonly NodeStatement[];
 
@@ -33,8 +33,8 @@ type Doubt = Contradiction & { readonly reread?: ((line: NodeStatement) => State
 const ofFields: readonly Check[] = [winBelowCandidacy, termReadAsNode, jumpingIndexes];
 
 /** Reads a guessed field or a taught win in another way, if the log contradicts it and the other reading fits. */
-export function* withFieldsReread(printed: readonly Statements[]) {
-  let logs = printed.map(withoutIdleTimers);
+export function* reinterpretContradictedFields(printed: readonly Statements[]) {
+  let logs = printed.map(withoutLeaderTimerLines);
   const mayChange = ({ isGuess, said }: NodeStatement) => isGuess || said.kind === "leads";
   for (const check of ofFields) {
     const { reread = false } = check(logs) ?? {};
@@ -45,7 +45,7 @@ export function* withFieldsReread(printed: readonly Statements[]) {
 }
 
 /** The first sign that a run is still misread, after the other readings were tried. */
-export function* misreadingIn(run: Statements): Generator<void, Contradiction | undefined> {
+export function* findContradiction(run: Statements): Generator<void, Contradiction | undefined> {
   const ofGuesses = run.some(isGuessedOrTaught) ? [secondWin, ...ofFields, unseenLeader] : [];
   for (const check of [
     fallingTerm,
@@ -112,7 +112,9 @@ function fallingTerm([run = []]: readonly Statements[]): Doubt | undefined {
     if (term > ledTerm) [led, ledTerm] = [at, term];
     const later = (at.time ?? NaN) - (led?.time ?? NaN);
     // A student's nodes often share a clock, and a bug may make a leader from votes that are seconds old.
-    const isTooLate = isGuess ? at.log !== led?.log && later > 10 * moment : later > moment;
+    const isTooLate = isGuess
+      ? at.log !== led?.log && later > 10 * reorderToleranceMillis
+      : later > reorderToleranceMillis;
     if (said.kind !== "leads" || term === ledTerm || !isTooLate) continue;
     const text = `${sanitizeForDisplay(node)} wins term ${term} when term ${ledTerm} has had a leader for ${formatLogDuration(later)}, so clocks differ, or the nodes belong to different clusters`;
     return { at, text };
@@ -139,8 +141,9 @@ function refusalWithoutTry([run = []]: readonly Statements[]): Doubt | undefined
     const { candidate } = said;
     const times = tries.get(candidate);
     if (candidate === null || times === undefined) continue;
-    const nearest = times[countWhile(times, (each) => each < time - moment)] ?? Infinity;
-    if (nearest <= time + moment) agreeing.add(node).add(candidate);
+    const nearest =
+      times[countWhile(times, (each) => each < time - reorderToleranceMillis)] ?? Infinity;
+    if (nearest <= time + reorderToleranceMillis) agreeing.add(node).add(candidate);
     else apart.push({ at, candidate });
   }
   const found = apart.find(
@@ -166,10 +169,11 @@ function announcementWithoutWin([run = []]: readonly Statements[]): Doubt | unde
     const { node, said, time } = at;
     const leader = said.kind === "knowsLeader" && !at.isGuess ? announcedLeaderIn(at) : null;
     if (leader === null || time === null || !winners.has(leader)) continue;
-    const last = wins[countWhile(wins, (win) => (win.time ?? 0) <= time + moment) - 1];
+    const last =
+      wins[countWhile(wins, (win) => (win.time ?? 0) <= time + reorderToleranceMillis) - 1];
     if (last === undefined) continue;
     if (last.node !== leader) addToGroup(misplaced, node, at);
-    else if (time - (last.time ?? 0) <= moment) addToGroup(inTime, node, at);
+    else if (time - (last.time ?? 0) <= reorderToleranceMillis) addToGroup(inTime, node, at);
   }
   const [at] = [...misplaced].flatMap(([node, lines]) =>
     lines.length > (inTime.get(node)?.length ?? 0) ? lines : [],
@@ -188,7 +192,12 @@ function secondWin([run = []]: readonly Statements[]): Doubt | undefined {
     if (kind === "follows" && at.node === win?.node) hasLost = true;
     if (kind !== "leads") continue;
     const isAgain = win?.said.kind === "leads" && win.node === at.node && termOf(at) === null;
-    if (isAgain && hasStood && hasLost && (at.time ?? NaN) - (win?.time ?? NaN) < moment)
+    if (
+      isAgain &&
+      hasStood &&
+      hasLost &&
+      (at.time ?? NaN) - (win?.time ?? NaN) < reorderToleranceMillis
+    )
       return {
         at,
         text: `${sanitizeForDisplay(at.node)} wins twice within a second, without an election`,
@@ -267,7 +276,7 @@ export function* moveWinsBeforeAnnouncements(run: Statements, byFile: NodeRename
       // Before its own log begins, the node may really have led.
       const from = Math.max(
         time - earliestAnnouncement,
-        Math.min(time - moment, firstTimes.get(node) ?? time),
+        Math.min(time - reorderToleranceMillis, firstTimes.get(node) ?? time),
       );
       const before = read.splice(Math.max(afterWin, read.length - maxEarlyLines));
       // A leader that runs again after a pause is named for a moment, and then lost. That is no announcement of this win.
@@ -281,13 +290,13 @@ export function* moveWinsBeforeAnnouncements(run: Statements, byFile: NodeRename
             : -1;
         const text = () =>
           `${sanitizeForDisplay(at.node)} names ${sanitizeForDisplay(node)} as leader ${formatLogDuration(early)} before that node wins, so their clocks may differ`;
-        if (early > moment) contradiction ??= { at, text: text() };
+        if (early > reorderToleranceMillis) contradiction ??= { at, text: text() };
         waited = Math.max(waited, early);
         if (early < 0 && waiting.every((other) => other.node !== at.node)) read.push(at);
         else waiting.push({ ...at, time });
       }
     }
-    if (read.push(each, ...waiting) % statementsInStep === 0) yield;
+    if (read.push(each, ...waiting) % statementsPerStep === 0) yield;
     if (said.kind === "leads") [winner, afterWin] = [node, read.length];
   }
   return { statements: read, waited, contradiction };

@@ -1,8 +1,8 @@
 import { hasDate } from "./merge-logs.ts";
-import type { LabLog } from "./document.ts";
-import type { RunStatements } from "./leftovers.ts";
+import type { LabLog } from "./lab-log.ts";
+import type { RunStatements } from "./leftover-line-filter.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
-import { nodeIdentityOf } from "./spellings.ts";
+import { nodeIdentityOf } from "./node-name-spellings.ts";
 
 // The sentences that say what the lines leave open about a run.
 
@@ -10,10 +10,10 @@ export function anotherRunText({ log, line }: NodeStatement): string {
   return `Another run may begin at ${log.file}:${line + 1}. The lines do not show whether the cluster is still the same.`;
 }
 
-export const unpairedText =
+export const noCommonClockText =
   "Other logs may have lines of this run, too. No common clock shows which.";
 
-export const leftoversText =
+export const leftoverLinesText =
   "Some lines may be from the nodes of the run before, which have not ended yet.";
 
 export const severalGroupsText =
@@ -23,7 +23,7 @@ export const severalGroupsText =
  * Says of each run that was checked by itself whether it may be the same as another one. `mayFollow` has, for the
  * first file of a log, the file from which it may go on.
  */
-export function withDoubtsBetween<Run extends RunStatements>(
+export function flagPossiblySameRuns<Run extends RunStatements>(
   runs: readonly Run[],
   mayFollow: ReadonlyMap<LabLog, LabLog>,
 ): readonly Run[] {

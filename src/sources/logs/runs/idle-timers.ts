@@ -4,7 +4,7 @@ import { termOf, type NodeStatement } from "./node-statement.ts";
  * A student's election timer may also print its line on the leader, which then does nothing. Such a line starts no
  * election: the node goes on as leader without a new term or win, and no node votes.
  */
-export function withoutIdleTimers(log: readonly NodeStatement[]): readonly NodeStatement[] {
+export function withoutLeaderTimerLines(log: readonly NodeStatement[]): readonly NodeStatement[] {
   const idle = new Set<NodeStatement>();
   let win: NodeStatement | undefined;
   let timers: NodeStatement[] = [];

@@ -1,20 +1,20 @@
 import { addToGroup } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
-import type { LabLog, LabLogLine } from "./document.ts";
+import type { LabLog, LabLogLine } from "./lab-log.ts";
 import { PartialStatementCompleter } from "./statement-completer.ts";
-import { statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
-import type { Complaint, Statement } from "../lines/statement.ts";
-import { Processes } from "./processes.ts";
-import { Writers } from "./writers.ts";
-import type { Years } from "./years.ts";
+import { statementsPerStep, termOf, type NodeStatement } from "./node-statement.ts";
+import type { Statement, TesterFailure } from "../lines/statement.ts";
+import { ProcessTracker } from "./processes.ts";
+import { LineWriterResolver } from "./line-writer-resolver.ts";
+import type { YearInference } from "./year-inference.ts";
 
-export interface Test extends LabLogLine {
+export interface LoggedTest extends LabLogLine {
   readonly name: string;
   /** Null if the log does not say how the test ended. */
   hasPassed: boolean | null;
   /** How many nodes the cluster of the test has; null if the log does not say it. */
   nodes: number | null;
-  readonly complaints: { readonly line: number; readonly complaint: Complaint }[];
+  readonly complaints: { readonly line: number; readonly complaint: TesterFailure }[];
 }
 
 /** Statements by their group. */
@@ -22,7 +22,7 @@ type Grouped = Map<string, NodeStatement[]>;
 
 /** The lines from the name of a test to the next name. Lines that follow no name have no test. */
 export interface LogSection {
-  readonly test: Test | null;
+  readonly test: LoggedTest | null;
   readonly groups: Grouped;
 }
 
@@ -30,27 +30,27 @@ export interface LogSection {
 export class LogSectionSplitter {
   /** In the order of the log. */
   readonly sections: LogSection[] = [];
-  readonly writers: Writers;
+  readonly writers: LineWriterResolver;
   readonly #files: readonly LabLog[];
-  readonly #years: Years;
-  readonly #processes: Processes;
+  readonly #years: YearInference;
+  readonly #processes: ProcessTracker;
   readonly #earlier = new PartialStatementCompleter();
-  #last: { readonly test: Test; readonly groups: Grouped } | undefined;
+  #last: { readonly test: LoggedTest; readonly groups: Grouped } | undefined;
   /** The lines before the first test, or those of nodes that have started after the end of the last one. */
   #early: Grouped = new Map();
   /** True if these nodes have begun an election. Then all further lines are theirs. */
   #isElecting = false;
 
-  /** `files` is one log, or the files of a rotated log with the oldest first. See `mixPrograms`. */
-  constructor(files: readonly LabLog[], years: Years, areProgramsMixed: boolean) {
+  /** `files` is one log, or the files of a rotated log with the oldest first. See `hasSeveralPrograms`. */
+  constructor(files: readonly LabLog[], years: YearInference, areProgramsMixed: boolean) {
     this.#files = files;
     this.#years = years;
     const whole = {
       file: files.at(-1)?.ownFile ?? files.at(-1)?.file ?? "",
       statements: files.flatMap(({ statements }) => statements),
     };
-    this.writers = new Writers(whole);
-    this.#processes = new Processes(whole, areProgramsMixed);
+    this.writers = new LineWriterResolver(whole);
+    this.#processes = new ProcessTracker(whole, areProgramsMixed);
   }
 
   /** Reads the log in steps of some milliseconds. */
@@ -60,7 +60,7 @@ export class LogSectionSplitter {
     for (const log of this.#files) {
       for (const [at, { line, statement }] of log.statements.entries()) {
         this.#take(log, line, statement);
-        if (at % statementsInStep === statementsInStep - 1) yield;
+        if (at % statementsPerStep === statementsPerStep - 1) yield;
       }
     }
     if (this.#last === undefined || hasWin(this.#early)) {

@@ -1,7 +1,7 @@
 import { groupBy } from "../../../platform/index.ts";
 import { parseRotatedLogName } from "../../text/index.ts";
-import type { LabLog } from "./document.ts";
-import { withoutLinesOfNobody } from "./mixed-lines.ts";
+import type { LabLog } from "./lab-log.ts";
+import { withoutUnattributedLines } from "./unattributed-lines.ts";
 import { groupRotatedLogs, type RotatedLog } from "./rotated-logs.ts";
 
 /**
@@ -17,7 +17,7 @@ export function logsOfNodes(logs: readonly LabLog[]): readonly RotatedLog[] {
   return wholes.flatMap(({ files, mayFollow }): RotatedLog | RotatedLog[] => {
     const split = files
       .flatMap((whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole)
-      .map(withoutLinesOfNobody);
+      .map(withoutUnattributedLines);
     if (split.length > files.length)
       return split.map((log) => ({ files: [log], mayFollow: undefined }));
     const [first] = split;

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { allRenamed, type NodeRenames } from "./renamed.ts";
+import { renameNodes, type NodeRenames } from "./rename-nodes.ts";
 
 type Statements = readonly NodeStatement[];
 type Pairs = (readonly [string, string])[];
@@ -103,7 +103,7 @@ export function* withMemberNames(
   const changed = new Map([...own].filter(([id, name]) => id !== name));
   const ofAliases = [...aliases].map(([id, node]) => [id, own.get(node) ?? node] as const);
   const names: NodeRenames = new Map([...ofAliases, ...own]);
-  return { statements: yield* allRenamed(statements, changed, isExact), names };
+  return { statements: yield* renameNodes(statements, changed, isExact), names };
 }
 
 export function isAddress(name: string): boolean {

@@ -1,13 +1,13 @@
 import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { moment } from "../lines/times.ts";
-import { statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
+import { statementsPerStep, termOf, type NodeStatement } from "./node-statement.ts";
 import { sortedByTime } from "./sorted-by-time.ts";
 
 type Statements = readonly NodeStatement[];
 
 /** Puts the statements of several logs in order: by time if they have a common clock, and else by term. */
-export function* inOrder(logs: readonly Statements[]): Generator<void, Statements> {
+export function* mergeLogsInOrder(logs: readonly Statements[]): Generator<void, Statements> {
   if (logs.length < 2) return logs[0] ?? [];
   const hasClock = haveCommonClock(logs);
   const isTimed = hasClock && logs.every(isFullyTimed);
@@ -26,7 +26,7 @@ export function* inOrder(logs: readonly Statements[]): Generator<void, Statement
       // A clock of whole seconds does not show what came first. This grows with the term, and stays within the second.
       const fraction = isTimed ? (999 * position) / (position + 10_000) : 0;
       const sorted = { time: hasClock ? time + fraction : position, statement };
-      if (placed.push(sorted) % statementsInStep === 0) yield;
+      if (placed.push(sorted) % statementsPerStep === 0) yield;
     }
   }
   return (yield* sortedByTime(placed)).map(({ statement }) => statement);
@@ -49,7 +49,7 @@ export function haveCommonClock(logs: readonly Statements[]): boolean {
   const firsts = logs.map(firstTime);
   if (firsts.includes(null)) return false;
   const dated = logs.filter((log) => hasDate(log)).length;
-  return dated === logs.length || (dated === 0 && !logs.some(goesBack));
+  return dated === logs.length || (dated === 0 && !logs.some(timeGoesBackwards));
 }
 
 /** No program runs for a year without a date in its lines. */
@@ -60,23 +60,23 @@ export function hasDate(log: Statements): boolean {
 }
 
 /** The lines of each node, if a log is the logs of its nodes one after the other, as from `cat`. Else the log itself. */
-export function joinedLogs(log: Statements): readonly Statements[] {
+export function splitConcatenatedNodes(log: Statements): readonly Statements[] {
   const nodes = new Set<string>();
   const areInBlocks = log.every(
     ({ node }, at) => node === log[at - 1]?.node || nodes.size < nodes.add(node).size,
   );
   if (!areInBlocks || nodes.size < 2) return [log];
   const logs = [...groupBy(log, ({ node }) => node).values()];
-  return (firstTime(log) === null ? termsGoBack(logs) : goesBack(log)) ? logs : [log];
+  return (firstTime(log) === null ? termsGoBack(logs) : timeGoesBackwards(log)) ? logs : [log];
 }
 
 /**
  * The lines of each node, if a log has those of several containers or hosts. Else the log itself. A clock that goes
  * back in the lines of one node shows several runs, whose order must stay.
  */
-export function logsOfSources(log: Statements): readonly Statements[] {
+export function splitBySource(log: Statements): readonly Statements[] {
   const logs = hasSeveralSources(log) ? [...groupBy(log, ({ node }) => node).values()] : [log];
-  return logs.length > 1 && logs.some(goesBack) ? [log] : logs;
+  return logs.length > 1 && logs.some(timeGoesBackwards) ? [log] : logs;
 }
 
 function hasSeveralSources([first]: Statements): boolean {
@@ -95,10 +95,10 @@ function firstTime(log: Statements): Millis | null {
   return log.find(({ time }) => time !== null)?.time ?? null;
 }
 
-export function goesBack(log: Statements): boolean {
+export function timeGoesBackwards(log: Statements): boolean {
   let last = -Infinity;
   for (const { time } of log) {
-    if (time !== null && time < last - moment) return true;
+    if (time !== null && time < last - reorderToleranceMillis) return true;
     last = time ?? last;
   }
   return false;

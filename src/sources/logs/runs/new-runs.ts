@@ -1,13 +1,13 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
-import { moment } from "../lines/times.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
 import { anotherRunText } from "./doubts.ts";
-import { Leftovers, type RunStatements } from "./leftovers.ts";
-import { isStart, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
-import { maxInitialTerm, needsLeader } from "./terms-across.ts";
+import { LeftoverLineFilter, type RunStatements } from "./leftover-line-filter.ts";
+import { isFreshStart, statementsPerStep, termOf, type NodeStatement } from "./node-statement.ts";
+import { kindsRequiringLeader, maxInitialTerm } from "./term-continuity.ts";
 
 // A program that is started again appends to its log, and its nodes have the same names as before. A wrong
-// merge accuses a correct program, and a wrong split hides two leaders. So a run ends only if the terms begin
+// merge reports a correct program, and a wrong split hides two leaders. So a run ends only if the terms begin
 // again, a second sign confirms it, and no node goes on with its old term.
 
 /** Without a line for so long, the program may have been ended. */
@@ -29,7 +29,7 @@ export function* splitByNewRuns(
   isNameReused = false,
 ): Generator<void, readonly RunStatements[]> {
   const winning = statements.some(({ said }) => said.kind === "leads") ? "leads" : "actsAsLeader";
-  const leftovers = new Leftovers();
+  const leftovers = new LeftoverLineFilter();
   const runs: RunStatements[] = [];
   for (let from = 0; from < statements.length;) {
     const run = new RunSoFar(statements, winning);
@@ -50,11 +50,11 @@ export function* splitByNewRuns(
 }
 
 /** A quick test before splitting: a term goes far back, or a term is won again after a pause. */
-export function mayBeginAgain(statements: readonly NodeStatement[]): boolean {
+export function mayContainNewRun(statements: readonly NodeStatement[]): boolean {
   let won = { term: 0, time: NaN };
   const terms = new Map<string, Term>();
   return statements.some((each) => {
-    if (isStart(each)) return terms.has(each.node);
+    if (isFreshStart(each)) return terms.has(each.node);
     const [term, own, time] = [termOf(each), terms.get(each.node) ?? 0, each.time ?? NaN];
     if (term === null) return false;
     const isWin = each.said.kind === "leads";
@@ -143,7 +143,7 @@ class RunSoFar {
       this.#note(at, each, past);
       hasTerms ||= past.term > 0;
       // A sign makes us read many other lines.
-      if (sign !== null || at % statementsInStep === statementsInStep - 1) yield;
+      if (sign !== null || at % statementsPerStep === statementsPerStep - 1) yield;
     }
   }
 
@@ -161,7 +161,7 @@ class RunSoFar {
     if (said.kind === "stops") past.life = "stopped";
     if (isAnyStart(each)) past.life = "started";
     if (said.kind === "follows") past.followed = at;
-    if (needsLeader.has(said.kind)) past.hadLeader = Math.min(past.hadLeader, at);
+    if (kindsRequiringLeader.has(said.kind)) past.hadLeader = Math.min(past.hadLeader, at);
     // A node that stands or votes is in term 1 at least.
     const min = term ?? (electing.has(said.kind) ? 1 : 0);
     if (min > past.term) [past.term, past.entered] = [min, at];
@@ -174,7 +174,8 @@ class RunSoFar {
   #signAt(at: number, each: NodeStatement, past: Past): Sign | null {
     const [{ time, said }, term] = [each, termOf(each)];
     const silence = (time ?? NaN) - (this.#time ?? NaN);
-    if ((time ?? NaN) < (past.time ?? this.#time ?? NaN) - moment) return "clockGoesBack";
+    if ((time ?? NaN) < (past.time ?? this.#time ?? NaN) - reorderToleranceMillis)
+      return "clockGoesBack";
     if (silence >= pause) return silence >= longPause ? "longPause" : "pause";
     if (at < past.weighed) return null;
     if (isAnyStart(each)) return "start";
@@ -182,7 +183,8 @@ class RunSoFar {
     const isOwnTerm = !each.isGuess || said.kind === "stands" || said.kind === "leads";
     if (term === null || !isOwnTerm) return null;
     // A log may lack the first elections of a run. But clusters that run at the same time make no pause.
-    const falls = isFarBack(term, past.term) && !(term > maxInitialTerm && silence < moment);
+    const falls =
+      isFarBack(term, past.term) && !(term > maxInitialTerm && silence < reorderToleranceMillis);
     // Followers may print no terms. Then a new run shows only in an election that the cluster has left behind.
     const isLeftBehind = this.#firstWins.has(term) && term < (this.#highestWin?.term ?? 0);
     const isNewToNode = term > past.term || said.kind === "stands";
@@ -231,7 +233,7 @@ class RunSoFar {
       const [term, before] = [termOf(each), this.#nodes.get(node)?.term];
       if (said.kind === "stands") stood.set(node, term);
       if (isAnyStart(each) && before !== undefined) started.add(node);
-      if (isStart(each) && !each.isGuess) empty.add(node);
+      if (isFreshStart(each) && !each.isGuess) empty.add(node);
       const won = said.kind === this.#winning ? (term ?? stood.get(node)) : null;
       if (won != null) win = { at, node, term: won };
       if (term === null) continue;
@@ -258,11 +260,12 @@ class RunSoFar {
     if (first === undefined) return false;
     const apart = this.#distance("time", first.at, win.at);
     // The lines of one election are close together.
-    if (apart < moment) return false;
+    if (apart < reorderToleranceMillis) return false;
     const [hasClock, isSameWinner] = [!Number.isNaN(apart), first.node === win.node];
     const wasInTerm = (past?: Past) =>
       past?.term === win.term &&
-      (past.entered <= first.at || this.#distance("time", past.entered, stood) >= moment);
+      (past.entered <= first.at ||
+        this.#distance("time", past.entered, stood) >= reorderToleranceMillis);
     const standsAgain = stood > first.at && wasInTerm(winner);
     if (standsAgain && (win.term === 1 || isSameWinner)) {
       // Without a clock, the candidacy may be a late line of the first election. A second vote is not.
@@ -277,7 +280,7 @@ class RunSoFar {
     // causes just that. But a node that has had a leader cannot be a candidate in term 1 of the same run.
     // If the nodes print their starts, a new run would show them.
     const isLate = hasClock
-      ? apart >= (win.term === 1 ? 2 * moment : maxCandidacyMillis)
+      ? apart >= (win.term === 1 ? 2 * reorderToleranceMillis : maxCandidacyMillis)
       : win.term === 1 && winner.hadLeader < stood && winner.life === "unknown";
     const hadSteppedDown = winner.followed > first.at;
     if (standsAgain || (isSameWinner ? hadSteppedDown : isLate))
@@ -306,5 +309,5 @@ class RunSoFar {
 }
 
 function isAnyStart(each: NodeStatement | undefined): boolean {
-  return each !== undefined && (each.said.kind === "starts" || isStart(each));
+  return each !== undefined && (each.said.kind === "starts" || isFreshStart(each));
 }

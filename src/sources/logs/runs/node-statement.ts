@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { statementAtLine, type LabLogLine } from "./document.ts";
+import { statementAtLine, type LabLogLine } from "./lab-log.ts";
 import type { StatementContent, Statement } from "../lines/statement.ts";
 
 /** A statement about Raft, with its line and the node that printed it. */
@@ -19,7 +19,7 @@ export type NodeStatementOf<Kind extends StatementContent["kind"]> = NodeStateme
 >;
 
 /** Long work on statements pauses after this many. */
-export const statementsInStep = 10_000;
+export const statementsPerStep = 10_000;
 
 export function isStatementOf<Kind extends StatementContent["kind"]>(
   statement: NodeStatement,
@@ -73,7 +73,7 @@ export function isGuessedOrTaught({ isGuess, log, line }: NodeStatement): boolea
 }
 
 /** True if a node starts without data: it is a follower in term 0. */
-export function isStart(statement: NodeStatement): boolean {
+export function isFreshStart(statement: NodeStatement): boolean {
   const { kind } = statement.said;
   return (kind === "follows" || kind === "starts") && termOf(statement) === 0;
 }

@@ -1,13 +1,13 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { LogSection, Test } from "./log-section-splitter.ts";
+import type { LoggedTest, LogSection } from "./log-section-splitter.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { lastStateOf, termsAcross, type LastState } from "./terms-across.ts";
+import { classifyTermContinuity, lastStateOf, type LastClusterState } from "./term-continuity.ts";
 
 /**
  * Joins the sections of a log that are phases of one test. A test of the key-value lab elects a leader, and then
  * prints several names for the same cluster. So a name begins a new run, unless the terms and the clock go on.
  */
-export function* withPhasesJoined(
+export function* joinTestPhases(
   sections: readonly LogSection[],
 ): Generator<void, readonly LogSection[]> {
   const runs: LogSection[][] = [];
@@ -35,7 +35,7 @@ interface OpenRun {
   readonly position: number;
   /** Its last section with lines. */
   readonly section: LogSection;
-  readonly last: LastState;
+  readonly last: LastClusterState;
 }
 
 /** Threads print their lines a little out of order, and no test is silent for a minute. */
@@ -48,7 +48,7 @@ function goesOn(open: OpenRun | undefined, lines: readonly NodeStatement[]): boo
   const ended = groups.get("")?.findLast(({ time }) => time !== null)?.time ?? NaN;
   const pause = (lines.find(({ time }) => time !== null)?.time ?? NaN) - ended;
   if (pause < minPauseMillis || pause > maxPauseMillis) return false;
-  const terms = termsAcross(open.last, lines);
+  const terms = classifyTermContinuity(open.last, lines);
   // A cluster without a test was started for the test whose name comes now.
   return terms === "goOn" || (terms === "rise" && test === null);
 }
@@ -59,7 +59,7 @@ function asOne(phases: readonly LogSection[]): LogSection {
   const tests = phases.flatMap(({ test }) => test ?? []);
   const [first] = tests;
   const lines = phases.flatMap(({ groups }) => groups.get("") ?? []);
-  const test: Test | undefined = first && {
+  const test: LoggedTest | undefined = first && {
     ...first,
     name: tests.map(({ name }) => name).join("; "),
     hasPassed:

@@ -3,14 +3,14 @@ import type { Millis } from "../../../raft/index.ts";
 import { nodeOfSource, processOfSource } from "../lines/prefix.ts";
 import {
   everyGroup,
-  programs,
-  type Program,
+  knownPrograms,
+  type KnownProgram,
   type Statement,
   type StatementContent,
 } from "../lines/statement.ts";
-import { moment } from "../lines/times.ts";
-import { writerOf, type LabLog } from "./document.ts";
-import { statementsInStep } from "./node-statement.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
+import { nodeNameFromFileName, type LabLog } from "./lab-log.ts";
+import { statementsPerStep } from "./node-statement.ts";
 
 /** What a line says about one node in one group. */
 interface InGroup {
@@ -37,16 +37,16 @@ interface Process {
   /** The text in front of its lines, without the number of the process. */
   readonly label: string;
   readonly id: string | null;
-  readonly program: Program | null;
-  readonly first: Seen;
-  last: Seen;
+  readonly program: KnownProgram | null;
+  readonly first: SeenProcess;
+  last: SeenProcess;
   /** The first node that it names in each group. */
   readonly nodes: Map<string, string>;
   name: string | null;
   service: Service | null;
 }
 
-interface Seen {
+interface SeenProcess {
   readonly at: number;
   readonly statement: Statement;
 }
@@ -55,14 +55,14 @@ interface Seen {
 interface Source {
   readonly label: string;
   readonly id: string | null;
-  readonly processes: Map<Program | null, Process>;
-  first: Program | null;
-  last: Program | null;
+  readonly processes: Map<KnownProgram | null, Process>;
+  first: KnownProgram | null;
+  last: KnownProgram | null;
 }
 
 /** True if these logs have lines of several programs, as a journal with Consul and Nomad. */
-export function mixPrograms(logs: readonly LabLog[]): boolean {
-  let first: Program | null = null;
+export function hasSeveralPrograms(logs: readonly LabLog[]): boolean {
+  let first: KnownProgram | null = null;
   return logs.some(({ statements }) => {
     return statements.some(
       ({ statement: { program } }) => program !== null && program !== (first ??= program),
@@ -71,11 +71,11 @@ export function mixPrograms(logs: readonly LabLog[]): boolean {
 }
 
 export function isProgram(group: string): boolean {
-  return programs.some((program) => program === group);
+  return knownPrograms.some((program) => program === group);
 }
 
 /** Finds the node and the groups of each line of a known program, by the process that printed it. */
-export class Processes {
+export class ProcessTracker {
   readonly #log: Pick<LabLog, "file" | "statements">;
   /** True if the name of the program is the group of its lines. */
   readonly #areMixed: boolean;
@@ -99,7 +99,7 @@ export class Processes {
     }
     const all: Process[] = [];
     for (const [at, { statement }] of statements.entries()) {
-      if (at % statementsInStep === statementsInStep - 1) yield;
+      if (at % statementsPerStep === statementsPerStep - 1) yield;
       if (statement.isOfStudent) continue;
       const { group, node, said } = statement;
       const source = this.#sourceOf(statement);
@@ -182,7 +182,7 @@ export class Processes {
       latest[at] = process;
       return;
     }
-    const name = nodeOfSource(label) || writerOf(this.#log.file);
+    const name = nodeOfSource(label) || nodeNameFromFileName(this.#log.file);
     const isSecond =
       id !== null &&
       latest.slice(0, maxServices).some(({ program }) => program === process.program);
@@ -208,7 +208,7 @@ export class Processes {
     return inEachGroup(
       only.service,
       said,
-      pause + moment > 0 && pause < closestZones ? time : null,
+      pause + reorderToleranceMillis > 0 && pause < closestZones ? time : null,
     );
   }
 
@@ -226,7 +226,7 @@ export class Processes {
 const maxServices = 50;
 const closestZones: Millis = 1_800_000;
 
-function programOf(source: Source, { program }: Statement): Program | null {
+function programOf(source: Source, { program }: Statement): KnownProgram | null {
   source.last = program ?? source.last ?? source.first;
   return source.last;
 }
@@ -242,7 +242,7 @@ function isRestartOf(before: Process, next: Process): boolean {
   const pause = (first.time ?? Infinity) - (last.time ?? 0);
   const saysSo = last.said.kind === "stops" || first.said.kind === "starts";
   // No service restarts within a moment without saying so.
-  const isAfter = before.last.at < next.first.at && pause >= (saysSo ? 0 : moment);
+  const isAfter = before.last.at < next.first.at && pause >= (saysSo ? 0 : reorderToleranceMillis);
   const isOtherNode =
     [...next.nodes].some(([group, node]) => (before.nodes.get(group) ?? node) !== node) ||
     (before.name ?? next.name) !== (next.name ?? before.name);

@@ -1,14 +1,14 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import type { NodeRenames } from "./renamed.ts";
+import type { NodeRenames } from "./rename-nodes.ts";
 
 /**
  * The own names of the nodes of RabbitMQ. Their lines name only other nodes, so a node is first called by its
  * file, host or container. But the other nodes name the leader of each term, and the node that becomes leader in
  * this term must be the one. If that leaves several names, the node keeps the first one.
  */
-export function rabbitNames(
+export function inferRabbitNodeNames(
   groups: ReadonlyMap<string, readonly (readonly NodeStatement[])[]>,
 ): NodeRenames {
   const possible = new Map<string, readonly string[]>();

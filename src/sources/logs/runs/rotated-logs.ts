@@ -1,15 +1,15 @@
 import type { Millis } from "../../../raft/index.ts";
 import { parseRotatedLogName } from "../../text/index.ts";
-import { moment } from "../lines/times.ts";
-import type { LabLog } from "./document.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
+import type { LabLog } from "./lab-log.ts";
 import {
+  classifyTermContinuity,
   firstTermIn,
+  kindsRequiringLeader,
   lastStateOf,
   maxInitialTerm,
-  needsLeader,
-  termsAcross,
-} from "./terms-across.ts";
-import { nodeNumberInPath } from "./writers.ts";
+} from "./term-continuity.ts";
+import { nodeNumberInPath } from "./line-writer-resolver.ts";
 
 /** The files that are parts of one log, the oldest part first. */
 export interface RotatedLog {
@@ -72,7 +72,7 @@ export function groupRotatedLogs(logs: readonly LabLog[]): readonly RotatedLog[]
  * The older parts of a student's logs from which no newer part goes on. They are of an earlier run, whose `S1`
  * is another node. If there are only older parts, all count.
  */
-export function ofEarlierRuns(logs: readonly LabLog[]): ReadonlySet<LabLog> {
+export function findLogsOfEarlierRuns(logs: readonly LabLog[]): ReadonlySet<LabLog> {
   if (logs.every(mayBeOfEarlierRun) || !logs.some(mayBeOfEarlierRun)) return new Set();
   return new Set(
     groupRotatedLogs(logs).flatMap(({ files }) => (files.every(mayBeOfEarlierRun) ? files : [])),
@@ -81,11 +81,13 @@ export function ofEarlierRuns(logs: readonly LabLog[]): ReadonlySet<LabLog> {
 
 export function mayBeOfEarlierRun(log: LabLog): boolean {
   // A date in front of the ending is often the time at which a run began.
-  return parseRotatedLogName(log.file).mark !== "" && !/\.log$/i.test(log.file) && isOfStudent(log);
+  return (
+    parseRotatedLogName(log.file).mark !== "" && !/\.log$/i.test(log.file) && isStudentLog(log)
+  );
 }
 
 /** True if a student's program printed most of the lines that are understood. */
-export function isOfStudent({ statements }: LabLog): boolean {
+export function isStudentLog({ statements }: LabLog): boolean {
   return statements.filter(({ statement }) => statement.isOfStudent).length * 2 > statements.length;
 }
 
@@ -105,7 +107,7 @@ function edgesOf(log: LabLog) {
   return {
     log,
     ...parseRotatedLogName(log.file),
-    isOfStudent: isOfStudent(log),
+    isOfStudent: isStudentLog(log),
     began: all.find(({ time }) => time !== null)?.time ?? null,
     ended: all.findLast(({ time }) => time !== null)?.time ?? null,
     opening,
@@ -164,7 +166,7 @@ function mayPrecede(older: Edges, newer: Edges): boolean {
   // The logs of two nodes speak about each other.
   const areOfTwoNodes = older.named !== null && newer.named !== null && older.named !== newer.named;
   const isNewestFirst = (file: Edges) => !file.isOfStudent && (file.began ?? 0) > (file.ended ?? 0);
-  const overlaps = (pauseBetween(older, newer) ?? 0) + moment < 0;
+  const overlaps = (pauseBetween(older, newer) ?? 0) + reorderToleranceMillis < 0;
   const isOfSameProgram = older.isOfStudent === newer.isOfStudent && shareNode(older, newer);
   return isOfSameProgram && !areOfTwoNodes && !overlaps && ![older, newer].some(isNewestFirst);
 }
@@ -172,14 +174,16 @@ function mayPrecede(older: Edges, newer: Edges): boolean {
 /** How well the lines show that a file goes on from another one. `isRotated` if the names say so, too. */
 function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | "likely" | "none" {
   const { opening, firstTerm, firstIndex } = newer;
-  const [terms, pause] = [termsAcross(older.last, opening), pauseBetween(older, newer)];
+  const [terms, pause] = [classifyTermContinuity(older.last, opening), pauseBetween(older, newer)];
   const kind = opening[0]?.said.kind ?? "";
   // A follower may print nothing about the first election. Then each of its runs begins with a leader at work.
   const isInterrupted =
     pause === null ? kind === "knowsLeader" : Math.abs(pause) > maxSilenceMillis;
   const entriesBeginAgain = firstIndex === 1 && older.firstIndex > 0;
   const mayOpenQuietly =
-    firstTerm <= maxInitialTerm && needsLeader.has(kind) && (isInterrupted || entriesBeginAgain);
+    firstTerm <= maxInitialTerm &&
+    kindsRequiringLeader.has(kind) &&
+    (isInterrupted || entriesBeginAgain);
   if (terms === "beginAgain" || mayOpenQuietly) return "none";
   if (terms === "goOn" || firstTerm > maxInitialTerm) {
     const termsJoin = firstTerm > 0 && firstTerm <= older.last.term + 1;
@@ -187,8 +191,8 @@ function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | 
   }
   // A clock that counts from the start of its program shows about the same times in each run.
   const clockGoesOn =
-    Math.abs(pause ?? Infinity) <= (isRotated ? maxSilenceMillis : moment) &&
-    (newer.began ?? 0) >= 2 * moment;
+    Math.abs(pause ?? Infinity) <= (isRotated ? maxSilenceMillis : reorderToleranceMillis) &&
+    (newer.began ?? 0) >= 2 * reorderToleranceMillis;
   if (!clockGoesOn) return "none";
   return kind === "stands" ? "likely" : "sure";
 }

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { statementsInStep } from "./node-statement.ts";
+import { statementsPerStep } from "./node-statement.ts";
 
 /** Sorts by time, in steps of some milliseconds. Equal times keep their order. */
 export function* sortedByTime<T extends { readonly time: Millis | null }>(
@@ -7,7 +7,7 @@ export function* sortedByTime<T extends { readonly time: Millis | null }>(
 ): Generator<void, readonly T[]> {
   const timeOf = ({ time }: T) => time ?? 0;
   yield;
-  if (all.length <= statementsInStep)
+  if (all.length <= statementsPerStep)
     return all.toSorted((one, other) => timeOf(one) - timeOf(other));
   const first = yield* sortedByTime(all.slice(0, all.length >> 1));
   const second = yield* sortedByTime(all.slice(first.length));
@@ -18,7 +18,7 @@ export function* sortedByTime<T extends { readonly time: Millis | null }>(
       merged.push(next);
       next = second[++at];
     }
-    if (merged.push(each) % statementsInStep === 0) yield;
+    if (merged.push(each) % statementsPerStep === 0) yield;
   }
   return merged.concat(second.slice(at));
 }

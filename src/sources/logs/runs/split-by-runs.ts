@@ -1,11 +1,11 @@
 import { groupBy } from "../../../platform/index.ts";
-import { isUnique, Linked } from "./apart.ts";
+import { isGloballyUniqueName, NameUnionFind } from "./split-by-members.ts";
 import { hasDate } from "./merge-logs.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
-import { nodeIdentityOf } from "./spellings.ts";
+import { nodeIdentityOf } from "./node-name-spellings.ts";
 
 /** The statements of one log, in order, and the nodes that speak in it. */
-interface Spoken {
+interface LogWithNodes {
   readonly statements: readonly NodeStatement[];
   readonly speakers: ReadonlySet<string>;
   /** The speakers whose names come again in every run, each in one spelling. */
@@ -21,11 +21,11 @@ export function splitByRuns(
   isOfStudent: (log: readonly NodeStatement[]) => boolean,
 ): readonly (readonly (readonly NodeStatement[])[])[] {
   if (logs.length < 2) return [logs];
-  const spoken = logs.map((statements): Spoken => {
+  const spoken = logs.map((statements): LogWithNodes => {
     const speakers = new Set(statements.map(({ node }) => node));
     const mainNodes = isOfStudent(statements)
       ? [...speakers].map(nodeIdentityOf)
-      : [...speakers].filter((node) => !isUnique(node));
+      : [...speakers].filter((node) => !isGloballyUniqueName(node));
     // A file without terms, wins and entries, such as a node's saved state, does not show a second run.
     const showsRun = statements.some(
       (each) => termOf(each) !== null || each.said.kind === "leads" || "index" in each.said,
@@ -37,9 +37,9 @@ export function splitByRuns(
 }
 
 /** A program writes the names of its nodes in one way. So `S1` and `node 1` are nodes of two programs. */
-function splitByPrograms(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
-  const linked = new Linked();
-  const namingStylesOf = ({ speakers }: Spoken) =>
+function splitByPrograms(logs: readonly LogWithNodes[]): readonly (readonly LogWithNodes[])[] {
+  const linked = new NameUnionFind();
+  const namingStylesOf = ({ speakers }: LogWithNodes) =>
     [...speakers].flatMap((node) => namingStyleOf(node) ?? []);
   for (const [style = "", ...others] of logs.map(namingStylesOf)) {
     for (const other of others) linked.link(style, other);
@@ -52,7 +52,7 @@ function splitByPrograms(logs: readonly Spoken[]): readonly (readonly Spoken[])[
 }
 
 function namingStyleOf(node: string): string | undefined {
-  if (isUnique(node)) return /[.:]/.test(node) ? "address" : "id";
+  if (isGloballyUniqueName(node)) return /[.:]/.test(node) ? "address" : "id";
   return /^(?:S|node )(?=\d)/.exec(node)?.[0];
 }
 
@@ -61,7 +61,7 @@ function namingStyleOf(node: string): string | undefined {
  * them a third log belongs, so they are checked alone. A log with several nodes usually has all of them. Logs of
  * one node each stay together if they have dates, because their times and terms then show the runs.
  */
-function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
+function splitByNodes(logs: readonly LogWithNodes[]): readonly (readonly LogWithNodes[])[] {
   const ofSeveral = new Set(speakingElsewhere(logs).filter(({ mainNodes }) => mainNodes.size > 1));
   const others = logs.filter((log) => !ofSeveral.has(log));
   const areDated = others.every(
@@ -74,7 +74,7 @@ function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
 }
 
 /** The logs of which a node speaks in another of these logs, too. */
-function speakingElsewhere(logs: readonly Spoken[]): readonly Spoken[] {
+function speakingElsewhere(logs: readonly LogWithNodes[]): readonly LogWithNodes[] {
   const nodes = logs.flatMap(({ mainNodes }) => [...mainNodes]);
   const counts = groupBy(nodes, (node) => node);
   return logs.filter(({ mainNodes }) =>

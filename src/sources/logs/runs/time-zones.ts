@@ -21,7 +21,10 @@ type Times = Map<Millis, Term | null>;
  * How far each clock is ahead of the commonest zone. `contradiction` names a node that may be in another one.
  * `areWhole` is false for one of many Raft groups, in which nodes may well print at different times.
  */
-export function* zonesOf(clocks: readonly (readonly NodeStatement[])[], areWhole: boolean) {
+export function* inferTimeZoneOffsets(
+  clocks: readonly (readonly NodeStatement[])[],
+  areWhole: boolean,
+) {
   const all = clocks.map((lines, clock) => ({ clock, own: timesOf(lines) }));
   const known: Times = new Map();
   const found = new Map<number, Millis | "unsure" | null>();

@@ -1,6 +1,6 @@
-import { statementAtLine } from "./document.ts";
-import { statementsInStep, type NodeStatement } from "./node-statement.ts";
-import { isUnnamed } from "./writers.ts";
+import { statementAtLine } from "./lab-log.ts";
+import { statementsPerStep, type NodeStatement } from "./node-statement.ts";
+import { isUnnamed } from "./line-writer-resolver.ts";
 
 /**
  * The nodes that no line of their own names. Such a node is called by its file, or by the text in front of its
@@ -11,7 +11,7 @@ export function* unidentifiedNodesIn(
 ): Generator<void, ReadonlySet<string>> {
   const isIdentified = new Map<string, boolean>();
   for (const [position, at] of statements.entries()) {
-    if (position % statementsInStep === statementsInStep - 1) yield;
+    if (position % statementsPerStep === statementsPerStep - 1) yield;
     if (isIdentified.get(at.node) !== true) isIdentified.set(at.node, identifiesNode(at));
   }
   return new Set([...isIdentified].flatMap(([node, isKnown]) => (isKnown ? [] : node)));

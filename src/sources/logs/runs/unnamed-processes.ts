@@ -1,8 +1,8 @@
 import { getOrInsert, groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { processOfSource } from "../lines/prefix.ts";
-import { moment } from "../lines/times.ts";
-import type { LabLog } from "./document.ts";
+import { reorderToleranceMillis } from "../lines/timestamps.ts";
+import type { LabLog } from "./lab-log.ts";
 
 /** The lines with one number of a process in front. */
 interface NumberedProcess {
@@ -66,6 +66,6 @@ function followEachOther(all: readonly NumberedProcess[]): boolean {
   const printsStarts = all.some(({ starts }) => starts);
   return all.slice(1).every(({ from, starts }, before) => {
     const pause = from - (all[before]?.to ?? from);
-    return printsStarts ? starts && pause >= 0 : pause >= moment;
+    return printsStarts ? starts && pause >= 0 : pause >= reorderToleranceMillis;
   });
 }

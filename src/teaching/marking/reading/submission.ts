@@ -2,9 +2,9 @@ import { storyFolderName, textOfBytes, textOfUserFile } from "../../../cluster/i
 import { copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
+  findLogsOfEarlierRuns,
+  groupNodeFolders,
   isLogOfRaft,
-  ofEarlierRuns,
-  sideBySide,
   type LineForm,
 } from "../../../sources/logs/index.ts";
 import {
@@ -122,7 +122,7 @@ async function readFolder(folder: NodeFolder, context: ReadContext): Promise<Rea
   const own = texts.size === 0 ? undefined : await ownLinesFor(folder, context.files);
   const lab = labOf(texts, [...context.forms, ...(own?.forms ?? [])]);
   const remarks = [...(own?.mistakes ?? [])];
-  for (const { file } of ofEarlierRuns(lab?.view().labLogs ?? [])) {
+  for (const { file } of findLogsOfEarlierRuns(lab?.view().labLogs ?? [])) {
     lab?.delete(file);
     texts.delete(file);
     remarks.push(
@@ -139,7 +139,7 @@ async function printedLogs(context: ReadContext): Promise<readonly ReadFolder[]>
   const folders: ReadFolder[] = [];
   for (const folder of foldersWithLogs(context.files))
     folders.push(await readFolder(folder, context));
-  const groups = sideBySide(
+  const groups = groupNodeFolders(
     folders.map((folder) => ({
       path: folder.path,
       logs: folder.lab?.view().labLogs ?? [],

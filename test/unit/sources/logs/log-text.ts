@@ -1,7 +1,7 @@
 import type { FormerLeader, Statement } from "../../../../src/sources/logs/lines/statement.ts";
 
 /** Writes a statement in short, as `S0 votes S1 in 2`. */
-export function inShort({ group, node, ownTerm, said }: Statement): string {
+export function formatStatementBriefly({ group, node, ownTerm, said }: Statement): string {
   const { kind, ...rest } = said;
   const former = "former" in said ? said.former : undefined;
   const isNickname = "isNickname" in said;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { resultOf } from "../../../../src/cluster/index.ts";
 import { buildLoggedRun, LabFolder } from "../../../../src/sources/files/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
-import { formsOfPlayedWins } from "./operations.ts";
+import { formsOfPlayedWins } from "./log-builders.ts";
 
 function eventsOf(...lines: readonly string[]): readonly TraceEvent[] {
   return runOf(...lines).events;

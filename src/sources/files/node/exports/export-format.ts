@@ -1,4 +1,4 @@
-import { clockAt, timeInLine } from "../../../logs/index.ts";
+import { parseTimestampAt, timeInLine } from "../../../logs/index.ts";
 import { beginsAsLog, formatDetectionBytes } from "../../../text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";
 import type { FileNotice } from "../notice.ts";
@@ -182,11 +182,11 @@ function holdsWholeLine(value: unknown): boolean {
 
 /** True if a text has a time of its own, and words. */
 function isWholeLine(text: string): boolean {
-  return (timeInLine(text) ?? clockAt(text, 0)) !== null && /[a-z]{2} [a-z]{2}/.test(text);
+  return (timeInLine(text) ?? parseTimestampAt(text, 0)) !== null && /[a-z]{2} [a-z]{2}/.test(text);
 }
 
 function isTime(value: unknown): boolean {
-  return typeof value === "string" && clockAt(value, 0)?.end === value.length;
+  return typeof value === "string" && parseTimestampAt(value, 0)?.end === value.length;
 }
 
 function mostly(rows: readonly ExportRow[], holds: (row: ExportRow) => boolean): boolean {

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../../raft/index.ts";
-import { clockAt, objectIn, timeInLine } from "../../../logs/index.ts";
+import { parseJsonFields, parseTimestampAt, timeInLine } from "../../../logs/index.ts";
 import { hasFields, type RowFields } from "./export-row.ts";
 import {
   isKnownField,
@@ -33,7 +33,7 @@ export function rowContentOf(fields: RowFields): RowContent | null {
   const message = messages.find((each) => each.includes(" ")) ?? messages[0];
   if (message === undefined) return null;
   // On EKS, the collector wraps each line in JSON, together with its pod.
-  const { kubernetes, log } = objectIn(message.includes('"kubernetes"') ? message : "");
+  const { kubernetes, log } = parseJsonFields(message.includes('"kubernetes"') ? message : "");
   const isWrapped = hasFields(kubernetes);
   const entry = (isWrapped && typeof log === "string" ? log : message).trim();
   // An entry with several lines is read as one.
@@ -54,14 +54,14 @@ function messageIn(value: unknown): string {
   return hasFields(value) ? JSON.stringify(value) : "";
 }
 
-/** `clockAt` puts a time without a certain date before this moment. */
+/** `parseTimestampAt` puts a time without a certain date before this moment. */
 const earliestDate: Millis = Date.UTC(2001, 0);
 
 /** A spreadsheet may have rewritten the store's date as 5/6/2025. Then the line's own time is the better one. */
 function timeOf(byName: ReadonlyMap<string, unknown>, text: string): Millis | null {
   let undated: Millis | null = null;
   for (const name of timeFields) {
-    const time = clockAt(scalarIn(byName.get(name)), 0)?.time ?? null;
+    const time = parseTimestampAt(scalarIn(byName.get(name)), 0)?.time ?? null;
     if (time !== null && time >= earliestDate) return time;
     undated ??= time;
   }
@@ -105,7 +105,7 @@ function ownLabelsOf(fields: RowFields): Record<string, string> {
 function groupIn(value: unknown): RowFields {
   if (hasFields(value)) return value;
   if (typeof value !== "string") return {};
-  if (/^\{\s{0,9}"/.test(value)) return objectIn(value);
+  if (/^\{\s{0,9}"/.test(value)) return parseJsonFields(value);
   const pairs = value.matchAll(/[{," ]([\w.@]{1,80})"?[=:] ?"([^"\\]{1,255})"/g);
   return Object.fromEntries([...pairs].map(([, name, each]) => [name, each]));
 }

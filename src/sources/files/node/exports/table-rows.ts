@@ -1,6 +1,6 @@
 import { finished } from "node:stream/promises";
 import { CsvError, parse } from "csv-parse";
-import { clockAt } from "../../../logs/index.ts";
+import { parseTimestampAt } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import { joinedNotices, type FileNotice } from "../notice.ts";
 import { withoutTitle, type ExportRow, type TextChunks } from "./export-row.ts";
@@ -84,7 +84,8 @@ function hasOpenQuote(
   const looksLikeRow = (line: string) => {
     const parts = line.split(delimiter, header.length);
     const time = parts[column]?.trim() ?? "";
-    const hasTime = time.length === cells[column]?.length && clockAt(time, 0)?.end === time.length;
+    const hasTime =
+      time.length === cells[column]?.length && parseTimestampAt(time, 0)?.end === time.length;
     return hasTime && parts.length === header.length;
   };
   return cells.join(delimiter).split("\n").filter(looksLikeRow).length > 1;

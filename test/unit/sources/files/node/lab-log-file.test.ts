@@ -3,11 +3,11 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test, type TestContext } from "node:test";
-import { statementsIn } from "../../../../../src/sources/logs/runs/document.ts";
+import { statementsIn } from "../../../../../src/sources/logs/runs/lab-log.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { noLines, readLines } from "../../../../../src/sources/text/lines.ts";
 import { readLabLog, readLogFromChunks } from "../../../../../src/sources/files/node/index.ts";
-import { inShort } from "../../logs/log-text.ts";
+import { formatStatementBriefly } from "../../logs/log-text.ts";
 import { folderFor } from "../../live/folders.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
@@ -62,7 +62,9 @@ test("an empty file is called empty", async (t) => {
 /** What the pieces of a log say, each statement with its line. */
 async function saidIn(...pieces: readonly Uint8Array[]) {
   const found = await readLogFromChunks(Readable.from(pieces), "out.log", []);
-  return found?.document.statements.map(({ line, statement }) => `${line} ${inShort(statement)}`);
+  return found?.document.statements.map(
+    ({ line, statement }) => `${line} ${formatStatementBriefly(statement)}`,
+  );
 }
 
 test("a log says the same in UTF-16 without a mark, in GBK, and with CR alone", async () => {
@@ -90,7 +92,9 @@ test("a sentence that a column wraps is read as one line, wherever a piece ends"
     "for T3",
     "",
   ].join("\n");
-  const inWhole = inEditor(text).map(({ line, statement }) => `${line} ${inShort(statement)}`);
+  const inWhole = inEditor(text).map(
+    ({ line, statement }) => `${line} ${formatStatementBriefly(statement)}`,
+  );
   assert.deepEqual(inWhole.slice(0, 4), [
     "0 S1 leads in 1",
     "3 S0 stands in 2",

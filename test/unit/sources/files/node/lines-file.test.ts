@@ -3,7 +3,7 @@ import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { checkFolder } from "../../../../../src/hosts/cli/check/check-folder.ts";
-import { meanings, readTemplate } from "../../../../../src/sources/logs/index.ts";
+import { lineMeanings, parseLineTemplate } from "../../../../../src/sources/logs/index.ts";
 import { findLinesFile, readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
 import { folderFor } from "../../live/folders.ts";
 import { TestEditor, until, uriOf } from "../../../hosts/language-server/test-editor.ts";
@@ -63,10 +63,10 @@ test("the schema knows the same words, and its examples are right", async () => 
   const path = join(import.meta.dirname, "../../../../../media/schemas/raft-lines.json");
   const { properties } = JSON.parse(await readFile(path, "utf8"));
   const { line, says } = properties.lines.items.properties;
-  assert.deepEqual(says.enum, meanings);
-  assert.equal(says.enumDescriptions.length, meanings.length);
+  assert.deepEqual(says.enum, lineMeanings);
+  assert.equal(says.enumDescriptions.length, lineMeanings.length);
   for (const example of line.examples)
-    assert.equal(typeof readTemplate(example), "object", example);
+    assert.equal(typeof parseLineTemplate(example), "object", example);
 });
 
 test("the nearest file counts, and none above the workspace", async (t) => {

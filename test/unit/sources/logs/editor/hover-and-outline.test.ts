@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lab } from "../../files/lab.ts";
-import { formsOfWins } from "../operations.ts";
+import { formsOfWins } from "../log-builders.ts";
 
 const output = [
   "Test (3A): initial election ...",

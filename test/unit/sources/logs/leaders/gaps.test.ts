@@ -5,7 +5,7 @@ import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
-import { formsOfWins } from "../operations.ts";
+import { formsOfWins } from "../log-builders.ts";
 
 // Tests where a history is said to have a gap, and where other lines close it.
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderSummaryLines, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { hoverText, lab, problemLabelsOfFolder } from "../../files/lab.ts";
-import { a, b, formsOfWins, foundIn, wins } from "../operations.ts";
+import { a, b, formsOfWins, foundIn, wins } from "../log-builders.ts";
 
 const elected = (node: number, term: number) =>
   `peer ${node} starts election for T${term}\npeer ${node} becomes leader in T${term}\n`;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-history-text.ts";
-import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
+import type { LabLog } from "../../../../../src/sources/logs/runs/lab-log.ts";
 import type { NodeStatement } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
 import type { StatementContent } from "../../../../../src/sources/logs/lines/statement.ts";
@@ -51,7 +51,7 @@ function printed(statements: readonly NodeStatement[]): readonly string[] {
     clues: [],
     endings: [],
     intervals: [],
-    standsOut: null,
+    notableFact: null,
   });
   return text
     .replaceAll(/ {2,80}/g, " ")

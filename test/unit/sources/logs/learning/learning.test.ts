@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { suggestionIn } from "../../../../../src/sources/logs/learning/keyword-hints.ts";
+import { suggestMeaning } from "../../../../../src/sources/logs/learning/keyword-hints.ts";
 import { lineShapeOf } from "../../../../../src/sources/logs/learning/line-shape.ts";
 import { LogSample } from "../../../../../src/sources/logs/learning/log-sample.ts";
-import { readByForm } from "../../../../../src/sources/logs/programs/line-form.ts";
-import { learnedLines } from "../../../../../src/sources/logs/index.ts";
+import { readLineWithForms } from "../../../../../src/sources/logs/programs/line-form.ts";
+import { learnLineForms } from "../../../../../src/sources/logs/index.ts";
 import { readLineForms, runStepsWithPauses } from "../../../../../src/sources/files/node/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
@@ -42,7 +42,7 @@ async function learned(wording: Wording, files: "one file" | "a file for each no
     const own = printed(wording).filter(([node]) => file === null || node === file);
     for (const [at, [, line]] of own.entries()) sample.take(`n${file ?? ""}.log`, at, line);
   }
-  const lines = (await runStepsWithPauses(learnedLines(sample))).filter(
+  const lines = (await runStepsWithPauses(learnLineForms(sample))).filter(
     (each) => !each.isSecondChoice,
   );
   return lines.map(({ isSure, says, line }) => `${isSure ? "" : "? "}${says}: ${line}`);
@@ -85,7 +85,7 @@ test("nodes may have words as names", async () => {
       line.replace(/<(\d)/, (_, node: string) => `<${names[Number(node)]}`),
     );
   }
-  const [win] = await runStepsWithPauses(learnedLines(sample));
+  const [win] = await runStepsWithPauses(learnLineForms(sample));
   assert.deepEqual(
     [win?.line, win?.becomes],
     ["<{node}|{term}> tarok", "bora becomes leader in term 1."],
@@ -163,7 +163,7 @@ test("the words of a change suggest the new role, and a denial suggests no win",
     更新了follower的nextIndex: "unknown",
   };
   for (const [words, says] of Object.entries(cases))
-    assert.equal(suggestionIn([words]), says, words);
+    assert.equal(suggestMeaning([words]), says, words);
 });
 
 test("a long log is sampled, and a rare line at its end is kept", () => {
@@ -179,7 +179,7 @@ test("a form fits the message of a line in JSON, and can name a leader or a star
     { "line": "tarok term={term}", "says": "leads" },
     { "line": "S{node} obeys {other}", "says": "knowsLeader" },
     { "line": "{start}{node} wakes", "says": "starts" } ] }`);
-  const said = (line: string) => readByForm(line, forms)?.said;
+  const said = (line: string) => readLineWithForms(line, forms)?.said;
   assert.deepEqual(said('{"level":"info","msg":"tarok","term":3}'), { kind: "leads", term: 3 });
   assert.deepEqual(said("S1 obeys 2"), { kind: "knowsLeader", leader: "S2", term: null });
   assert.deepEqual(said("2025/03/02 10:15:04 1 wakes"), { kind: "starts", term: null });
@@ -190,7 +190,7 @@ test("a node's id is not taken for the term when a line repeats it", async () =>
   const sample = new LogSample(3, []);
   for (const node of [0, 1, 2])
     sample.take("a.log", node, `S${node} ist jetzt Chef, hurra ${node}`);
-  const lines = await runStepsWithPauses(learnedLines(sample));
+  const lines = await runStepsWithPauses(learnLineForms(sample));
   assert.deepEqual(
     lines.map(({ says, line }) => [says, line.includes("{term}")]),
     [["leads", false]],
@@ -201,7 +201,7 @@ test("a clock without hours is neither a node nor a term", async () => {
   const sample = new LogSample(1, []);
   const lines = ["07:11 timeout, starting election", "07:13 Election won. Tally: 2"];
   for (const [at, line] of lines.entries()) sample.take("a.log", at, line);
-  const forms = (await runStepsWithPauses(learnedLines(sample))).map(({ line }) => line);
+  const forms = (await runStepsWithPauses(learnLineForms(sample))).map(({ line }) => line);
   assert.doesNotMatch(forms.join("\n"), /\{node\}|\{term\}/);
   assert.deepEqual(lineShapeOf("07:13 won").values, ["07:13"]);
 });

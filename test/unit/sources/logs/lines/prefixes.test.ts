@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   readStatement,
-  unreadProgram,
+  unsupportedProgramOfLine,
 } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { readLogFromChunks } from "../../../../../src/sources/files/node/lab-log-file.ts";
-import { inShort } from "../log-text.ts";
+import { formatStatementBriefly } from "../log-text.ts";
 
 // The lines of a program are understood in the forms in which people get them: through the system's journal,
 // Kubernetes, Docker, or a tool that joins the logs of several nodes.
@@ -34,7 +34,7 @@ for (const [name, prefix] of Object.entries(prefixes)) {
     for (const [program, line] of Object.entries(programs)) {
       const [bare, read] = [line, prefix + line].map((each) => readStatement(each, 0, each.length));
       assert(bare != null && read != null, program);
-      assert.equal(inShort(read), inShort(bare));
+      assert.equal(formatStatementBriefly(read), formatStatementBriefly(bare));
       // Docker and Kubernetes may give a more exact time than a program that leaves out the milliseconds.
       assert.equal(Math.trunc((read.time ?? 0) / 1000), Math.trunc((bare.time ?? 0) / 1000));
     }
@@ -43,7 +43,7 @@ for (const [name, prefix] of Object.entries(prefixes)) {
 
 function said(line: string): string | null {
   const statement = readStatement(line, 0, line.length);
-  return statement && inShort(statement);
+  return statement && formatStatementBriefly(statement);
 }
 
 test("a line is also understood in Docker's own files, and after a name and a space", () => {
@@ -114,7 +114,9 @@ test("a long log of the journal is read, also where the messages are arrays of b
   })();
   const read = await readLogFromChunks(pieces, "journal.log", []);
   assert.deepEqual(
-    read?.document.statements.map(({ line, statement }) => `${line} ${inShort(statement)}`),
+    read?.document.statements.map(
+      ({ line, statement }) => `${line} ${formatStatementBriefly(statement)}`,
+    ),
     ["0 a1a1a1a1a1a1a1a1 leads in 5", "1 a1a1a1a1a1a1a1a1 leads in 5"],
   );
 });
@@ -122,7 +124,7 @@ test("a long log of the journal is read, also where the messages are arrays of b
 test("a program whose logs are not read is recognised in the journal, too", () => {
   const kudu =
     "I0302 10:00:03.114363 16581 raft_consensus.cc:2949] T ad3b P f2cb: Becoming Leader.";
-  assert.equal(unreadProgram(journalEntry(kudu)), "YugabyteDB or Kudu");
+  assert.equal(unsupportedProgramOfLine(journalEntry(kudu)), "YugabyteDB or Kudu");
   assert.equal(said(journalEntry(kudu)), null);
 });
 

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { printedLine } from "../../../../../src/sources/logs/lines/printed-line.ts";
-import { unknownDay } from "../../../../../src/sources/logs/lines/times.ts";
-import { unwrapped } from "../../../../../src/sources/logs/lines/unwrapped.ts";
-import { Years } from "../../../../../src/sources/logs/runs/years.ts";
+import { parsePrintedLine } from "../../../../../src/sources/logs/lines/printed-line.ts";
+import { unknownDay } from "../../../../../src/sources/logs/lines/timestamps.ts";
+import { unwrapJsonLine } from "../../../../../src/sources/logs/lines/unwrap-line.ts";
+import { YearInference } from "../../../../../src/sources/logs/runs/year-inference.ts";
 
 function read(line: string) {
-  return printedLine(unwrapped(line, 0, line.length));
+  return parsePrintedLine(unwrapJsonLine(line, 0, line.length));
 }
 
 const dated = Date.UTC(2025, 2, 2, 10, 15, 4);
@@ -90,7 +90,7 @@ test("a clock at the end of a line is its time, but the end of a lease is not", 
 });
 
 test("times of day go on after midnight", () => {
-  const years = new Years(null);
+  const years = new YearInference(null);
   const [before, after] = ["23:59:59", "00:00:01"].map((clock) =>
     years.complete(read(`${clock} S1 won`).time),
   );

@@ -1,20 +1,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LineForm, LineMeaning } from "../../../../../src/sources/logs/programs/line-form.ts";
-import { readTemplate } from "../../../../../src/sources/logs/lines/line-template.ts";
+import { parseLineTemplate } from "../../../../../src/sources/logs/lines/line-template.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { processorMillis } from "../../../../support/processor-time.ts";
-import { inShort } from "../log-text.ts";
+import { formatStatementBriefly } from "../log-text.ts";
 
 function form(text: string, says: LineMeaning): LineForm {
-  const template = readTemplate(text);
+  const template = parseLineTemplate(text);
   assert(typeof template === "object", text);
   return { template, says };
 }
 
 function read(line: string, ...forms: readonly LineForm[]): string | null {
   const statement = readStatement(line, 0, line.length, forms);
-  return statement && inShort(statement);
+  return statement && formatStatementBriefly(statement);
 }
 
 /** Templates, each with a line and the meaning that the template gives to it. */
@@ -73,7 +73,7 @@ test("the first form that fits counts, and lines that none fits are read as befo
 
 test("a template with a mistake is refused with a sentence that says what is allowed", () => {
   const refused = (text: string) => {
-    const found = readTemplate(text);
+    const found = parseLineTemplate(text);
     return typeof found === "string" ? found : "";
   };
   assert.match(refused("{nod} wins"), /\{nod\} is not known.*\{node\}/);

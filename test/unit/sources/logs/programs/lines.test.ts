@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { visibleNamesIn } from "../../../../support/visible-names.ts";
 import {
   readStatement,
-  unreadProgram,
+  unsupportedProgramOfLine,
 } from "../../../../../src/sources/logs/programs/read-line.ts";
-import { inShort } from "../log-text.ts";
+import { formatStatementBriefly } from "../log-text.ts";
 
 const folder = join(import.meta.dirname, "../../../../fixtures/dialects");
 
@@ -194,7 +194,7 @@ async function statementsIn(file: string): Promise<readonly string[]> {
   const text = await readFile(join(folder, file), "utf8");
   return text.split("\n").flatMap((line) => {
     const statement = readStatement(line, 0, line.length);
-    return statement === null ? [] : [inShort(statement)];
+    return statement === null ? [] : [formatStatementBriefly(statement)];
   });
 }
 
@@ -216,7 +216,7 @@ test("colours do not hide a line, and what did not happen is not told", () => {
     "[S0 Follower T1] vote for S1: false",
   ];
   assert.deepEqual(
-    lines.flatMap((line) => readStatement(line, 0, line.length) ?? []).map(inShort),
+    lines.flatMap((line) => readStatement(line, 0, line.length) ?? []).map(formatStatementBriefly),
     ["S2 leads in 1", "S0 refuses S1", "S0 refuses S1"],
   );
 });
@@ -265,7 +265,7 @@ const ways: Readonly<Record<string, string | null>> = {
 test("students say it in many ways", () => {
   const found = Object.keys(ways).map((line) => {
     const statement = readStatement(line, 0, line.length);
-    return [line, statement === null ? null : inShort(statement)];
+    return [line, statement === null ? null : formatStatementBriefly(statement)];
   });
   assert.deepEqual(Object.fromEntries(found), ways);
 });
@@ -281,7 +281,7 @@ const unread: Readonly<Record<string, string>> = {
 
 test("programs whose logs are not read are named, and nothing is guessed about them", () => {
   for (const [program, line] of Object.entries(unread)) {
-    assert.equal(unreadProgram(line), program);
+    assert.equal(unsupportedProgramOfLine(line), program);
     assert.equal(readStatement(line, 0, line.length), null);
   }
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { foundIn } from "../operations.ts";
+import { foundIn } from "../log-builders.ts";
 
 // A member of a replica set names itself and the others only at the beginning of its log. Later it tells for which
 // position in this list it votes.

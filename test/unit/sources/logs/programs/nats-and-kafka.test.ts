@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lab } from "../../files/lab.ts";
-import { foundIn } from "../operations.ts";
+import { foundIn } from "../log-builders.ts";
 
 // NATS and Kafka tell an election in their own way: NATS leaves out terms and candidates, and Kafka prints the
 // whole state of a node at each change.

@@ -7,7 +7,8 @@ import { prefilterKeywords } from "../../../../../src/sources/logs/index.ts";
 const folder = new URL("../../../../../src/sources/logs/programs/", import.meta.url);
 
 /** These files have no sentences of a program. Students' lines are read by a grammar. */
-const withoutSentences = /^(?:etcd-state|line-form|message-line|read-line|refusals|student.*)\.ts$/;
+const withoutSentences =
+  /^(?:etcd-state|line-form|message-line|read-line|vote-refusals|student.*)\.ts$/;
 
 /**
  * Patterns that need no word, each by a part of its text. They tell the program, or read a detail of a line
@@ -28,7 +29,7 @@ const details: Readonly<Record<string, readonly string[]>> = {
   "kraft.ts": ["RaftManager|QuorumController"],
   "mongodb.ts": [" than mine/", "/healthy primary/"],
   "nats.ts": ["JetStream cluster .{", "/^(?:Shutdown|Deleted)"],
-  "process-complaints.ts": ["RaftManager|QuorumController", "by peer|"],
+  "health-warnings.ts": ["RaftManager|QuorumController", "by peer|"],
   "rabbitmq.ts": ["rabbit_", "previous term was", "}) -> (["],
   "etcd-server.ts": ["exceeded-duration"],
 };

@@ -6,7 +6,7 @@ import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-h
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
-import { inShort } from "../log-text.ts";
+import { formatStatementBriefly } from "../log-text.ts";
 
 const [a, b] = ["a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2"];
 const etcd = (text: string) => `2017-03-02 10:15:04.100000 I | raft: ${a} ${text}`;
@@ -86,7 +86,7 @@ const wordings: Readonly<Record<string, string | null>> = {
 test("known programs are read in their old and new wordings, and their other lines are not guessed at", () => {
   const found = Object.keys(wordings).map((line) => {
     const statement = readStatement(line, 0, line.length);
-    return [line, statement && inShort(statement)];
+    return [line, statement && formatStatementBriefly(statement)];
   });
   assert.deepEqual(Object.fromEntries(found), wordings);
 });
@@ -96,7 +96,7 @@ function rowsOf(files: Readonly<Record<string, readonly string[]>>): readonly st
   const texts = Object.entries(files).map(([name, lines]) => [name, lines.join("\n")] as const);
   return leaderHistoriesIn(lab(Object.fromEntries(texts)).view().labLogs)
     .flatMap((each) =>
-      leaderHistoryText(each, { clues: [], endings: [], intervals: [], standsOut: null }).split(
+      leaderHistoryText(each, { clues: [], endings: [], intervals: [], notableFact: null }).split(
         "\n",
       ),
     )

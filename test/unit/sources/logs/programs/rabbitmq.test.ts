@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
-import { foundIn } from "../operations.ts";
+import { foundIn } from "../log-builders.ts";
 
 // RabbitMQ has a Raft group for each quorum queue. Its lines do not name their own node, and a queue that is deleted and
 // declared again begins with the first terms.

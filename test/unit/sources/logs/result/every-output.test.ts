@@ -10,7 +10,7 @@ import { leadersInLogs } from "../../../../../src/teaching/report/file-output.ts
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { commandOn, vaultLogOf } from "../../../../support/vault-logs.ts";
 import { hoverText } from "../../files/lab.ts";
-import { a, b, c, describedWins, wins } from "../operations.ts";
+import { a, b, c, describedWins, wins } from "../log-builders.ts";
 
 type Files = Readonly<Record<string, string | Buffer>>;
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { formatLeaderChangeClue, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
-import { a, b, c, consul, formsOfWins, etcd, foundIn, wins } from "../operations.ts";
+import { a, b, c, consul, formsOfWins, etcd, foundIn, wins } from "../log-builders.ts";
 
 type Files = Readonly<Record<string, readonly string[]>>;
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { a, b, c, consul, etcd, foundIn, wins } from "../operations.ts";
+import { a, b, c, consul, etcd, foundIn, wins } from "../log-builders.ts";
 
 // A folder may hold the logs of several clusters, or of one cluster that was deleted and created again. Two of
 // them may have a leader in the same term.

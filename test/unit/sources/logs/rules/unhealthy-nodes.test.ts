@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { a, b, c, consul, etcd, foundIn, wins } from "../operations.ts";
+import { a, b, c, consul, etcd, foundIn, wins } from "../log-builders.ts";
 
 // What goes wrong in clusters that people run: the finding names the cause, if a line shows it.
 

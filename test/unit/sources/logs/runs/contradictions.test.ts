@@ -5,7 +5,7 @@ import {
   clustersIn,
   summarizeLeaders,
 } from "../../../../../src/sources/logs/index.ts";
-import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../operations.ts";
+import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../log-builders.ts";
 
 type Files = Readonly<Record<string, readonly string[]>>;
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { vaultLines } from "../../../../support/vault-logs.ts";
-import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../operations.ts";
+import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../log-builders.ts";
 
 function leadersIn(lines: readonly string[]): readonly string[] {
   return leaderHistoriesIn(logsOf({ "all.log": lines }))

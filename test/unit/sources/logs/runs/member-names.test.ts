@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
-import { a, b, consul, etcd, wins } from "../operations.ts";
+import { a, b, consul, etcd, wins } from "../log-builders.ts";
 
 type Files = Readonly<Record<string, readonly string[]>>;
 

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
-import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
-import { leftoversText } from "../../../../../src/sources/logs/runs/doubts.ts";
+import type { LabLog } from "../../../../../src/sources/logs/runs/lab-log.ts";
+import { leftoverLinesText } from "../../../../../src/sources/logs/runs/doubts.ts";
 import { termOf } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import {
-  unframed,
+  statementDefaults,
   type StatementContent,
 } from "../../../../../src/sources/logs/lines/statement.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
@@ -21,7 +21,7 @@ function statementOf(text: string) {
   const said = saidOf(node, kind, term, other);
   const isOfNode = node !== "?" && said.kind !== "testBegins" && said.kind !== "testEnds";
   return {
-    ...unframed,
+    ...statementDefaults,
     time,
     node: isOfNode ? node : null,
     isOfStudent: true,
@@ -304,8 +304,8 @@ test("a late line of a node of an earlier test makes the test unsure", () => {
     const { statements = [], doubt } = clustersOf({ "out.log": all }).at(-1) ?? {};
     return doubt ?? Math.max(...statements.map((each) => termOf(each) ?? 0));
   };
-  assert.equal(highestAfter("S0 stands 7"), leftoversText);
-  assert.equal(highestAfter("S2 stands 6", "S0 stands 7", "S0 actsAsLeader 1"), leftoversText);
+  assert.equal(highestAfter("S0 stands 7"), leftoverLinesText);
+  assert.equal(highestAfter("S2 stands 6", "S0 stands 7", "S0 actsAsLeader 1"), leftoverLinesText);
   assert.equal(highestAfter("S0 follows 7"), 7);
   assert.equal(highestAfter("S0 stands 8"), 8);
 });

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../../../src/cluster/index.ts";
-import { statementsInStep } from "../../../../../src/sources/logs/runs/node-statement.ts";
+import { statementsPerStep } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import { sortedByTime } from "../../../../../src/sources/logs/runs/sorted-by-time.ts";
 
 test("statements are sorted by time, and those of the same time keep their order", () => {
-  for (const length of [0, 1, 100, statementsInStep, 3 * statementsInStep + 7]) {
+  for (const length of [0, 1, 100, statementsPerStep, 3 * statementsPerStep + 7]) {
     const all = Array.from({ length }, (_, at) => ({ time: (at * 7919) % 1013, at }));
     const expected = all.toSorted((one, other) => one.time - other.time);
     assert.deepEqual(resultOf(sortedByTime(all)), expected);
@@ -13,7 +13,7 @@ test("statements are sorted by time, and those of the same time keep their order
 });
 
 test("a long sort is done in steps", () => {
-  const length = 4 * statementsInStep;
+  const length = 4 * statementsPerStep;
   const all = Array.from({ length }, (_, at) => ({ time: length - at }));
   const steps = sortedByTime(all);
   let count = 0;

@@ -4,7 +4,7 @@ import { resultOf } from "../../../../../src/cluster/index.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { splitByNewRuns } from "../../../../../src/sources/logs/runs/new-runs.ts";
-import { a, b, c, etcd, wins } from "../operations.ts";
+import { a, b, c, etcd, wins } from "../log-builders.ts";
 
 test("if a node starts without data again and again, each line is read a few times only", () => {
   const starts = Array.from({ length: 500 }, (_, at) =>

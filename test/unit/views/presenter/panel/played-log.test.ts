@@ -19,7 +19,7 @@ import { PanelSession } from "../../../../../src/views/presenter/panel/panel-ses
 import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/session-options.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { lab } from "../../../sources/files/lab.ts";
-import { formsOfPlayedWins } from "../../../sources/logs/operations.ts";
+import { formsOfPlayedWins } from "../../../sources/logs/log-builders.ts";
 
 // Tests what the panel says while it plays the log of another program.
 

@@ -1,0 +1,153 @@
+import { counted } from "../../../cluster/index.ts";
+import {
+  sanitizeForDisplay,
+  type Details,
+  type Findings,
+  type ProblemKind,
+} from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { lineQuote, type LabLog } from "../runs/lab-log.ts";
+import type { NodeStatement } from "../runs/node-statement.ts";
+import { createRunBoundaryTest } from "../runs/run-boundaries.ts";
+import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
+import { statementText } from "../lines/statement-text.ts";
+import { locationOfLogLine, relatedLogLocation } from "./locations.ts";
+
+/** Lines that break a rule, if they mean what they were read as. */
+export interface SuspectedViolation {
+  readonly at: NodeStatement;
+  /** The other lines without which the rule is not broken. */
+  readonly others: readonly NodeStatement[];
+  /** What seems to happen, as a part of a sentence: `S0 and S1 both lead in term 1`. */
+  readonly claim: string;
+  /**
+   * Why other lines do not confirm the reading, as a part of a sentence; null if they confirm it. It matters
+   * only if a line is a guess.
+   */
+  readonly doubt: string | null;
+  /** True if the rule is broken only if no lines are missing, and a gap shows that some are. */
+  readonly isInGap?: boolean;
+  /** The finding, if the evidence is strong enough. */
+  readonly details: () => Omit<Details, "range">;
+}
+
+/** A form of line is probably misread if it breaks a rule this often, and at every third opportunity or more. */
+const minRepeats = 6;
+
+interface Hint {
+  readonly kind: ProblemKind;
+  readonly violation: SuspectedViolation;
+  readonly doubt: string;
+  more: number;
+}
+
+/**
+ * Weighs the evidence of all rules in the same way. A finding needs certain lines, or guesses that other lines
+ * confirm. An error also needs nodes whose identity is certain. Weaker evidence gives a hint,
+ * once for each file and rule.
+ */
+export class LogViolationReporter {
+  readonly #found: Findings;
+  readonly #hints = new Map<string, Hint>();
+  /** The logs in which runs may be mixed. Then the other runs of the log may be split wrongly, too. */
+  readonly #mixed = new Set<LabLog>();
+
+  constructor(found: Findings, clusters: readonly LoggedCluster[]) {
+    this.#found = found;
+    for (const { mayBeSeveralRuns, statements } of clusters) {
+      if (mayBeSeveralRuns) for (const { log } of statements) this.#mixed.add(log);
+    }
+  }
+
+  /** `chances` is the number of times that the rule could have been broken in this cluster. */
+  *weigh(
+    kind: ProblemKind,
+    cluster: LoggedCluster,
+    violations: readonly SuspectedViolation[],
+    chances: number,
+  ): Generator<void, void> {
+    const mayBeError = kind.severity === "error" && violations.length > 0;
+    const unidentified = yield* unidentifiedNodesIn(mayBeError ? cluster.statements : []);
+    // The tester's lines are certain borders.
+    const needsBorders = mayBeError && cluster.test === null;
+    const mayBeApart = yield* createRunBoundaryTest(needsBorders ? cluster.statements : []);
+    const guessed = violations.filter(restsOnGuess).length;
+    const isMisread = guessed >= minRepeats && 3 * guessed >= chances;
+    for (const violation of violations) {
+      const crossesBorder = violation.others.some((other) => mayBeApart(other, violation.at));
+      const mayBeMixed =
+        crossesBorder ||
+        cluster.mayBeSeveralRuns ||
+        (cluster.test === null && this.#mixed.has(violation.at.log));
+      const doubt = mayBeMixed
+        ? (cluster.contradiction?.text ?? "these lines may be from different runs")
+        : (doubtAbout(violation, kind, cluster, isMisread) ??
+          doubtAboutNodes(violation, unidentified));
+      const { file, range } = locationOfLogLine(violation.at);
+      if (doubt === null) {
+        this.#found.add(file, kind, () => ({ range, ...violation.details() }));
+        continue;
+      }
+      const key = `${kind.rule} ${file}`;
+      const known = this.#hints.get(key);
+      const severity = kind.severity === "error" && !isMisread ? "warning" : "information";
+      const weak = { rule: kind.rule, severity, certainty: "likely" } as const;
+      if (known === undefined) this.#hints.set(key, { kind: weak, violation, doubt, more: 0 });
+      else known.more++;
+    }
+  }
+
+  /** Reports the hints. Call it after the last cluster. */
+  finish(): void {
+    for (const hint of this.#hints.values()) {
+      const { at, others } = hint.violation;
+      this.#found.add(at.log.file, hint.kind, () => ({
+        range: locationOfLogLine(at).range,
+        ...hintTexts(hint),
+        because: others.map((each) => relatedLogLocation(each, readingText(each))),
+      }));
+    }
+  }
+}
+
+function restsOnGuess({ at, others }: SuspectedViolation): boolean {
+  return at.isGuess || others.some(({ isGuess }) => isGuess);
+}
+
+function doubtAbout(
+  violation: SuspectedViolation,
+  { severity }: ProblemKind,
+  { test }: LoggedCluster,
+  isMisread: boolean,
+): string | null {
+  if (violation.isInGap === true)
+    return "lines are missing or not understood there, which may explain it";
+  if (!restsOnGuess(violation)) return null;
+  if (isMisread) return "this happens so often that the lines are more likely misread";
+  if (violation.doubt !== null) return violation.doubt;
+  return severity === "error" && test?.hasPassed === true ? "the test has passed" : null;
+}
+
+function doubtAboutNodes(
+  { at, others }: SuspectedViolation,
+  unidentified: ReadonlySet<string>,
+): string | null {
+  const line = [at, ...others].find(({ node }) => unidentified.has(node));
+  return line === undefined ? null : `no line shows which node ${sanitizeForDisplay(line.node)} is`;
+}
+
+function hintTexts({ violation, doubt, more }: Hint): Pick<Details, "fact" | "explanation"> {
+  const elsewhere = more === 0 ? "" : ` (and ${counted(more, "more case", "more cases")})`;
+  const advice = violation.at.isGuess ? " If that is wrong, describe it in raft-lines.json." : "";
+  return {
+    fact: `It seems that ${violation.claim}${elsewhere}, but ${doubt}.`,
+    explanation: `${readingText(violation.at)}${advice}`,
+  };
+}
+
+function readingText(statement: NodeStatement): string {
+  const { said, node, ownTerm } = statement;
+  const quote = lineQuote(statement);
+  const line = quote === null ? "This line" : `The line "${sanitizeForDisplay(quote.trim(), 120)}"`;
+  return `${line} was read as: ${statementText(said, sanitizeForDisplay(node), ownTerm)}`;
+}

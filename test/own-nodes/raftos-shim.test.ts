@@ -5,15 +5,12 @@ import { NodeProcess } from "../../src/sources/own-nodes/processes/index.ts";
 import { openRaftosWire } from "../../src/sources/own-nodes/wires/raftos/index.ts";
 import { debianPython } from "../../tools/python.mjs";
 import { until } from "../support/until.ts";
-import {
-  StandInSwitchboard,
-  threeNodes,
-} from "../unit/sources/own-nodes/wires/stand-in-switchboard.ts";
+import { FakeRouter, threeNodes } from "../unit/sources/own-nodes/wires/fake-router.ts";
 
 const folder = join(import.meta.dirname, "raftos-stand-in");
 
 test("the shim sends the messages of an unchanged program through the router", async (t) => {
-  const board = new StandInSwitchboard();
+  const board = new FakeRouter();
   const wire = await openRaftosWire(threeNodes("{port}"), board);
   t.after(() => wire.close());
   const addresses = wire.nodes.map(({ address }) => address);

@@ -1,6 +1,6 @@
 /** Gives the reader of own nodes the messages of a run in a disguise, as a wire would. No process starts. */
 import { isAboutSafety } from "../../src/rules/observed/index.ts";
-import { Talk } from "../unit/sources/own-nodes/reading/talk.ts";
+import { ScriptedMessages } from "../unit/sources/own-nodes/message-reading/scripted-messages.ts";
 import { Disguise, type Body, type DisguisedCall } from "./disguise.ts";
 import {
   messageBugs,
@@ -22,7 +22,7 @@ type DisguisedWire = (typeof disguisedWires)[number];
  * listed as not checked, and no assumption is left a guess.
  */
 export function verdictOnTalk(steps: readonly CallStep[], wire: DisguisedWire, disguise: Disguise) {
-  const talk = new Talk();
+  const talk = new ScriptedMessages();
   play(steps, wire, disguise, talk);
   talk.reader.end();
   const { unjudged, guesses, exercised } = talk.reader.coverage;
@@ -53,7 +53,7 @@ function play(
   steps: readonly CallStep[],
   wire: DisguisedWire,
   disguise: Disguise,
-  talk: Talk,
+  talk: ScriptedMessages,
 ): void {
   const { body, damage } = disguise.variants;
   const isTied = wire === "calls" || disguise.happens("in_reply_to") < 0.5;

@@ -17,7 +17,7 @@ export {
 export {
   runSeries,
   seriesStepText,
-  type SeriesAim,
+  type SeriesCoverageAim,
   type SeriesResult,
   type SeriesStep,
 } from "./series/index.ts";
@@ -26,12 +26,12 @@ export {
   commandLinesOf,
   loadSetup,
   maxOwnNodes,
+  replaceProgramInSetup,
   runNameOf,
   setupMistakeText,
   setupName,
   setupOfFlags,
   wireNames,
-  withProgram,
   type Setup,
   type SetupFlags,
 } from "./setup/index.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { runFoldersName, streamFolder } from "../../platform/node/index.ts";
 
 /** Tools write into these folders. A node does not keep its state there. */
-export const foreignFolders: ReadonlySet<string> = new Set([
+export const toolFolderNames: ReadonlySet<string> = new Set([
   ".git",
   ".venv",
   ".vscode",
@@ -28,7 +28,7 @@ export async function isUnchangedSince(folders: readonly string[], date: number)
       if (++seen > maxEntries) return false;
       const path = join(folder, entry.name);
       if (entry.isDirectory()) {
-        if (!foreignFolders.has(entry.name)) waiting.push(path);
+        if (!toolFolderNames.has(entry.name)) waiting.push(path);
         continue;
       }
       const changed = await stat(path).then(

@@ -10,7 +10,7 @@ import {
   listFolder,
 } from "../../platform/node/index.ts";
 import { kindOf } from "../text/index.ts";
-import { foreignFolders } from "./is-unchanged-since.ts";
+import { toolFolderNames } from "./is-unchanged-since.ts";
 import type { SavedNodeFiles } from "./own-nodes-run.ts";
 import { holdsPackages, type Setup } from "./setup/index.ts";
 
@@ -173,7 +173,7 @@ export class NodeFileStorage {
         if (this.#isCutShort) return;
         const name = posix.join(folder, entry.name);
         if (entry.isFile()) yield name;
-        if (!entry.isDirectory() || foreignFolders.has(entry.name)) continue;
+        if (!entry.isDirectory() || toolFolderNames.has(entry.name)) continue;
         if (!(await holdsPackages(join(root, name)))) folders.push(name);
       }
     }

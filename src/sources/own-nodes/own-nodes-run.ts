@@ -5,7 +5,7 @@ import type { ClientsSummary } from "../../rules/linearizability/index.ts";
 import type { Coverage } from "../../rules/observed/index.ts";
 import type { ActionOutcome, RunControl, RunSource } from "../../run/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
-import type { MessageGuess } from "./reading/index.ts";
+import type { MessageGuess } from "./message-reading/index.ts";
 import type { ClientApiSummary, ClientOperation, ClientOutcome, OperationName } from "./wire.ts";
 
 /**

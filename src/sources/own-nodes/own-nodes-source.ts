@@ -7,11 +7,11 @@ import { OutputFileFollower } from "./output-file-follower.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
 import { readProjectFiles } from "./proposal/index.ts";
-import { MessageReader } from "./reading/index.ts";
+import { MessageReader } from "./message-reading/index.ts";
 import { openRoutedSource, type Launcher, type ReadyNodes } from "./router/index.ts";
-import { prepareLaunches, type Launches, type Setup } from "./setup/index.ts";
-import { StartFailure, type Switchboard, type Wire } from "./wire.ts";
-import { openCallsWire } from "./wires/calls/index.ts";
+import { prepareLaunches, type PreparedLaunches, type Setup } from "./setup/index.ts";
+import { StartFailure, type Wire, type WireRouter } from "./wire.ts";
+import { openRpcWire } from "./wires/calls/index.ts";
 import { openMaelstromWire } from "./wires/maelstrom/index.ts";
 import { openRaftosWire } from "./wires/raftos/index.ts";
 import { openUdpWire } from "./wires/udp/index.ts";
@@ -22,15 +22,15 @@ import { withNodeNames } from "./with-node-names.ts";
  * closes the wire. So the caller must start a run with this source.
  */
 export function openOwnNodes(setup: Setup, options: OwnNodesOptions): Promise<OwnNodesSource> {
-  return openRoutedSource((switchboard) => makeReady(setup, switchboard, options), options);
+  return openRoutedSource((router) => makeReady(setup, router, options), options);
 }
 
 async function makeReady(
   setup: Setup,
-  switchboard: Switchboard,
+  router: WireRouter,
   { onFolder }: OwnNodesOptions,
 ): Promise<ReadyNodes> {
-  const wire = await openWire(setup, switchboard);
+  const wire = await openWire(setup, router);
   const launches = await prepareLaunches(setup, wire.nodes).catch(async (error: unknown) => {
     await wire.close();
     throw new StartFailure(`The folders of the nodes could not be made. ${errorText(error)}`, {
@@ -54,23 +54,26 @@ async function makeReady(
   };
 }
 
-async function openWire(setup: Setup, switchboard: Switchboard): Promise<Wire> {
+async function openWire(setup: Setup, router: WireRouter): Promise<Wire> {
   switch (setup.wire) {
     case "maelstrom":
-      return openMaelstromWire(setup, switchboard, await mentionsCas(setup.project));
+      return openMaelstromWire(setup, router, await mentionsCas(setup.project));
     case "udp":
-      return openUdpWire(setup, switchboard);
+      return openUdpWire(setup, router);
     case "grpc":
     case "http":
-      return openCallsWire(setup, switchboard, (await readProjectFiles(setup.project)).files);
+      return openRpcWire(setup, router, (await readProjectFiles(setup.project)).files);
     case "raftos":
-      return openRaftosWire(setup, switchboard);
+      return openRaftosWire(setup, router);
     default:
       return unreachable(setup.wire);
   }
 }
 
-function followersOf({ nodes }: Launches, wire: Wire): Promise<readonly OutputFileFollower[]> {
+function followersOf(
+  { nodes }: PreparedLaunches,
+  wire: Wire,
+): Promise<readonly OutputFileFollower[]> {
   const scripts = wire.isScripted === true ? nodes : [];
   return Promise.all(
     scripts.map(({ folder }, node) => {
@@ -83,7 +86,7 @@ function followersOf({ nodes }: Launches, wire: Wire): Promise<readonly OutputFi
 }
 
 function launcherOf(
-  { nodes, scratchFolders }: Launches,
+  { nodes, scratchFolders }: PreparedLaunches,
   setup: Setup,
   wire: Wire,
   followers: readonly OutputFileFollower[],

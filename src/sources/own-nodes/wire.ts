@@ -3,7 +3,7 @@ import type { MessageId } from "../../trace/index.ts";
 
 /**
  * Connects the nodes of one protocol to the router. A wire knows how messages look and how they travel. It
- * decides nothing: it gives each message between two nodes to the switchboard, and waits for its fate.
+ * decides nothing: it gives each message between two nodes to the router, and waits for its fate.
  *
  * A wire names a node by its index in `nodes`.
  */
@@ -56,7 +56,7 @@ export interface WireNode {
 }
 
 /** A bare number would be hard to read in a sentence. */
-export function nameOfId(id: string): string {
+export function displayNameOfNodeId(id: string): string {
   return /^\d{1,2}$/.test(id) ? `node ${id}` : id;
 }
 
@@ -69,7 +69,7 @@ export interface NodePipes {
 }
 
 /** The router, as a wire sees it. */
-export interface Switchboard {
+export interface WireRouter {
   /**
    * Takes a message from one node to another. The router calls exactly one of `deliver` and `lose`, perhaps
    * before `pass` returns. A message to everybody is passed once for each receiver.
@@ -124,11 +124,11 @@ export interface WireClient {
   /** Asks once and follows no redirect. Returns `unknown` as soon as `signal` aborts. Never rejects. */
   perform(node: number, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome>;
   /** Only for a wire on which each program has its own calls. */
-  readonly learning?: ClientLearning;
+  readonly learning?: ClientApiDiscovery;
 }
 
 /** Finds out by trial calls how a client asks, and what the replies mean. No checker sees these calls. */
-export interface ClientLearning {
+export interface ClientApiDiscovery {
   /** True until it is known which operations there are. `perform` waits for that. */
   readonly isPending: boolean;
   /** Undefined while there is nothing to tell. */
@@ -136,11 +136,11 @@ export interface ClientLearning {
   /** Whether a call that we have only guessed may be why this node dies now. */
   mayHaveKilled(node: number): boolean;
   /** Call it once, when the nodes start. Never rejects. */
-  run(view: LearningView, signal: AbortSignal): Promise<void>;
+  run(view: DiscoveryClusterView, signal: AbortSignal): Promise<void>;
 }
 
 /** What the messages between the nodes have shown so far. */
-export interface LearningView {
+export interface DiscoveryClusterView {
   leader(): number | undefined;
   /** Whether messages of this name are taken for Raft's own. */
   isRaftCall(name: string): boolean;

@@ -4,8 +4,8 @@ import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import {
   findRaftosPythons,
   pythonWithRaftos,
+  replaceProgramInSetup,
   setupName,
-  withProgram,
   type RaftosPython,
   type Setup,
 } from "../../../sources/own-nodes/index.ts";
@@ -57,7 +57,7 @@ export async function ensureUsablePython(
   if (program === old) return "kept";
   await memento.update(rememberedPython, program);
   const text = textOfUserFile(await workspace.fs.readFile(file));
-  await writeAtomically(file.fsPath, withProgram(text, old, program));
+  await writeAtomically(file.fsPath, replaceProgramInSetup(text, old, program));
   return "changed";
 }
 

@@ -1,10 +1,13 @@
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { unknownTakenPortText } from "../taken-port.ts";
-import type { Launch } from "./launch.ts";
+import type { ProcessLaunchConfig } from "./launch.ts";
 
 /** Why a program could not start. `failure` is the system's code, such as ENOENT. */
-export async function sentenceOfFailure(failure: string, launch: Launch): Promise<string> {
+export async function formatSpawnFailure(
+  failure: string,
+  launch: ProcessLaunchConfig,
+): Promise<string> {
   const [program = ""] = launch.words;
   const folder = await stat(launch.folder).catch(() => undefined);
   if (folder?.isDirectory() !== true) return `The folder ${launch.folder} does not exist.`;
@@ -31,7 +34,7 @@ export async function sentenceOfFailure(failure: string, launch: Launch): Promis
 }
 
 /** How a process has ended by itself, with the cause if its last lines show a common one. */
-export function sentenceOfExit(
+export function formatProcessExit(
   { code, signal }: { readonly code?: unknown; readonly signal?: unknown },
   lastLines: readonly string[],
 ): string {

@@ -1,4 +1,4 @@
-export type { Launch } from "./launch.ts";
+export type { ProcessLaunchConfig } from "./launch.ts";
 export {
   NodeProcess,
   type ProcessDeath,

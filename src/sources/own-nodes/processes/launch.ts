@@ -1,5 +1,5 @@
 /** How one process is started. All placeholders are filled in. */
-export interface Launch {
+export interface ProcessLaunchConfig {
   /** The program and its arguments. No shell reads them. */
   readonly words: readonly string[];
   /** What is added to our own environment. */

@@ -1,11 +1,11 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { errorText } from "../../../platform/node/index.ts";
 import type { SourceLocation } from "../../../rules/index.ts";
-import { sentenceOfExit, sentenceOfFailure, showsStartupError } from "./exit-message.ts";
+import { formatProcessExit, formatSpawnFailure, showsStartupError } from "./exit-message.ts";
 import { watchdogProgram } from "./watchdog.ts";
-import type { Launch } from "./launch.ts";
+import type { ProcessLaunchConfig } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";
-import { printedLineBytes, ProcessOutputLimiter } from "./output-limiter.ts";
+import { maxPrintedLineBytes, ProcessOutputLimiter } from "./output-limiter.ts";
 import { findOwnCodeInStack } from "./stack-location.ts";
 
 export interface ProcessListener {
@@ -62,7 +62,7 @@ export class NodeProcess {
   #watchdog: ChildProcess | undefined;
   #isKilled = false;
 
-  constructor(launch: Launch, listener: ProcessListener) {
+  constructor(launch: ProcessLaunchConfig, listener: ProcessListener) {
     this.#printed = new ProcessOutputLimiter((line) => listener.printed(line));
     this.ended = this.#run(launch, listener).catch((error: unknown) => {
       const sentence = `The process could not start: ${errorText(error)}.`;
@@ -86,7 +86,7 @@ export class NodeProcess {
 
   /** Adds a line to the output, within the same limits as the lines that the process prints. */
   print(line: string): void {
-    this.#printed.add(line.slice(0, printedLineBytes), line.length > printedLineBytes);
+    this.#printed.add(line.slice(0, maxPrintedLineBytes), line.length > maxPrintedLineBytes);
   }
 
   /** Ends the process and its children as a power cut would: they get no time to save anything. */
@@ -97,7 +97,7 @@ export class NodeProcess {
     return this.ended;
   }
 
-  async #run(launch: Launch, listener: ProcessListener): Promise<ProcessEnd> {
+  async #run(launch: ProcessLaunchConfig, listener: ProcessListener): Promise<ProcessEnd> {
     const watchdog = spawn(process.execPath, ["-e", watchdogProgram], {
       // In VS Code, `execPath` is the editor itself. This variable makes it run as Node.
       env: { ...process.env, ELECTRON_RUN_AS_NODE: "1", NODE_OPTIONS: "" },
@@ -135,17 +135,17 @@ export class NodeProcess {
     if (typeof lastMessage.failure === "string")
       return {
         kind: "failed",
-        sentence: await sentenceOfFailure(lastMessage.failure, launch),
+        sentence: await formatSpawnFailure(lastMessage.failure, launch),
         lastLines,
       };
     const death = await this.#deathOf(lastMessage, launch);
-    const sentence = sentenceOfExit(lastMessage, lastLines);
+    const sentence = formatProcessExit(lastMessage, lastLines);
     return { kind: "exited", sentence, lastLines, ...(death && { death }) };
   }
 
   async #deathOf(
     { code, signal }: WatchdogMessage,
-    launch: Launch,
+    launch: ProcessLaunchConfig,
   ): Promise<ProcessDeath | undefined> {
     const hasFailed = typeof code === "number" && code !== 0;
     if (!hasFailed && typeof signal !== "string") return undefined;
@@ -159,7 +159,7 @@ export class NodeProcess {
   /** Resolves when stdout and stderr are closed. */
   async #read(watchdog: ChildProcess, { stdout }: ProcessListener): Promise<void> {
     const printing = () =>
-      new LineSplitter(printedLineBytes, (line, isCut) => this.#printed.add(line, isCut));
+      new LineSplitter(maxPrintedLineBytes, (line, isCut) => this.#printed.add(line, isCut));
     const messages =
       stdout &&
       new LineSplitter(stdout.maxBytes, (line, isCut) =>
@@ -185,7 +185,7 @@ export class NodeProcess {
   }
 }
 
-function environmentOf({ environment }: Launch): NodeJS.ProcessEnv {
+function environmentOf({ environment }: ProcessLaunchConfig): NodeJS.ProcessEnv {
   // Windows ignores the case of these names, and calls one of them "Path".
   const spelt = (name: string) => (process.platform === "win32" ? name.toUpperCase() : name);
   const replaced = new Set(["ELECTRON_RUN_AS_NODE", ...Object.keys(environment).map(spelt)]);

@@ -1,5 +1,5 @@
 /** A longer line is cut. */
-export const printedLineBytes = 2000;
+export const maxPrintedLineBytes = 2000;
 
 /** A node may print this many lines at once, and then `linesPerSecond`. */
 const burstLines = 1000;

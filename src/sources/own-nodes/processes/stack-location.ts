@@ -1,7 +1,7 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { SourceLocation } from "../../../rules/index.ts";
-import type { Launch } from "./launch.ts";
+import type { ProcessLaunchConfig } from "./launch.ts";
 
 interface Frame {
   /** Where the file may be, from the node's folder. */
@@ -26,7 +26,7 @@ const largestFile = 1_000_000;
 /** The innermost line of the student's own code in the stack that ends these lines. Never rejects. */
 export async function findOwnCodeInStack(
   lines: readonly string[],
-  { folder, roots = [] }: Pick<Launch, "folder" | "roots">,
+  { folder, roots = [] }: Pick<ProcessLaunchConfig, "folder" | "roots">,
 ): Promise<SourceLocation | undefined> {
   const realRoots = await Promise.all(roots.map((root) => realpath(root).catch(() => root)));
   for (const { paths, line, name } of lastStackIn(lines)) {

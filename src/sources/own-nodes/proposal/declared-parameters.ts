@@ -19,7 +19,7 @@ export interface ProgramParameter {
 }
 
 /** The flags of argparse, click, commander and Go, and the named positions of argparse. */
-export function declaredFlagsIn(text: string): readonly ProgramParameter[] {
+export function findDeclaredFlags(text: string): readonly ProgramParameter[] {
   const declaration =
     /\b(?:add_argument|option|requiredOption|flag\.(?:String|Int|Uint)(?:64)?(?:Var)?)\(\s{0,40}(?:&[\w.]{1,60}, )?(?:["']-\w["'], ?)?["']([\w-]{1,40})/g;
   const found = [...text.matchAll(declaration)].slice(0, 50);
@@ -48,7 +48,7 @@ export function declaredFlagsIn(text: string): readonly ProgramParameter[] {
 }
 
 /** The arguments that the code takes by their position, each named by the code before it. */
-export function declaredPositionsIn({ main }: NodeProgram): readonly ProgramParameter[] {
+export function findPositionalArguments({ main }: NodeProgram): readonly ProgramParameter[] {
   const first = { py: 1, go: 1, rs: 1, cpp: 1, js: 2, ts: 2, rb: 0, java: 0 }[main.kind];
   const positions = new Map<number, ProgramParameter>();
   for (const line of shortLinesOf(main.text)) {
@@ -73,7 +73,7 @@ export function declaredPositionsIn({ main }: NodeProgram): readonly ProgramPara
 }
 
 /** The variables of the environment that the code reads, with a value from a manual or the code. */
-export function declaredVariablesIn(
+export function findEnvironmentVariables(
   { code }: NodeProgram,
   files: readonly ProjectFile[],
 ): readonly ProgramParameter[] {
@@ -103,7 +103,7 @@ export function declaredVariablesIn(
 }
 
 /** What a program in Python asks with `input` about the node. Other questions may come from a menu, later. */
-export function declaredQuestionsIn({ main }: NodeProgram): readonly ProgramParameter[] {
+export function findInputPrompts({ main }: NodeProgram): readonly ProgramParameter[] {
   return shortLinesOf(main.text).flatMap((code): readonly ProgramParameter[] => {
     const [, name] = /^ {0,8}(\w{1,40}) ?= ?(?:int\()?input\(/.exec(code) ?? [];
     return name === undefined

@@ -7,7 +7,7 @@ import { inferCommonTemplate } from "./common-template.ts";
  * The examples to follow: those that start a cluster, one for each node in their order, or else the best one
  * alone. `examples` are in the order of their files.
  */
-export function exampleClusterOf(
+export function selectLaunchExamples(
   examples: readonly ProgramParameters[],
   wire: WireName,
 ): readonly ProgramParameters[] {

@@ -1,13 +1,18 @@
 import { posix } from "node:path";
-import { commandLineOf, defaultOwnNodeCount, maxOwnNodes, type WireName } from "../setup/index.ts";
-import { exampleClusterOf } from "./example-cluster.ts";
-import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
+import {
+  defaultOwnNodeCount,
+  formatCommandLine,
+  maxOwnNodes,
+  type WireName,
+} from "../setup/index.ts";
+import { selectLaunchExamples } from "./example-cluster.ts";
+import { findHardCodedNodes, type HardCodedNodes } from "./hard-coded-nodes.ts";
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
 import type { FoundNodes } from "./node-keys.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import { findPerScriptPorts } from "./per-node-scripts.ts";
 import { parametersOf } from "./parameters.ts";
-import type { ProgramStart } from "./program-start.ts";
+import type { StartCommandPrefix } from "./program-start.ts";
 import type { ProjectFile } from "./project-files.ts";
 import { inferCommonTemplate } from "./common-template.ts";
 
@@ -21,17 +26,17 @@ export interface NodesGuess extends FoundNodes {
 }
 
 /** Finds the number of nodes, and the command, id and port of each. `starts` has one start for each script. */
-export function findNodes(
+export function guessNodeSetups(
   program: NodeProgram,
   wire: WireName,
-  starts: readonly [ProgramStart, ...ProgramStart[]],
+  starts: readonly [StartCommandPrefix, ...StartCommandPrefix[]],
   files: readonly ProjectFile[],
 ): NodesGuess {
   const hasAddresses = wire !== "maelstrom" && wire !== "udp";
-  const examples = hasAddresses ? exampleClusterOf(parametersOf(program, files), wire) : [];
+  const examples = hasAddresses ? selectLaunchExamples(parametersOf(program, files), wire) : [];
   const { parameters = [], file: example } = examples[0] ?? {};
   const values = parameters.flatMap((each) => each.values);
-  const listed = hasAddresses ? findFixedNodes(program, files, values) : undefined;
+  const listed = hasAddresses ? findHardCodedNodes(program, files, values) : undefined;
   const config =
     listed?.file.kind === "config" ? posix.relative(starts[0].folder, listed.file.path) : undefined;
   const nodeArguments = nodeArgumentsOf(parameters, wire, config);
@@ -49,7 +54,7 @@ export function findNodes(
   const lines = Array.from(
     { length: Math.min(count, Math.max(shown.length, starts.length)) },
     (_, node) =>
-      commandLineOf([
+      formatCommandLine([
         ...(starts[node] ?? starts[0]).words,
         ...(shown[node] ?? nodeArguments).words,
       ]),
@@ -72,7 +77,7 @@ function portsOfScripts({ main, scripts }: NodeProgram): FoundNodes["fixed"] {
   return ports && { host, ports, path: main.path };
 }
 
-function portsOfList(list: FixedNodes | undefined): FoundNodes["fixed"] {
+function portsOfList(list: HardCodedNodes | undefined): FoundNodes["fixed"] {
   return list && { host: list.host, ports: list.ports, path: list.file.path };
 }
 
@@ -88,7 +93,7 @@ function portsOfExamples(shown: readonly NodeArguments[], path = ""): FoundNodes
 function idsOf(
   nodeArguments: NodeArguments,
   shown: readonly NodeArguments[],
-  list: FixedNodes | undefined,
+  list: HardCodedNodes | undefined,
   count: number,
   defaultFirst: string,
 ): readonly string[] {

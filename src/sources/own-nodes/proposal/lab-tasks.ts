@@ -1,4 +1,4 @@
-import type { ProposedKey } from "./node-keys.ts";
+import type { ProposedSetupKey } from "./node-keys.ts";
 import type { NodeProgram } from "./node-programs.ts";
 
 /** The likeliest scripts of each task of the raftos lab, by its number in rising order. */
@@ -16,11 +16,11 @@ export function programsOfTasks(
 }
 
 /** The keys of a file for several tasks. Those that differ go under `tasks`. */
-export function keysOfTasks(
-  tasks: ReadonlyMap<number, readonly ProposedKey[]>,
-): readonly ProposedKey[] {
+export function proposeKeysForTasks(
+  tasks: ReadonlyMap<number, readonly ProposedSetupKey[]>,
+): readonly ProposedSetupKey[] {
   const all = [...tasks.values()];
-  const isShared = (key: ProposedKey) =>
+  const isShared = (key: ProposedSetupKey) =>
     key[0] === "copy" || all.every((keys) => keys.some((each) => isSameKey(each, key)));
   const own = Array.from(tasks, ([task, keys]) => [
     task,
@@ -36,6 +36,9 @@ export function keysOfTasks(
   ];
 }
 
-function isSameKey([name, value]: ProposedKey, [otherName, otherValue]: ProposedKey): boolean {
+function isSameKey(
+  [name, value]: ProposedSetupKey,
+  [otherName, otherValue]: ProposedSetupKey,
+): boolean {
   return name === otherName && JSON.stringify(value) === JSON.stringify(otherValue);
 }

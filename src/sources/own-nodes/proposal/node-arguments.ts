@@ -33,7 +33,7 @@ type Role =
   | "config"
   | "other";
 
-interface Cast {
+interface ParameterWithRole {
   readonly parameter: ProgramParameter;
   readonly role: Role;
   /** It is about the node's second port. */
@@ -46,7 +46,7 @@ export function nodeArgumentsOf(
   wire: WireName,
   config: string | undefined,
 ): NodeArguments {
-  const cast = castOf(parameters, wire);
+  const cast = assignRoles(parameters, wire);
   const first = (...roles: readonly Role[]) =>
     cast.find(({ role, isSecond }) => roles.includes(role) && !isSecond)?.parameter;
   const [id] = first("id")?.values ?? [];
@@ -85,7 +85,10 @@ export function nodeArgumentsOf(
 }
 
 /** Gives each parameter its role. A role that an argument has is not given to a variable as well. */
-function castOf(parameters: readonly ProgramParameter[], wire: WireName): readonly Cast[] {
+function assignRoles(
+  parameters: readonly ProgramParameter[],
+  wire: WireName,
+): readonly ParameterWithRole[] {
   const side = wire === "grpc" ? /http|client|api|rest|web|metrics/i : /client|metrics|admin/i;
   const isOwn = (role: Role) => role === "port" || role === "address";
   const roles = withLists(parameters).map((parameter) => ({ parameter, role: roleOf(parameter) }));
@@ -95,7 +98,7 @@ function castOf(parameters: readonly ProgramParameter[], wire: WireName): readon
         (each.role === role || (isOwn(role) && isOwn(each.role))) &&
         !side.test(each.parameter.name),
     );
-  const cast: Cast[] = [];
+  const cast: ParameterWithRole[] = [];
   for (const { parameter, role } of roles) {
     const isSecond = (isOwn(role) || role === "list") && side.test(parameter.name) && hasMain(role);
     const isTaken = cast.some((each) => each.role === role && each.isSecond === isSecond);
@@ -191,7 +194,7 @@ function listsOwn(
 }
 
 function valueOf(
-  { parameter, role, isSecond }: Cast,
+  { parameter, role, isSecond }: ParameterWithRole,
   hasOwn: boolean,
   config: string | undefined,
 ): string | undefined {

@@ -1,7 +1,11 @@
 import { inferCommonTemplate } from "./common-template.ts";
 
 /** A key of the file, its value, and the comment above it. */
-export type ProposedKey = readonly [name: string, value: unknown, comment?: string | undefined];
+export type ProposedSetupKey = readonly [
+  name: string,
+  value: unknown,
+  comment?: string | undefined,
+];
 
 /** What was found about the nodes. */
 export interface FoundNodes {
@@ -17,10 +21,10 @@ export interface FoundNodes {
 }
 
 /** The keys `nodes`, `address` and `id`. A value that follows no pattern is listed with each node. `source` says where the commands come from. */
-export function nodeKeysOf(
+export function proposeNodeKeys(
   { count, commands, ids, fixed }: FoundNodes,
   source: string,
-): readonly ProposedKey[] {
+): readonly ProposedSetupKey[] {
   const [first = 0] = fixed?.ports ?? [];
   const isRow = fixed?.ports.every((port, index) => port === first + index) ?? true;
   const reason = fixed && `The nodes seem to listen on these ports: see ${fixed.path}.`;
@@ -36,7 +40,7 @@ export function nodeKeysOf(
     ...(commands.length > 1 ? [`Each node has its own command. ${source}`] : []),
     ...(isRow ? [] : [reason]),
   ];
-  const keys: ProposedKey[] = [
+  const keys: ProposedSetupKey[] = [
     ["nodes", listed.includes(undefined) ? count : listed, comments.join(" ") || undefined],
   ];
   if (fixed !== undefined && isRow)

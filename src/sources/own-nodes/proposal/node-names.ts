@@ -5,7 +5,7 @@ const maxWords = 8;
  * The names in a list of nodes, as in `alice localhost 7001` and `{"name": "alice", "port": 7001}`: the nearest
  * word before the port that differs for each node. In code, only a text in quotes or a key can be a name.
  */
-export function namesBefore(
+export function findNamesBeforePorts(
   ports: readonly number[],
   text: string,
   isCode: boolean,

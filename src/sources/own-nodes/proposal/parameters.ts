@@ -1,10 +1,10 @@
 import { posix } from "node:path";
 import { splitCommandLine } from "../setup/index.ts";
 import {
-  declaredFlagsIn,
-  declaredPositionsIn,
-  declaredQuestionsIn,
-  declaredVariablesIn,
+  findDeclaredFlags,
+  findEnvironmentVariables,
+  findInputPrompts,
+  findPositionalArguments,
   type ProgramParameter,
 } from "./declared-parameters.ts";
 import type { NodeProgram } from "./node-programs.ts";
@@ -28,8 +28,8 @@ export function parametersOf(
   program: NodeProgram,
   files: readonly ProjectFile[],
 ): readonly ProgramParameters[] {
-  const flags = program.code.flatMap(({ text }) => declaredFlagsIn(text));
-  const declared = [...declaredPositionsIn(program), ...flags];
+  const flags = program.code.flatMap(({ text }) => findDeclaredFlags(text));
+  const declared = [...findPositionalArguments(program), ...flags];
   // A manual beside another file of the same name speaks of that file.
   const namesakes = files.filter(
     (file) =>
@@ -44,7 +44,7 @@ export function parametersOf(
   const examples = manuals.flatMap(({ path, text }) =>
     examplesIn(text, program, flags).map((words) => ({ path, words })),
   );
-  const unshown = [...declaredQuestionsIn(program), ...declaredVariablesIn(program, files)];
+  const unshown = [...findInputPrompts(program), ...findEnvironmentVariables(program, files)];
   const none = { path: undefined, words: [] };
   return (examples.length > 0 ? examples.slice(0, 200) : [none]).map(({ path, words }) => {
     const shown = parametersOfExample(words, declared);

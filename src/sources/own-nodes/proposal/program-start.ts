@@ -5,7 +5,7 @@ import type { NodeProgram } from "./node-programs.ts";
 import type { ProjectFiles } from "./project-files.ts";
 
 /** The beginning of a command: all that stands before the node's own arguments. */
-export interface ProgramStart {
+export interface StartCommandPrefix {
   readonly words: readonly string[];
   /** Where the command runs, from the project's folder. */
   readonly folder: string;
@@ -15,16 +15,16 @@ export interface ProgramStart {
 }
 
 /** A project, and the Python that is best for it unless it has an environment of its own. */
-export interface KnownProject extends ProjectFiles {
+export interface ScannedProject extends ProjectFiles {
   readonly python?: string | undefined;
 }
 
 /** How a program of its language is started. */
-export async function programStartOf(
+export async function guessStartCommand(
   program: NodeProgram,
-  known: KnownProject,
+  known: ScannedProject,
   project: string,
-): Promise<ProgramStart> {
+): Promise<StartCommandPrefix> {
   const { path, kind, text } = program.main;
   const above = (...names: readonly string[]) =>
     foldersAbove(path).find((each) =>
@@ -70,9 +70,9 @@ async function pythonStart(
   program: NodeProgram,
   script: string,
   folder: string,
-  known: KnownProject,
+  known: ScannedProject,
   project: string,
-): Promise<ProgramStart> {
+): Promise<StartCommandPrefix> {
   const python = await pythonFor(program.main.path, folder, known, project);
   const lacksStubs =
     program.code.some(({ text }) => text.includes("_pb2")) &&
@@ -101,7 +101,7 @@ async function pythonStart(
 async function pythonFor(
   main: string,
   folder: string,
-  { paths, python: best }: KnownProject,
+  { paths, python: best }: ScannedProject,
   project: string,
 ): Promise<string> {
   const isWindows = process.platform === "win32";

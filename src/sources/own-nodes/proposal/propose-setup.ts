@@ -1,12 +1,12 @@
 import { TimeSlicer } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
-import { whyNoDetour } from "../wires/calls/index.ts";
+import { whyNotInterceptable } from "../wires/calls/index.ts";
 import type { RaftosPython } from "../wires/raftos/index.ts";
-import { findNodes } from "./find-nodes.ts";
-import { keysOfTasks, programsOfTasks } from "./lab-tasks.ts";
-import { nodeKeysOf, type ProposedKey } from "./node-keys.ts";
+import { guessNodeSetups } from "./find-nodes.ts";
+import { programsOfTasks, proposeKeysForTasks } from "./lab-tasks.ts";
+import { proposeNodeKeys, type ProposedSetupKey } from "./node-keys.ts";
 import { findNodePrograms, type NodeProgram } from "./node-programs.ts";
-import { programStartOf, type KnownProject } from "./program-start.ts";
+import { guessStartCommand, type ScannedProject } from "./program-start.ts";
 import { readProjectFiles } from "./project-files.ts";
 import { inferCommonTemplate } from "./common-template.ts";
 
@@ -37,14 +37,14 @@ export async function proposeSetup(
   const { keys, ...likeliest } = await proposalFor(program, others, known, project);
   const tasks = isRaftos ? programsOfTasks([program, ...others]) : [];
   if (tasks.length < 2) return { ...likeliest, text: setupTextOf(likeliest.advice, keys) };
-  const ofTasks = new Map<number, readonly ProposedKey[]>();
+  const ofTasks = new Map<number, readonly ProposedSetupKey[]>();
   const advice: string[] = [];
   for (const [task, scripts] of tasks) {
     const proposal = await proposalFor(scripts, [], known, project);
     ofTasks.set(task, proposal.keys);
     advice.push(...proposal.advice.filter((sentence) => !advice.includes(sentence)));
   }
-  return { ...likeliest, advice, text: setupTextOf(advice, keysOfTasks(ofTasks)) };
+  return { ...likeliest, advice, text: setupTextOf(advice, proposeKeysForTasks(ofTasks)) };
 }
 
 function blankProposal(): SetupProposal {
@@ -77,15 +77,15 @@ const writesFiles =
 async function proposalFor(
   program: NodeProgram,
   others: readonly NodeProgram[],
-  known: KnownProject,
+  known: ScannedProject,
   project: string,
-): Promise<Omit<SetupProposal, "text"> & { readonly keys: readonly ProposedKey[] }> {
+): Promise<Omit<SetupProposal, "text"> & { readonly keys: readonly ProposedSetupKey[] }> {
   const wire = program.wire ?? "http";
-  const start = await programStartOf(program, known, project);
+  const start = await guessStartCommand(program, known, project);
   const otherStarts = await Promise.all(
-    program.scripts.slice(1).map((main) => programStartOf({ ...program, main }, known, project)),
+    program.scripts.slice(1).map((main) => guessStartCommand({ ...program, main }, known, project)),
   );
-  const nodes = findNodes(program, wire, [start, ...otherStarts], known.files);
+  const nodes = guessNodeSetups(program, wire, [start, ...otherStarts], known.files);
   const { nodeArguments, fixed, example, commands } = nodes;
   const [command = ""] = commands;
   const folder =
@@ -93,7 +93,7 @@ async function proposalFor(
   const environment = { ...start.environment, ...nodeArguments.environment };
   const usesFolder = JSON.stringify([command, environment]).includes("{folder}");
   const lacksAddresses = (wire === "grpc" || wire === "http") && !nodeArguments.hasPeers && !fixed;
-  const obstacle = whyNoDetour(wire, start.words, program.code);
+  const obstacle = whyNotInterceptable(wire, start.words, program.code);
   const advice = [
     program.wire === undefined ? unknownWire : undefined,
     start.advice,
@@ -112,7 +112,7 @@ async function proposalFor(
   ].filter((sentence) => sentence !== undefined);
   const writes = !usesFolder && program.code.some(({ text }) => writesFiles.test(text));
   const source = `Guessed from ${example ?? program.main.path}.${othersText(program, others)}`;
-  const keys: readonly (ProposedKey | false)[] = [
+  const keys: readonly (ProposedSetupKey | false)[] = [
     ["wire", wire, program.wire && wireReasons[wire]],
     commands.length === 1 && ["command", command, `Starts one node. ${source}`],
     nodeArguments.input !== "" && [
@@ -120,7 +120,7 @@ async function proposalFor(
       nodeArguments.input,
       "The answers to what the program asks when it starts.",
     ],
-    ...nodeKeysOf(nodes, source),
+    ...proposeNodeKeys(nodes, source),
     Object.keys(environment).length > 0 && ["environment", environment],
     folder !== "." && ["folder", folder],
     writes && [
@@ -151,7 +151,7 @@ function othersText({ code }: NodeProgram, others: readonly NodeProgram[]): stri
 }
 
 /** The text of a `raft-nodes.jsonc`. `advice` stands at its top. */
-function setupTextOf(advice: readonly string[], keys: readonly ProposedKey[]): string {
+function setupTextOf(advice: readonly string[], keys: readonly ProposedSetupKey[]): string {
   const lines = [
     commentOf("How Raft Lab starts your nodes. This is a guess: check it, and correct it."),
     commentOf("Hover over a key to see what it means, and which {placeholders} it may have."),

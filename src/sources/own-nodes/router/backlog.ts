@@ -3,10 +3,10 @@ import type { Millis } from "../../../raft/index.ts";
 import type { MessageId } from "../../../trace/index.ts";
 import type { WireMessage } from "../wire.ts";
 import type { RouterLimits } from "./limits.ts";
-import type { Sighting } from "./sighting.ts";
+import type { RouterObservation } from "./observation.ts";
 
 interface Waiting {
-  readonly sighting: Sighting;
+  readonly observation: RouterObservation;
   readonly time: Millis;
   readonly bytes: number;
   next?: Waiting;
@@ -22,7 +22,7 @@ const sliceMillis = 0.5;
 const hurryCount = 500;
 
 /** What the router has seen and nobody has read yet. It keeps reading out of the way of the messages. */
-export class Backlog {
+export class ObservationBacklog {
   readonly #limits: RouterLimits;
   readonly #now: () => Millis;
   #first: Waiting | undefined;
@@ -56,9 +56,9 @@ export class Backlog {
   }
 
   /** Adds something that is never left out. */
-  add(sighting: Sighting, time = this.#now(), bytes = 0): void {
+  add(observation: RouterObservation, time = this.#now(), bytes = 0): void {
     if (this.#closedAt !== undefined) return;
-    const waiting = { sighting, time, bytes };
+    const waiting = { observation, time, bytes };
     if (this.#last === undefined) this.#first = waiting;
     else this.#last.next = waiting;
     this.#last = waiting;
@@ -94,9 +94,9 @@ export class Backlog {
     this.#wake?.();
   }
 
-  /** Gives all sightings to `take`, in order. Resolves when the backlog is closed and empty. */
+  /** Gives all observations to `take`, in order. Resolves when the backlog is closed and empty. */
   async read(
-    take: (sighting: Sighting, time: Millis) => void,
+    take: (observation: RouterObservation, time: Millis) => void,
     rest: () => Promise<void> | undefined,
   ): Promise<void> {
     while (this.#first !== undefined || this.#closedAt === undefined) {
@@ -106,7 +106,7 @@ export class Backlog {
       const end = this.#count < hurryCount ? performance.now() + sliceMillis : Infinity;
       for (let taken = 0; taken < hurryCount; taken++) {
         const next = this.#shift();
-        if (next !== undefined) take(next.sighting, next.time);
+        if (next !== undefined) take(next.observation, next.time);
         if (next === undefined || performance.now() >= end) break;
       }
       await rest();

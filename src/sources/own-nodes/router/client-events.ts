@@ -1,10 +1,13 @@
 import { objectText, reformat } from "../../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import type { Answer, NodeHappening } from "../../../trace/index.ts";
-import type { SightedQuestion, Sighting } from "./sighting.ts";
+import type { ObservedClientRequest, RouterObservation } from "./observation.ts";
 
-/** The event in which a node gets a client's question. */
-export function clientRequestHappening({ action: id, operation }: SightedQuestion): NodeHappening {
+/** The event in which a node gets a client's request. */
+export function clientRequestHappening({
+  action: id,
+  operation,
+}: ObservedClientRequest): NodeHappening {
   if (operation.kind === "read")
     return { kind: "readRequested", reads: [{ id, name: operation.key }] };
   const { key, from, value } = operation;
@@ -26,7 +29,7 @@ export function clientResponseHappening(
     question: { action, operation },
     outcome,
     isFollowed,
-  }: Extract<Sighting, { readonly kind: "told" }>,
+  }: Extract<RouterObservation, { readonly kind: "told" }>,
   nodes: readonly NodeId[],
 ): NodeHappening {
   const isRead = operation.kind === "read";

@@ -1,23 +1,23 @@
 import { membersOfCommand, type Action } from "../../../cluster/index.ts";
 import type { ClientOperation, ClientOutcome, WireClient } from "../wire.ts";
-import type { Backlog } from "./backlog.ts";
-import type { SightedQuestion } from "./sighting.ts";
+import type { ObservationBacklog } from "./backlog.ts";
+import type { ObservedClientRequest } from "./observation.ts";
 
 /** Asks the nodes through the wire's client, and follows their redirects. */
-export class Clients {
+export class RedirectFollowingClient {
   readonly #client: WireClient;
-  readonly #backlog: Backlog;
+  readonly #backlog: ObservationBacklog;
   readonly #isUp: (node: number) => boolean;
-  readonly #open = new Map<SightedQuestion, AbortController>();
+  readonly #open = new Map<ObservedClientRequest, AbortController>();
 
-  constructor(client: WireClient, backlog: Backlog, isUp: (node: number) => boolean) {
+  constructor(client: WireClient, backlog: ObservationBacklog, isUp: (node: number) => boolean) {
     this.#client = client;
     this.#backlog = backlog;
     this.#isUp = isUp;
   }
 
   /** The first node must be up. No node is asked twice, because two nodes may each name the other. */
-  async ask(first: SightedQuestion, signal: AbortSignal): Promise<ClientOutcome> {
+  async ask(first: ObservedClientRequest, signal: AbortSignal): Promise<ClientOutcome> {
     const asked = new Set<number>();
     for (let question = first; ;) {
       asked.add(question.node);
@@ -37,7 +37,7 @@ export class Clients {
     for (const [question, waiting] of this.#open) if (question.node === node) waiting.abort();
   }
 
-  async #askOnce(question: SightedQuestion, signal: AbortSignal): Promise<ClientOutcome> {
+  async #askOnce(question: ObservedClientRequest, signal: AbortSignal): Promise<ClientOutcome> {
     const waiting = new AbortController();
     const giveUp = () => waiting.abort();
     if (signal.aborted) return { kind: "refused" };

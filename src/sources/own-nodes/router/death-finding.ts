@@ -5,7 +5,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { ProcessDeath } from "../processes/index.ts";
 import { setupName } from "../setup/index.ts";
 
-export interface SightedDeath extends ProcessDeath {
+export interface ObservedProcessDeath extends ProcessDeath {
   readonly lastLines: readonly string[];
   /** True if a call that we have only guessed may have killed the node. */
   readonly isAfterTrial: boolean;
@@ -19,8 +19,8 @@ const raceExcuse =
   "It had led, and was no longer the leader when it asked. A leader can be replaced at any moment, so catch this error";
 
 /** The finding about a node whose process has failed. `node` counts from 0, and `at` is its crash. */
-export function deathFinding(
-  { how, location, lastLines, isAfterTrial }: SightedDeath,
+export function processDeathFinding(
+  { how, location, lastLines, isAfterTrial }: ObservedProcessDeath,
   node: number,
   id: NodeId,
   at: TraceEvent,

@@ -1,7 +1,7 @@
 import type { Millis, NodeId } from "../../../raft/index.ts";
 
 /** The cluster at one moment. */
-export interface Connections {
+export interface ConnectivitySnapshot {
   readonly nodes: readonly NodeId[];
   readonly leader: NodeId | null;
   /** Whether both nodes run, and no fault is on the link from one to the other. */
@@ -12,17 +12,17 @@ export interface Connections {
 const longMillis: Millis = 5000;
 
 /** Measures how long a majority that could talk was without a leader. The first election does not count. */
-export class LeaderlessTime {
+export class LeaderlessTimer {
   #hasLed = false;
   #since: Millis | undefined;
-  #longest: Millis = 0;
+  #longestMillis: Millis = 0;
 
   /** The longest such time in whole seconds, if it was long. */
   get seconds(): number | undefined {
-    return this.#longest < longMillis ? undefined : Math.floor(this.#longest / 1000);
+    return this.#longestMillis < longMillis ? undefined : Math.floor(this.#longestMillis / 1000);
   }
 
-  look(time: Millis, { nodes, leader, reaches }: Connections): void {
+  look(time: Millis, { nodes, leader, reaches }: ConnectivitySnapshot): void {
     const hasMajority = (node: NodeId) => {
       const group = nodes.filter((other) => reaches(node, other) && reaches(other, node));
       return 2 * group.length > nodes.length;
@@ -30,6 +30,6 @@ export class LeaderlessTime {
     this.#hasLed ||= leader !== null;
     const isLed = leader !== null && hasMajority(leader);
     if (!this.#hasLed || isLed || !nodes.some(hasMajority)) this.#since = undefined;
-    else this.#longest = Math.max(this.#longest, time - (this.#since ??= time));
+    else this.#longestMillis = Math.max(this.#longestMillis, time - (this.#since ??= time));
   }
 }

@@ -26,6 +26,6 @@ export const routerLimits: RouterLimits = {
   responseTimeoutMillis: 5000,
 };
 
-export function megabytes(bytes: number): string {
+export function formatMegabytes(bytes: number): string {
   return `${bytes / 2 ** 20} MB`;
 }

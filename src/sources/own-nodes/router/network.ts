@@ -11,15 +11,15 @@ import {
   type MessageId,
 } from "../../../trace/index.ts";
 import type { WireMessage } from "../wire.ts";
-import type { Backlog } from "./backlog.ts";
+import type { ObservationBacklog } from "./backlog.ts";
 import { HangingCalls } from "./hanging-calls.ts";
-import { megabytes, type RouterLimits } from "./limits.ts";
+import { formatMegabytes, type RouterLimits } from "./limits.ts";
 
 export interface RouterNetworkOptions {
   readonly nodes: readonly NodeId[];
   readonly seed: number;
   readonly limits: RouterLimits;
-  readonly backlog: Backlog;
+  readonly backlog: ObservationBacklog;
   readonly now: () => Millis;
   readonly isUp: (node: number) => boolean;
   /** A limit has cost a message. */
@@ -73,7 +73,7 @@ export class RouterNetwork {
     return cutLinks.size > 0 && cutLinks.has(linkName(from, to));
   }
 
-  /** Whether the link is neither cut nor disturbed. */
+  /** Whether the link is not cut and has no other fault. */
   isSound(from: NodeId, to: NodeId): boolean {
     return !this.isCut(from, to) && findLinkFault(this.#links, from, to) === undefined;
   }
@@ -154,7 +154,7 @@ export class RouterNetwork {
   #fateOf({ from, to, bytes, replyTo }: WireMessage): Millis | DropReason {
     const { nodes, limits, onLimit } = this.#options;
     if (bytes > limits.messageBytes) {
-      const limit = megabytes(limits.messageBytes);
+      const limit = formatMegabytes(limits.messageBytes);
       onLimit(
         from,
         "size",
@@ -172,7 +172,7 @@ export class RouterNetwork {
     const isFull =
       this.#flights.size >= limits.flights || this.#flightBytes + bytes > limits.flightBytes;
     if (delay === 0 || !isFull) return delay;
-    const limit = `${limits.flights.toLocaleString("en")} messages or ${megabytes(limits.flightBytes)}`;
+    const limit = `${limits.flights.toLocaleString("en")} messages or ${formatMegabytes(limits.flightBytes)}`;
     onLimit(
       null,
       "flights",

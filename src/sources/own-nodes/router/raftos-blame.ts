@@ -1,7 +1,7 @@
 import { raftosViolationNotice, type Diagnosis, type Finding } from "../../../rules/index.ts";
 
 /** raftos writes all messages between the nodes. So a finding about them must not point at the student's script. */
-export class RaftosBlame {
+export class RaftosFindingAttribution {
   readonly #codes = new Set<string>();
   #isProved = false;
 

@@ -1,9 +1,9 @@
 import { observedEventKinds } from "../../../rules/checks/index.ts";
 import type { OwnNodesOptions, OwnNodesSource, SavedNodeFiles } from "../own-nodes-run.ts";
-import type { Switchboard } from "../wire.ts";
+import type { WireRouter } from "../wire.ts";
 import { routerLimits, type RouterLimits } from "./limits.ts";
 import { Router, type RouterOptions } from "./router.ts";
-import { Warnings } from "./warnings.ts";
+import { WarningReporter } from "./warnings.ts";
 
 /** Nodes that are ready to start, with their open wire. */
 export interface ReadyNodes extends Pick<RouterOptions, "wire" | "launcher" | "readerFor"> {
@@ -15,13 +15,13 @@ export interface ReadyNodes extends Pick<RouterOptions, "wire" | "launcher" | "r
 
 /** A source whose nodes `open` makes ready. Only the end of its run closes them. */
 export async function openRoutedSource(
-  open: (switchboard: Switchboard) => Promise<ReadyNodes>,
+  open: (wireRouter: WireRouter) => Promise<ReadyNodes>,
   { name, seed, onWarning = () => {} }: OwnNodesOptions,
   limits: RouterLimits = routerLimits,
 ): Promise<OwnNodesSource> {
-  const warnings = new Warnings(onWarning);
+  const warnings = new WarningReporter(onWarning);
   // The router needs the wire's nodes. Until it exists, no message can come from a node of ours.
-  let switchboard: Switchboard = {
+  let wireRouter: WireRouter = {
     pass: (message) => {
       message.lose();
       return 0;
@@ -30,12 +30,12 @@ export async function openRoutedSource(
     print: () => {},
   };
   const nodes = await open({
-    pass: (message) => switchboard.pass(message),
-    warn: (node, topic, text) => switchboard.warn(node, topic, text),
-    print: (node, line) => switchboard.print(node, line),
+    pass: (message) => wireRouter.pass(message),
+    warn: (node, topic, text) => wireRouter.warn(node, topic, text),
+    print: (node, line) => wireRouter.print(node, line),
   });
   const router = new Router({ ...nodes, warnings, seed, limits });
-  switchboard = router;
+  wireRouter = router;
   return {
     description: {
       about: { kind: "ownNodes", name, wire: nodes.wireName },

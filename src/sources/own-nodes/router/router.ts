@@ -16,36 +16,40 @@ import {
 } from "../../../run/index.ts";
 import type { ActionId, MessageId, Refusal, TraceEvent } from "../../../trace/index.ts";
 import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
-import type { MessageGuess, MessageReader, MessageReaderContext } from "../reading/index.ts";
+import type {
+  MessageGuess,
+  MessageReader,
+  MessageReaderContext,
+} from "../message-reading/index.ts";
 import {
-  nameOfId,
+  displayNameOfNodeId,
   otherProtocolTopic,
   type ClientOperation,
   type ClientOutcome,
-  type LearningView,
+  type DiscoveryClusterView,
   type LibraryError,
   type OperationName,
   type StartFailure,
-  type Switchboard,
   type Wire,
   type WireMessage,
   type WireNode,
+  type WireRouter,
 } from "../wire.ts";
-import { Backlog } from "./backlog.ts";
-import { Clients, operationOf, type ClientAction } from "./clients.ts";
-import { LeaderlessTime } from "./leaderless.ts";
+import { ObservationBacklog } from "./backlog.ts";
+import { operationOf, RedirectFollowingClient, type ClientAction } from "./clients.ts";
+import { LeaderlessTimer } from "./leaderless.ts";
 import type { RouterLimits } from "./limits.ts";
-import { NodeProcesses, type Launcher } from "./lives.ts";
+import { NodeProcesses, type Launcher } from "./node-processes.ts";
 import { RouterNetwork } from "./network.ts";
-import { RaftosBlame } from "./raftos-blame.ts";
+import { RaftosFindingAttribution } from "./raftos-blame.ts";
 import { RunWriter } from "./run-writer.ts";
-import type { Warnings } from "./warnings.ts";
+import type { WarningReporter } from "./warnings.ts";
 
 export interface RouterOptions {
   readonly wire: Wire;
   readonly launcher: Launcher;
   readonly readerFor: (run: MessageReaderContext) => MessageReader;
-  readonly warnings: Warnings;
+  readonly warnings: WarningReporter;
   readonly seed: number;
   readonly limits: RouterLimits;
 }
@@ -78,17 +82,17 @@ const singleNode = {
 };
 
 /** Stands between the nodes of a wire. It carries out the user's actions, and feeds what happens to a run. */
-export class Router implements Switchboard, OwnNodesControl {
+export class Router implements WireRouter, OwnNodesControl {
   members: readonly Member[];
   readonly #options: RouterOptions;
   readonly #ids: readonly NodeId[];
-  readonly #backlog: Backlog;
+  readonly #backlog: ObservationBacklog;
   readonly #network: RouterNetwork;
   readonly #lives: NodeProcesses;
-  readonly #clients: Clients | undefined;
+  readonly #clients: RedirectFollowingClient | undefined;
   readonly #writer: RunWriter;
-  readonly #blame: RaftosBlame | undefined;
-  readonly #leaderless = new LeaderlessTime();
+  readonly #blame: RaftosFindingAttribution | undefined;
+  readonly #leaderless = new LeaderlessTimer();
   readonly #outcomes = new OutcomeWaiter();
   readonly #listeners = new Set<(event: TraceEvent) => void>();
   readonly #senders = new Set<number>();
@@ -107,16 +111,16 @@ export class Router implements Switchboard, OwnNodesControl {
     const nodes = members.map(({ id }) => id);
     const now = () => this.#now();
     const isUp = (node: number) => this.#lives.lifeOf(node) === "up";
-    const backlog = new Backlog(limits, now);
+    const backlog = new ObservationBacklog(limits, now);
     const onLimit = (node: number | null, topic: string, text: string) =>
       warnings.reportOnce(topic, { kind: "limit", node: this.#idOf(node), text });
     this.members = members;
     this.#options = options;
     this.#ids = nodes;
     this.#backlog = backlog;
-    this.#blame = wire.isScripted === true ? new RaftosBlame() : undefined;
+    this.#blame = wire.isScripted === true ? new RaftosFindingAttribution() : undefined;
     this.#network = new RouterNetwork({ nodes, seed, limits, backlog, now, isUp, onLimit });
-    this.#clients = wire.client && new Clients(wire.client, backlog, isUp);
+    this.#clients = wire.client && new RedirectFollowingClient(wire.client, backlog, isUp);
     this.#lives = new NodeProcesses({
       members,
       wire,
@@ -295,7 +299,7 @@ export class Router implements Switchboard, OwnNodesControl {
       into.begin({ members: this.members });
     }
     await this.#backlog.read(
-      (sighting, time) => this.#writer.take(sighting, time),
+      (observation, time) => this.#writer.take(observation, time),
       () => into.rest(),
     );
   }
@@ -316,7 +320,7 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 
   async #learnClient(signal: AbortSignal): Promise<void> {
-    const view: LearningView = {
+    const view: DiscoveryClusterView = {
       leader: () => {
         const leader = this.leader();
         return leader === null ? undefined : this.#ids.indexOf(leader);
@@ -474,5 +478,5 @@ export class Router implements Switchboard, OwnNodesControl {
 }
 
 function memberOf({ id, address }: WireNode): Member {
-  return { id, name: nameOfId(id), address };
+  return { id, name: displayNameOfNodeId(id), address };
 }

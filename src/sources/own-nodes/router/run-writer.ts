@@ -10,18 +10,18 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../trace/index.ts";
-import type { MessageReader, MessageReaderContext } from "../reading/index.ts";
+import type { MessageReader, MessageReaderContext } from "../message-reading/index.ts";
 import { clientRequestHappening, clientResponseHappening } from "./client-events.ts";
-import { deathFinding } from "./death-finding.ts";
+import { processDeathFinding } from "./death-finding.ts";
 import { ProgressMonitor } from "./progress-watch.ts";
-import type { SightedQuestion, Sighting } from "./sighting.ts";
+import type { ObservedClientRequest, RouterObservation } from "./observation.ts";
 
 export interface RunOutput {
   take(event: TraceEvent): void;
   note(finding: Finding): void;
 }
 
-/** Turns sightings into the events of the run, and numbers them. The reader adds what the messages show. */
+/** Turns observations into the events of the run, and numbers them. The reader adds what the messages show. */
 export class RunWriter {
   readonly reader: MessageReader;
   readonly #nodes: readonly NodeId[];
@@ -32,7 +32,7 @@ export class RunWriter {
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
   readonly #responseHandlers = new Map<
-    SightedQuestion,
+    ObservedClientRequest,
     readonly ReturnType<ClientHistoryChecker["asked"]>[]
   >();
   /** The messages under way that the trace has. It has none that is no message of Raft. */
@@ -80,12 +80,12 @@ export class RunWriter {
     return this.#shown.has(id);
   }
 
-  take(sighting: Sighting, time: Millis): void {
+  take(observation: RouterObservation, time: Millis): void {
     const { reader } = this;
     this.#time = time;
-    switch (sighting.kind) {
+    switch (observation.kind) {
       case "started": {
-        const { node, action } = sighting;
+        const { node, action } = observation;
         const appeared = {
           kind: "appeared",
           members: this.#nodes,
@@ -94,38 +94,41 @@ export class RunWriter {
         return reader.note(this.#atNode(this.#idOf(node), appeared));
       }
       case "ended": {
-        const { node, action, death } = sighting;
+        const { node, action, death } = observation;
         const id = this.#idOf(node);
         const at = this.#atNode(id, { kind: "crashed", unsaved: 0, action });
-        if (death) this.#noteDeath(deathFinding(death, node, id, at, this.#firstLed.has(id)));
+        if (death)
+          this.#noteDeath(processDeathFinding(death, node, id, at, this.#firstLed.has(id)));
         return reader.note(at);
       }
       case "printed":
-        this.#atNode(this.#idOf(sighting.node), {
+        this.#atNode(this.#idOf(observation.node), {
           kind: "printed",
-          text: sighting.line,
+          text: observation.line,
           file: "",
           line: 0,
         });
         return;
       case "sent":
-        if (reader.sent(sighting.message)) this.#shown.add(sighting.message.id);
-        if (sighting.message.arrival !== null) this.#loneWrites.carries(sighting.message.from);
+        if (reader.sent(observation.message)) this.#shown.add(observation.message.id);
+        if (observation.message.arrival !== null)
+          this.#loneWrites.carries(observation.message.from);
         if (reader.hasLostTerm) this.#checker.stop();
         return;
       case "arrived":
-        this.#shown.delete(sighting.id);
-        return reader.arrived(sighting.id);
+        this.#shown.delete(observation.id);
+        return reader.arrived(observation.id);
       case "lost":
-        if (this.#shown.delete(sighting.id)) this.#atCluster({ ...sighting, kind: "dropped" });
-        return reader.lost(sighting.id);
+        if (this.#shown.delete(observation.id))
+          this.#atCluster({ ...observation, kind: "dropped" });
+        return reader.lost(observation.id);
       case "delayed":
-        this.#atCluster(sighting);
+        this.#atCluster(observation);
         return;
       case "acted":
-        return reader.note(this.#atCluster(sighting.happening));
+        return reader.note(this.#atCluster(observation.happening));
       case "asked": {
-        const { question } = sighting;
+        const { question } = observation;
         if (question.operation.kind === "write") this.#progress.noteWrite(question.operation.value);
         const checkers = [this.#checker, this.#loneWrites];
         const responseHandlers = checkers.map((checker) =>
@@ -136,10 +139,10 @@ export class RunWriter {
         return;
       }
       case "told": {
-        const { question, outcome } = sighting;
+        const { question, outcome } = observation;
         const at = this.#atNode(
           this.#idOf(question.node),
-          clientResponseHappening(sighting, this.#nodes),
+          clientResponseHappening(observation, this.#nodes),
         );
         for (const onResponse of this.#responseHandlers.get(question) ?? [])
           onResponse(outcome, at);
@@ -152,11 +155,11 @@ export class RunWriter {
         this.#loneWrites.stop();
         return reader.stopChecking();
       default:
-        return unreachable(sighting);
+        return unreachable(observation);
     }
   }
 
-  /** Checks what is left. No sighting may follow. */
+  /** Checks what is left. No observation may follow. */
   end(time: Millis) {
     this.#time = time;
     const clients = this.#checker.end();

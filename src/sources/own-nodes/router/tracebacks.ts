@@ -11,7 +11,7 @@ const livesOnMillis = 2000;
 const maxLines = 12;
 
 /** Watches what one process prints for the first error that it survives. */
-export class Tracebacks {
+export class TracebackDetector {
   readonly #report: (lines: readonly string[]) => void;
   #lines: string[] = [];
   /** Python names the error below its frames, and the other languages above them. */

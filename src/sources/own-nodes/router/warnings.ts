@@ -4,7 +4,7 @@ import type { OwnNodesWarning } from "../own-nodes-run.ts";
 const maxKept = 200;
 
 /** What the user is told about a run, apart from its findings. */
-export class Warnings {
+export class WarningReporter {
   readonly #listener: (warning: OwnNodesWarning) => void;
   readonly #kept: OwnNodesWarning[] = [];
   readonly #topics = new Set<string>();

@@ -1,5 +1,5 @@
 /** A situation in which a known bug shows. */
-export interface SeriesAim {
+export interface SeriesCoverageAim {
   /** For other programs, such as `short-log-candidate`. */
   readonly id: string;
   /** A few words for a list, without a comma, such as `a candidate with a short log`. */
@@ -21,8 +21,8 @@ const aimTexts = {
   "restart-all": "a restart of all nodes",
 } as const;
 
-export type AimId = keyof typeof aimTexts;
+export type CoverageAimId = keyof typeof aimTexts;
 
-export function aimsWith(reached: ReadonlySet<string>): readonly SeriesAim[] {
+export function listCoverageAims(reached: ReadonlySet<string>): readonly SeriesCoverageAim[] {
   return Object.entries(aimTexts).map(([id, text]) => ({ id, text, isReached: reached.has(id) }));
 }

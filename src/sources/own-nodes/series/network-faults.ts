@@ -57,7 +57,7 @@ export async function cutLeader(context: SeriesContext): Promise<NodeId | undefi
  * log, where the old leader has entries of its own. That shows a follower that does not check the previous
  * entry, or keeps a conflict.
  */
-export async function makeConflict(context: SeriesContext, follower: NodeId): Promise<void> {
+export async function provokeLogConflict(context: SeriesContext, follower: NodeId): Promise<void> {
   const { messages } = context;
   const [node, shared] = [context.control.leader(), messages.acceptedFrom(follower)];
   if (node === null || node === follower || messages.sentBy(follower) <= shared) return;
@@ -112,7 +112,7 @@ export async function campaignWithShortLog(context: SeriesContext): Promise<void
  * Gives a follower an old request again, after it has accepted newer entries. That shows a follower that cuts
  * its log although no entry conflicts, or appends what it already has (§5.3).
  */
-export async function repeatRequest(context: SeriesContext): Promise<void> {
+export async function redeliverOldRequest(context: SeriesContext): Promise<void> {
   const { control, clients, messages } = context;
   const leader = await context.workingLeader(", so no request was repeated");
   if (leader === undefined) return;
@@ -143,10 +143,10 @@ export async function repeatRequest(context: SeriesContext): Promise<void> {
 }
 
 /** So many messages meet the bad network. */
-const disturbedMessages = { wanted: 100, min: 10 };
+const messagesUnderFaults = { wanted: 100, min: 10 };
 
 /** Loses messages, and lets the others overtake each other. That shows a leader that misreads a late reply. */
-export async function disturb(context: SeriesContext): Promise<void> {
+export async function injectLinkFaults(context: SeriesContext): Promise<void> {
   const { random, messages } = context;
   if ((await context.awaitLeader(", so no message was lost")) === undefined) return;
   const [lossPercent, max] = [10 + 5 * random.below(3), 20 + 10 * random.below(4)];
@@ -155,6 +155,6 @@ export async function disturb(context: SeriesContext): Promise<void> {
     { kind: "disturb", from: null, to: null, loss: lossPercent / 100, delay: { min: 0, max } },
   );
   const before = messages.count;
-  await context.until(() => messages.count - before >= disturbedMessages.wanted, entryTimeout);
-  if (messages.count - before >= disturbedMessages.min) context.reached.add("lossy-network");
+  await context.until(() => messages.count - before >= messagesUnderFaults.wanted, entryTimeout);
+  if (messages.count - before >= messagesUnderFaults.min) context.reached.add("lossy-network");
 }

@@ -6,7 +6,7 @@ import { nodeStartTimeoutMillis, type SeriesContext } from "./series-context.ts"
  * the term and the log that it has kept, and it can do no harm if it has kept nothing. Returns whether it has
  * kept its state.
  */
-export async function restartOne(context: SeriesContext): Promise<boolean> {
+export async function restartLeaderInIsolation(context: SeriesContext): Promise<boolean> {
   const { control, messages } = context;
   // Otherwise no other node could take over, and chance would decide whether the leader changes.
   for (const { id: node } of context.canSpareNode ? [] : control.members) {

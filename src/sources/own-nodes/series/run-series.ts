@@ -1,13 +1,13 @@
 import type { Millis } from "../../../raft/index.ts";
-import { aimsWith, type SeriesAim } from "./aims.ts";
+import { listCoverageAims, type SeriesCoverageAim } from "./aims.ts";
 import {
   campaignWithShortLog,
   cutLeader,
-  disturb,
-  makeConflict,
-  repeatRequest,
+  injectLinkFaults,
+  provokeLogConflict,
+  redeliverOldRequest,
 } from "./network-faults.ts";
-import { restartAll, restartOne } from "./restarts.ts";
+import { restartAll, restartLeaderInIsolation } from "./restarts.ts";
 import type { SeriesStep } from "./series-step.ts";
 import { nodeStartTimeoutMillis, SeriesContext } from "./series-context.ts";
 import type { SeriesControl } from "./workload.ts";
@@ -32,7 +32,7 @@ export interface SeriesResult {
   /** Sentences about elections that did not come, and about steps that were left out. */
   readonly remarks: readonly string[];
   /** What the faults were meant to bring about, in their order. Missing if there were no faults. */
-  readonly aims?: readonly SeriesAim[];
+  readonly aims?: readonly SeriesCoverageAim[];
 }
 
 const calmSeconds = 10;
@@ -77,7 +77,7 @@ export async function runSeries(
   stopListening();
   const seen = {
     remarks: [...context.remarks],
-    ...(hasFaults && { aims: aimsWith(context.reached) }),
+    ...(hasFaults && { aims: listCoverageAims(context.reached) }),
   };
   if (signal.aborted) return { ending: "cancelled", ...seen };
   if (context.running.length === 0) return { ending: "nodesEnded", ...seen };
@@ -143,7 +143,7 @@ async function runFaults(context: SeriesContext, seconds: number | undefined): P
     isLast = seconds === undefined || left() <= (1 + restartsShare) * (before - left());
   }
   if (!mayBegin()) return;
-  const hasSavedState = await restartOne(context);
+  const hasSavedState = await restartLeaderInIsolation(context);
   await context.heal();
   if (!hasSavedState || !mayBegin()) return;
   await restartAll(context);
@@ -153,9 +153,9 @@ async function runFaults(context: SeriesContext, seconds: number | undefined): P
 /** The first step is taken however little time there is. */
 async function runRound(context: SeriesContext, mayBegin: () => boolean): Promise<void> {
   const oldLeader = context.isOver ? undefined : await cutLeader(context);
-  if (oldLeader !== undefined && mayBegin()) await makeConflict(context, oldLeader);
+  if (oldLeader !== undefined && mayBegin()) await provokeLogConflict(context, oldLeader);
   await context.heal();
-  for (const step of [campaignWithShortLog, repeatRequest, disturb]) {
+  for (const step of [campaignWithShortLog, redeliverOldRequest, injectLinkFaults]) {
     if (!mayBegin()) return;
     await step(context);
     await context.heal();

@@ -3,7 +3,7 @@ import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { RandomGenerator } from "../../simulator/index.ts";
 import { setupName } from "../setup/index.ts";
-import type { AimId } from "./aims.ts";
+import type { CoverageAimId } from "./aims.ts";
 import { MessageWatcher } from "./message-watch.ts";
 import type { SeriesStep } from "./series-step.ts";
 import { Workload, type SeriesControl } from "./workload.ts";
@@ -27,7 +27,7 @@ export class SeriesContext {
   readonly random: RandomGenerator;
   readonly clients: Workload;
   readonly messages = new MessageWatcher();
-  readonly reached = new Set<AimId>();
+  readonly reached = new Set<CoverageAimId>();
   readonly remarks = new Set<string>();
   readonly #options: SeriesContextOptions;
   /** The longest time that the nodes have needed to replace a leader. */

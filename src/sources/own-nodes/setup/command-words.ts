@@ -28,7 +28,7 @@ export function splitCommandLine(command: string): readonly string[] | undefined
 }
 
 /** A command as one line for a person. `splitCommandLine` reads it back, unless a word has both quotes. */
-export function commandLineOf(words: readonly string[]): string {
+export function formatCommandLine(words: readonly string[]): string {
   const quoted = (word: string) => (word.includes("'") ? `"${word}"` : `'${word}'`);
   return words
     .map((word) => (splitCommandLine(word)?.[0] === word ? word : quoted(word)))
@@ -36,7 +36,7 @@ export function commandLineOf(words: readonly string[]): string {
 }
 
 /** Why these words would need a shell, as a sentence. */
-export function shellMistakeIn(words: readonly string[]): string | undefined {
+export function findShellSyntaxMistake(words: readonly string[]): string | undefined {
   const [program = ""] = words;
   if (program === "cd") return `The command does not run in a shell. Use "folder" in place of cd.`;
   if (/^\w+=/.test(program))

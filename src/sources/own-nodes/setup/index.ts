@@ -1,5 +1,5 @@
-export { commandLineOf, splitCommandLine } from "./command-words.ts";
-export { prepareLaunches, type Launches } from "./launches.ts";
+export { formatCommandLine, splitCommandLine } from "./command-words.ts";
+export { prepareLaunches, type PreparedLaunches } from "./launches.ts";
 export { portForNode } from "./node-port.ts";
 export { holdsPackages } from "./package-folders.ts";
 export { fillText, placeholdersIn } from "./placeholders.ts";
@@ -24,4 +24,4 @@ export {
   type Setup,
   type WireName,
 } from "./setup.ts";
-export { withProgram } from "./with-program.ts";
+export { replaceProgramInSetup } from "./replace-program.ts";

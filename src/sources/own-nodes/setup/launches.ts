@@ -2,7 +2,7 @@ import { lstat, mkdir, rm, writeFile, copyFile, stat, symlink } from "node:fs/pr
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
 import { makeTemporaryFolder, runFoldersName, listFolder } from "../../../platform/node/index.ts";
 import { kindOf } from "../../text/index.ts";
-import type { Launch } from "../processes/index.ts";
+import type { ProcessLaunchConfig } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
 import { portForNode } from "./node-port.ts";
 import { holdsPackages } from "./package-folders.ts";
@@ -15,8 +15,8 @@ import {
 import type { Setup } from "./setup.ts";
 
 /** How each node of one run is started. A restart uses the same launch, so the node finds its files. */
-export interface Launches {
-  readonly nodes: readonly Launch[];
+export interface PreparedLaunches {
+  readonly nodes: readonly ProcessLaunchConfig[];
   /** The value of `{folder}` for each node. */
   readonly scratchFolders: readonly string[];
   /** How many files of an earlier run were left out of each copy. */
@@ -26,12 +26,15 @@ export interface Launches {
 }
 
 /** Makes a scratch folder for each node, and fills in the placeholders. Rejects with a sentence. */
-export async function prepareLaunches(setup: Setup, wired: readonly WireNode[]): Promise<Launches> {
+export async function prepareLaunches(
+  setup: Setup,
+  wired: readonly WireNode[],
+): Promise<PreparedLaunches> {
   const scratch = await makeTemporaryFolder("nodes");
   const remove = () => rm(scratch, { recursive: true, force: true, maxRetries: 5 }).catch(() => {});
   try {
     const secondPorts = await freePorts(wired);
-    const nodes: Launch[] = [];
+    const nodes: ProcessLaunchConfig[] = [];
     const scratchFolders: string[] = [];
     let oldFiles = 0;
     for (const [index, node] of wired.entries()) {
@@ -62,7 +65,7 @@ async function prepareNode(
   setup: Setup,
   wired: WireNode,
   values: PlaceholderValues,
-): Promise<Launch> {
+): Promise<ProcessLaunchConfig> {
   for (const [name, text] of Object.entries(setup.files)) {
     await writeInside(values.folder, name, fillText(text, values));
   }
@@ -120,7 +123,7 @@ const maxBytes = 200_000_000;
 async function copyProject(
   { project, wire }: Setup,
   target: string,
-): Promise<Pick<Launches, "oldFiles">> {
+): Promise<Pick<PreparedLaunches, "oldFiles">> {
   let [files, bytes, oldFiles] = [0, 0, 0];
   const copyFolder = async (from: string, to: string): Promise<void> => {
     for (const entry of await listFolder(from)) {

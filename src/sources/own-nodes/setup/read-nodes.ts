@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { wholeNumber, type Setting } from "../../settings/index.ts";
-import { shellMistakeIn, splitCommandLine } from "./command-words.ts";
+import { findShellSyntaxMistake, splitCommandLine } from "./command-words.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
-import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
+import { readPlainText, readTemplateText, readTemplateTexts } from "./read-texts.ts";
 import { defaultOwnNodeCount, maxOwnNodes, type NodeAddress, type NodeSetup } from "./setup.ts";
 
 /** The keys that one node may have. At the top of the file, they count for all nodes. */
@@ -30,8 +30,8 @@ export function nodeSetupsIn(top: Top): readonly NodeSetup[] {
     if (address !== undefined) claim(`port ${address.port}`, node("address"));
     if (id !== undefined) claim(`id "${id}"`, node("id"));
     const environment = {
-      ...filledTextsIn(top("environment")),
-      ...filledTextsIn(node("environment")),
+      ...readTemplateTexts(top("environment")),
+      ...readTemplateTexts(node("environment")),
     };
     return { id, address, command: commandIn(node("command")) ?? [], environment };
   });
@@ -71,7 +71,7 @@ function earlyTextIn(
   key: string,
   known: { readonly index: number } & Partial<NodeAddress>,
 ): string | undefined {
-  const text = filledTextIn(setting, `"${key}"`);
+  const text = readTemplateText(setting, `"${key}"`);
   if (text === undefined) return undefined;
   const allowed = ["index", "number", ...("port" in known ? ["host", "port", "address"] : [])];
   const other = placeholdersIn(text).find((name) => !allowed.includes(name));
@@ -89,14 +89,16 @@ function commandIn(command: Setting): readonly string[] | undefined {
     );
   }
   const words =
-    command.items?.map((word) => plainTextIn(word, "Each word of the command") ?? "") ??
-    splitCommandLine(plainTextIn(command) ?? "");
+    command.items?.map((word) => readPlainText(word, "Each word of the command") ?? "") ??
+    splitCommandLine(readPlainText(command) ?? "");
   if (words === undefined)
     return command.refuse("A quote or a brace in the command is not closed.");
   const mistake =
     (words[0] ?? "") === ""
       ? "The command must begin with the name of a program."
-      : (blankIn(words) ?? shellMistakeIn(words) ?? words.map(placeholderMistakeIn).find(Boolean));
+      : (blankIn(words) ??
+        findShellSyntaxMistake(words) ??
+        words.map(placeholderMistakeIn).find(Boolean));
   return mistake === undefined ? words : command.refuse(mistake);
 }
 

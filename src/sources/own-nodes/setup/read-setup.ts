@@ -4,10 +4,10 @@ import { textOfUserFile } from "../../../cluster/index.ts";
 import { errorText, isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { parseSettings, type Setting } from "../../settings/index.ts";
 import { correctionsIn } from "../../translation/index.ts";
-import { commandLineOf } from "./command-words.ts";
+import { formatCommandLine } from "./command-words.ts";
 import { nodeSetupsIn } from "./read-nodes.ts";
 import { chosenTaskIn } from "./read-tasks.ts";
-import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
+import { readPlainText, readTemplateText, readTemplateTexts } from "./read-texts.ts";
 import {
   setupName,
   wireNames,
@@ -112,7 +112,7 @@ export function setupMistakeText({ line, sentence }: SetupMistake): string {
  */
 export function commandLinesOf({ nodes, input = "" }: Setup): readonly string[] {
   const lines = nodes.map(({ command, environment }) =>
-    commandLineOf([...Object.entries(environment).map((pair) => pair.join("=")), ...command]),
+    formatCommandLine([...Object.entries(environment).map((pair) => pair.join("=")), ...command]),
   );
   const typed = input === "" ? "" : `, with the input ${JSON.stringify(input)}`;
   return [...new Set(lines)].map((line) => line + typed);
@@ -150,11 +150,11 @@ function setupIn(top: (key: string) => Setting, project: string): Setup {
     wire: wire ?? "maelstrom",
     nodes: nodeSetupsIn(top),
     project,
-    input: filledTextIn(top("input")),
-    folder: filledTextIn(top("folder")) ?? ".",
+    input: readTemplateText(top("input")),
+    folder: readTemplateText(top("folder")) ?? ".",
     copy: top("copy").read(v.boolean(), "true or false") ?? false,
     files: filesIn(top("files")),
-    proto: protos.map((each) => resolve(project, plainTextIn(each) ?? "")),
+    proto: protos.map((each) => resolve(project, readPlainText(each) ?? "")),
     messages: correctionsIn(top("messages"), top, true),
     client: clientIn(top("client")),
   };
@@ -167,7 +167,7 @@ function filesIn(files: Setting): Setup["files"] {
       file.refuse(`"${name}" must be the name of a file inside the node's own folder.`);
     }
   }
-  return filledTextsIn(files);
+  return readTemplateTexts(files);
 }
 
 function clientIn(setting: Setting): ClientSetup | undefined {
@@ -185,10 +185,10 @@ function callIn(setting: Setting): ClientCallSetup {
   if (!call("call").isGiven)
     setting.refuse(`"call" is missing, such as "SetVal" or "PUT /kv/{key}".`);
   return {
-    call: plainTextIn(call("call")) ?? "",
+    call: readPlainText(call("call")) ?? "",
     // The clone's objects have a prototype.
     request: structuredClone(call("request").value),
-    value: plainTextIn(call("value")),
-    ok: plainTextIn(call("ok")),
+    value: readPlainText(call("value")),
+    ok: readPlainText(call("ok")),
   };
 }

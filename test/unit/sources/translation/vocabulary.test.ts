@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fieldsOfMessage } from "../../../../src/sources/own-nodes/reading/message-fields.ts";
+import { fieldsOfMessage } from "../../../../src/sources/own-nodes/message-reading/message-fields.ts";
 import { numberFieldOf, type Fields } from "../../../../src/sources/translation/field-lookup.ts";
 
 const append = { Term: 2, PrevLogTerm: 1, Entries: [], LeaderCommit: 3 };

@@ -1,7 +1,7 @@
 import { connect, type ClientHttp2Session } from "node:http2";
 import { setTimeout as sleep } from "node:timers/promises";
 import { takenPortText } from "../../taken-port.ts";
-import type { Switchboard } from "../../wire.ts";
+import type { WireRouter } from "../../wire.ts";
 import { listeningHost, type ListeningPort } from "./listening-ports.ts";
 
 /** A node that has not opened its port after this time probably listens somewhere else. */
@@ -18,23 +18,19 @@ interface Life {
 }
 
 /** The nodes as receivers of calls. A node's port is called only while the process that we started runs. */
-export class Callees {
+export class CalleeRegistry {
   readonly ids: readonly string[];
   readonly endpoints: readonly ListeningPort[];
-  readonly #switchboard: Switchboard;
+  readonly #router: WireRouter;
   readonly #lives = new Map<number, Life>();
   readonly #calls = new Map<number, number>();
   /** The ports that another program had when their node was last started. */
   readonly #taken = new Set<ListeningPort>();
 
-  constructor(
-    ids: readonly string[],
-    endpoints: readonly ListeningPort[],
-    switchboard: Switchboard,
-  ) {
+  constructor(ids: readonly string[], endpoints: readonly ListeningPort[], router: WireRouter) {
     this.ids = ids;
     this.endpoints = endpoints;
-    this.#switchboard = switchboard;
+    this.#router = router;
   }
 
   /** Call this before a restart: another program may have taken a port while the node was down. */
@@ -43,11 +39,7 @@ export class Callees {
       this.#taken.delete(endpoint);
       if (await becomesFree(endpoint)) continue;
       this.#taken.add(endpoint);
-      this.#switchboard.warn(
-        node,
-        "port taken",
-        takenPortText(endpoint.port, this.ids[node] ?? ""),
-      );
+      this.#router.warn(node, "port taken", takenPortText(endpoint.port, this.ids[node] ?? ""));
     }
   }
 
@@ -77,7 +69,7 @@ export class Callees {
     const host = await listeningHost(endpoint);
     if (host !== undefined) life.hosts.set(endpoint, host);
     else if (performance.now() - life.startedAt > timeoutMillis) {
-      this.#switchboard.warn(
+      this.#router.warn(
         endpoint.node,
         "not listening",
         `${this.ids[endpoint.node]} runs, but does not listen on port ${endpoint.port}. Give it {port} or {address} in its command, or write the address that it uses into "address".`,

@@ -1,22 +1,22 @@
 import { randomInt } from "node:crypto";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
-import type { Callees } from "./callees.ts";
+import type { CalleeRegistry } from "./callees.ts";
 import {
+  indicatesSuccess,
   leaderNamesIn,
   possibleValuesIn,
   quotedResponse,
   saysNoSuchKey,
   saysNotLeader,
-  successIn,
   valueFieldIn,
   type WireResponse,
 } from "./client-response.ts";
 import { portOfCall, type ClientCall, type ClientCalls } from "./client-calls.ts";
-import { CallsLearning } from "./calls-learning.ts";
+import { ClientCallDiscovery } from "./client-call-discovery.ts";
 import {
   formatResponseWithStatus,
-  receiptGuessOf,
-  unseenWriteGuessOf,
+  unseenWriteAssumption,
+  writeReceiptAssumption,
 } from "./client-api-summary.ts";
 import {
   notListening,
@@ -39,11 +39,11 @@ const nothing: readonly unknown[] = [null, "", "None", "null", "nil"];
  * Writes and reads by the program's own calls. Each program responds in its own way, and a misread response
  * would cause a false positive. So a response that leaves a doubt has an unknown outcome.
  */
-export class CallsClient implements WireClient {
-  readonly learning: CallsLearning;
+export class RpcClient implements WireClient {
+  readonly learning: ClientCallDiscovery;
   readonly #areGiven: boolean;
   readonly #nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[];
-  readonly #callees: Callees;
+  readonly #callees: CalleeRegistry;
   readonly #relays: RelayPorts;
   /** The newest keys and values that we have sent. Any other text in a response may be a remark. */
   readonly #written = new Set<string>();
@@ -53,11 +53,11 @@ export class CallsClient implements WireClient {
   constructor(
     calls: ClientCalls,
     nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[],
-    callees: Callees,
+    callees: CalleeRegistry,
     relays: RelayPorts,
     watch: TrialValueWatcher,
   ) {
-    this.learning = new CallsLearning(calls, {
+    this.learning = new ClientCallDiscovery(calls, {
       ids: callees.ids,
       watch,
       ask: (...question) => this.#ask(...question),
@@ -102,7 +102,7 @@ export class CallsClient implements WireClient {
     if (result.kind === "notSent") return { kind: "refused" };
     if (result.kind === "unanswered") return { kind: "unknown" };
     const { response } = result;
-    const success = successIn(response, call);
+    const success = indicatesSuccess(response, call);
     const leader = this.#leaderIn(response, node);
     const reply = formatResponseWithStatus(response);
     const { found } = this.learning;
@@ -113,7 +113,7 @@ export class CallsClient implements WireClient {
     const isRefusal = isKnownRefusal || (isSentAway && success === false);
     const refusal = { kind: "refused", reply, ...(leader !== undefined && { leader }) } as const;
     const isUnseen = !this.#areGiven && found?.isInAppends === false;
-    const doubt = isUnseen && { guess: unseenWriteGuessOf(found.write) };
+    const doubt = isUnseen && { guess: unseenWriteAssumption(found.write) };
     const isUnclear = response.status !== "failed" && success !== false && !isSentAway;
     if (operation.kind === "read") {
       if (isRefusal) return refusal;
@@ -133,7 +133,7 @@ export class CallsClient implements WireClient {
 
   /** Undefined if the response does not confirm the write. */
   #confirmationIn(response: WireResponse, call: ClientCall, form: string | undefined) {
-    const success = successIn(response, call);
+    const success = indicatesSuccess(response, call);
     const isBareSuccess =
       response.protocol === "http" && response.status === "ok" && response.values === "";
     if (this.#areGiven && (success ?? (isBareSuccess && call.ok === undefined)))
@@ -142,7 +142,9 @@ export class CallsClient implements WireClient {
     const isReceipt = receipt?.forms.includes(form ?? "") === true;
     if (isReceipt && receipt.isAfterMajority) return { kind: "ok" } as const;
     const mayConfirm = isReceipt || (success === true && !saysPending(response));
-    return mayConfirm ? ({ kind: "ok", guess: receiptGuessOf(response) } as const) : undefined;
+    return mayConfirm
+      ? ({ kind: "ok", guess: writeReceiptAssumption(response) } as const)
+      : undefined;
   }
 
   #hidesWrittenValue(key: string, { values }: WireResponse): boolean {

@@ -1,20 +1,20 @@
 import { errorText, NoTemporaryFolder } from "../../../../platform/node/index.ts";
 import { placeholdersIn, type NodeSetup, type Setup } from "../../setup/index.ts";
-import { StartFailure, type Switchboard, type Wire, type WireNode } from "../../wire.ts";
-import { Callees } from "./callees.ts";
-import { CallsClient } from "./calls-client.ts";
+import { StartFailure, type Wire, type WireNode, type WireRouter } from "../../wire.ts";
+import { CalleeRegistry } from "./callees.ts";
+import { RpcClient } from "./calls-client.ts";
 import { clientCallsOf, portOfCall } from "./client-calls.ts";
-import { Detours, whyNoDetour, type CodeText } from "./detours.ts";
+import { CallInterceptor, whyNotInterceptable, type SourceFileText } from "./call-interceptor.ts";
 import { RelayPorts } from "./relay-ports.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import type { ProjectText } from "./likely-calls/index.ts";
 import { PortReservations, type ListeningPort } from "./listening-ports.ts";
 import { TrialValueWatcher } from "./value-watch.ts";
 
-export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
+export type RpcWireSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
 
 /** A node with its ports. */
-interface Resident {
+interface ListeningNode {
   readonly setup: NodeSetup;
   readonly id: string;
   readonly endpoint: ListeningPort;
@@ -26,46 +26,48 @@ interface Resident {
  * it was given them as its peers' addresses, or because its environment leads there. `code` shows
  * whether a program ignores that environment, and which calls a client may make.
  */
-export async function openCallsWire(
-  setup: CallsSetup,
-  router: Switchboard,
-  code: readonly (CodeText & ProjectText)[] = [],
+export async function openRpcWire(
+  setup: RpcWireSetup,
+  router: WireRouter,
+  code: readonly (SourceFileText & ProjectText)[] = [],
 ): Promise<Wire> {
-  const obstacles = setup.nodes.map(({ command }) => whyNoDetour(setup.wire, command, code));
-  const switchboard = new TrialValueWatcher(router);
+  const obstacles = setup.nodes.map(({ command }) =>
+    whyNotInterceptable(setup.wire, command, code),
+  );
+  const watch = new TrialValueWatcher(router);
   const methods = await methodsOf(setup);
   const calls = clientCallsOf(setup, methods, code);
   const held = new PortReservations();
-  const detours = new Detours(setup.wire);
+  const interceptor = new CallInterceptor(setup.wire);
   let relays: RelayPorts | undefined;
   const closePorts = async () => {
-    await Promise.all([relays?.close(), detours.remove()]);
+    await Promise.all([relays?.close(), interceptor.remove()]);
   };
   try {
-    const residents = await residentsOf(setup, held);
-    const endpoints = residents.flatMap(({ endpoint, port2 }) => {
+    const listeningNodes = await listeningNodesOf(setup, held);
+    const endpoints = listeningNodes.flatMap(({ endpoint, port2 }) => {
       const ofClients = [...calls.writes, ...calls.reads].map((call) =>
         portOfCall(call, endpoint, port2),
       );
       const others = new Set([port2, ...ofClients].filter((port) => port !== endpoint.port));
       return [endpoint, ...[...others].map((port) => ({ ...endpoint, port }))];
     });
-    const ids = residents.map(({ id }) => id);
+    const ids = listeningNodes.map(({ id }) => id);
     for (const { node, host, port } of endpoints) {
-      const { endpoint, port2, id } = residents[node] ?? {};
+      const { endpoint, port2, id } = listeningNodes[node] ?? {};
       if (port !== endpoint?.port && port !== port2) await held.hold(host, port, id ?? "");
     }
-    const callees = new Callees(ids, endpoints, switchboard);
-    relays = new RelayPorts(callees, methods, switchboard);
+    const callees = new CalleeRegistry(ids, endpoints, watch);
+    relays = new RelayPorts(callees, methods, watch);
     const nodes: WireNode[] = [];
-    for (const own of residents) {
+    for (const own of listeningNodes) {
       // Many programs use a node's address as its id. So they get the true addresses if their calls reach us anyway.
       const getsRelays = obstacles[own.endpoint.node] !== undefined;
-      nodes.push(await wiredNode(own, residents, endpoints, relays, detours, getsRelays));
+      nodes.push(await wiredNode(own, listeningNodes, endpoints, relays, interceptor, getsRelays));
     }
     return {
       nodes,
-      client: new CallsClient(calls, residents, callees, relays, switchboard),
+      client: new RpcClient(calls, listeningNodes, callees, relays, watch),
       silenceAdvice: silenceAdviceFor(setup, obstacles.find(Boolean)),
       prepareRestart: (node) => callees.findTakenPorts(node),
       started(node) {
@@ -92,17 +94,17 @@ export async function openCallsWire(
   }
 }
 
-async function methodsOf({ wire, project, proto }: CallsSetup): Promise<GrpcMethods> {
+async function methodsOf({ wire, project, proto }: RpcWireSetup): Promise<GrpcMethods> {
   if (wire !== "grpc" && proto.length === 0) return new GrpcMethods([], ['"wire" is not "grpc".']);
   // Only this wire needs the library for .proto files.
   const { readGrpcMethods } = await import("./proto-files.ts");
   return readGrpcMethods(project, proto);
 }
 
-async function residentsOf(
-  { nodes }: CallsSetup,
+async function listeningNodesOf(
+  { nodes }: RpcWireSetup,
   held: PortReservations,
-): Promise<readonly Resident[]> {
+): Promise<readonly ListeningNode[]> {
   // The default ids count as the program does, so that its own numbers and ours agree.
   const names = nodes.flatMap(({ command, environment }) =>
     [...command, ...Object.values(environment)].flatMap(placeholdersIn),
@@ -113,27 +115,27 @@ async function residentsOf(
   for (const [node, { address }] of nodes.entries()) {
     if (address !== undefined) await held.hold(address.host, address.port, idOf(node));
   }
-  const residents: Resident[] = [];
+  const listeningNodes: ListeningNode[] = [];
   for (const [node, setup] of nodes.entries()) {
     const id = idOf(node);
     const host = setup.address?.host ?? "127.0.0.1";
     const port = setup.address?.port ?? (await held.hold(host, 0, id));
-    residents.push({
+    listeningNodes.push({
       setup,
       id,
       endpoint: { node, host, port },
       port2: await held.hold(host, 0, id),
     });
   }
-  return residents;
+  return listeningNodes;
 }
 
 async function wiredNode(
-  own: Resident,
-  residents: readonly Resident[],
+  own: ListeningNode,
+  listeningNodes: readonly ListeningNode[],
   endpoints: readonly ListeningPort[],
   relays: RelayPorts,
-  detours: Detours,
+  interceptor: CallInterceptor,
   getsRelays: boolean,
 ): Promise<WireNode> {
   const from = own.endpoint.node;
@@ -146,16 +148,20 @@ async function wiredNode(
     id: own.id,
     address: addressOf(own.endpoint),
     port2: own.port2,
-    reaches: residents.map(({ endpoint }) =>
+    reaches: listeningNodes.map(({ endpoint }) =>
       getsRelays && relayTo.has(endpoint)
         ? `127.0.0.1:${relayTo.get(endpoint)}`
         : addressOf(endpoint),
     ),
-    environment: await detours.environment(await relays.open(from), relayTo, own.setup.environment),
+    environment: await interceptor.environment(
+      await relays.open(from),
+      relayTo,
+      own.setup.environment,
+    ),
   };
 }
 
-function silenceAdviceFor({ wire }: CallsSetup, obstacle: string | undefined): string {
+function silenceAdviceFor({ wire }: RpcWireSetup, obstacle: string | undefined): string {
   const protocol = wire === "grpc" ? "gRPC" : "HTTP";
   return obstacle === undefined
     ? `Check that the nodes call each other with ${protocol}, and that "address" has the ports on which they listen. If they do reach each other, their calls bypass Raft Lab: let your library use the proxy in the variable http_proxy.`

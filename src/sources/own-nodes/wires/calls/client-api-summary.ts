@@ -1,10 +1,10 @@
 import type { Assumption } from "../../../../rules/index.ts";
 import { setupName, type ClientCallSetup } from "../../setup/index.ts";
 import type { ClientApiSummary } from "../../wire.ts";
-import { quotedResponse, successIn, type WireResponse } from "./client-response.ts";
+import { indicatesSuccess, quotedResponse, type WireResponse } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { FoundCalls, TrialReply, TrialsResult } from "./client-trials.ts";
-import { likelyOkOf, saysPending } from "./reply-forms.ts";
+import { guessSuccessField, saysPending } from "./reply-forms.ts";
 
 /** What the user is told about the trial calls. `givenRead` is the read that their file names. */
 export function summarizeClientApi(result: TrialsResult, givenRead?: ClientCall): ClientApiSummary {
@@ -46,7 +46,7 @@ export function summarizeClientApi(result: TrialsResult, givenRead?: ClientCall)
 }
 
 /** The guess on which a confirmed write rests, if its reply may only mean "accepted". */
-export function receiptGuessOf(response: WireResponse): Assumption {
+export function writeReceiptAssumption(response: WireResponse): Assumption {
   return {
     name: "receipt",
     strength: "guessed",
@@ -56,7 +56,7 @@ export function receiptGuessOf(response: WireResponse): Assumption {
 }
 
 /** The guess on which every response rests, if the write may be no command of Raft at all. */
-export function unseenWriteGuessOf({ name }: ClientCall): Assumption {
+export function unseenWriteAssumption({ name }: ClientCall): Assumption {
   return {
     name: "write",
     strength: "guessed",
@@ -66,21 +66,21 @@ export function unseenWriteGuessOf({ name }: ClientCall): Assumption {
 }
 
 /** For a project in which no call is worth a try. */
-export const noLikelyCall: ClientApiSummary = {
+export const noLikelyCallSummary: ClientApiSummary = {
   problem: "Raft Lab found no call in the project that looks like a client's write.",
 };
 
 function guessText({ write, response, isInAppends }: FoundCalls): string {
   if (!isInAppends)
-    return `${unseenWriteGuessOf(write).text} So a wrong reply is reported only as a hint.`;
+    return `${unseenWriteAssumption(write).text} So a wrong reply is reported only as a hint.`;
   const reply = response === undefined ? "The leader's reply" : `The reply ${replyText(response)}`;
   return `${reply} may only mean "accepted", because the leader did not always wait until a majority had the entry. So a lost or late write is reported only as a hint. If the reply does promise a commit, put the lines for "client" into ${setupName}.`;
 }
 
 function okOf({ call, response }: TrialReply): string | undefined {
-  const isUnclear = response.status === "ok" && successIn(response, call) === undefined;
+  const isUnclear = response.status === "ok" && indicatesSuccess(response, call) === undefined;
   // "ok" must mean "committed".
-  return call.ok ?? (isUnclear && !saysPending(response) ? likelyOkOf(response) : undefined);
+  return call.ok ?? (isUnclear && !saysPending(response) ? guessSuccessField(response) : undefined);
 }
 
 function exampleText({ call, response }: TrialReply): string {

@@ -3,9 +3,9 @@ import { unescape } from "node:querystring";
 import { isJsonObject } from "../../is-json-object.ts";
 import type { WireResponse } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
-import { GrpcFrames, grpcFrameOf, messageInFrame } from "./grpc-frames.ts";
+import { grpcFrameOf, GrpcFrameSplitter, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod } from "./grpc-methods.ts";
-import { exchange, type HttpRequest } from "./http-exchange.ts";
+import { sendHttpRequest, type HttpRequest } from "./http-exchange.ts";
 import { textOfBody } from "./http-values.ts";
 import { jsonIn, plainValues } from "./plain-values.ts";
 import { readXmlRpc, xmlRpcCall } from "./xml-rpc.ts";
@@ -30,7 +30,12 @@ export async function sendHttpClientRequest(
   keyAndValue: KeyAndValue,
   signal: AbortSignal,
 ): Promise<ClientResult> {
-  const result = await exchange(endpoint.host, endpoint.port, contentOf(call, keyAndValue), signal);
+  const result = await sendHttpRequest(
+    endpoint.host,
+    endpoint.port,
+    contentOf(call, keyAndValue),
+    signal,
+  );
   if (result.kind === "refused") return notListening;
   if (result.kind !== "answered") return { kind: "unanswered" };
   const text = await textOfBody(result);
@@ -103,7 +108,7 @@ export async function sendGrpcClientRequest(
     te: "trailers",
   };
   const stream = session.request(headers);
-  const frames = new GrpcFrames();
+  const frames = new GrpcFrameSplitter();
   const cancel = () => stream.close(constants.NGHTTP2_CANCEL);
   let ending: IncomingHttpHeaders = {};
   let frame: Buffer | undefined;

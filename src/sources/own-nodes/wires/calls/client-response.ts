@@ -19,7 +19,7 @@ const valueFields = ["value", "val", "data", "result", "response"];
 const successWords = /^(?:ok|true|success|successful|succeeded|committed|stored|done)$/i;
 
 /** Whether the response says that the call has succeeded. Undefined if it says neither. */
-export function successIn(
+export function indicatesSuccess(
   response: WireResponse,
   call: Pick<ClientCallSetup, "ok">,
 ): boolean | undefined {

@@ -1,16 +1,16 @@
 import { randomInt } from "node:crypto";
 import { sleep } from "../../../../platform/index.ts";
-import type { LearningView } from "../../wire.ts";
+import type { DiscoveryClusterView } from "../../wire.ts";
 import {
+  indicatesSuccess,
   possibleValuesIn,
   saysNotLeader,
-  successIn,
   type WireResponse,
 } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { ClientResult, KeyAndValue } from "./client-request.ts";
 import { findValueLocation, normalizeReply, saysPending } from "./reply-forms.ts";
-import type { TrialValueWatcher, ValueSpread } from "./value-watch.ts";
+import type { TrialValueReplication, TrialValueWatcher } from "./value-watch.ts";
 
 /** The manual states the first two. */
 export const trialLimits = {
@@ -28,7 +28,7 @@ export const trialLimits = {
   receipts: 4,
 };
 
-export interface TrialWorld extends LearningView {
+export interface TrialEnvironment extends DiscoveryClusterView {
   readonly ids: readonly string[];
   readonly watch: TrialValueWatcher;
   ask(
@@ -54,7 +54,7 @@ export type TrialsResult =
       readonly isInAppends: boolean;
       /** The leader's reply to the write. */
       readonly response: WireResponse | undefined;
-      readonly receipt: Receipt | undefined;
+      readonly receipt: WriteReceipt | undefined;
       /** The form in which a follower refuses. */
       readonly refusal: string | undefined;
       readonly read: LearnedRead | undefined;
@@ -65,7 +65,7 @@ export type TrialsResult =
 export type FoundCalls = Extract<TrialsResult, { kind: "found" }>;
 
 /** The reply that we take to confirm a write. */
-export interface Receipt {
+export interface WriteReceipt {
   /** The first write of a key may get another reply than the later ones. */
   readonly forms: readonly string[];
   /** True if it has always come after a majority had the entry. Otherwise it may only mean "accepted". */
@@ -83,7 +83,7 @@ interface TrialWrite {
   readonly call: ClientCall;
   readonly keyAndValue: KeyAndValue;
   readonly response: WireResponse | undefined;
-  readonly spread: ValueSpread;
+  readonly spread: TrialValueReplication;
   readonly isAfterMajority: boolean;
 }
 
@@ -92,7 +92,7 @@ interface TrialWrite {
  * when it returns that value. The keys and values are long random numbers, which no other client uses.
  */
 export class ClientTrials {
-  readonly #world: TrialWorld;
+  readonly #environment: TrialEnvironment;
   readonly #signal: AbortSignal;
   readonly #firstLeader: number | undefined;
   readonly #began = performance.now();
@@ -101,9 +101,9 @@ export class ClientTrials {
   #calls = 0;
   #wasDisturbed = false;
 
-  constructor(world: TrialWorld, signal: AbortSignal) {
-    this.#world = world;
-    this.#firstLeader = world.leader();
+  constructor(environment: TrialEnvironment, signal: AbortSignal) {
+    this.#environment = environment;
+    this.#firstLeader = environment.leader();
     this.#signal = AbortSignal.any([signal, AbortSignal.timeout(trialLimits.millis)]);
   }
 
@@ -124,7 +124,7 @@ export class ClientTrials {
       if (stored.length > 0 && this.#millis > trialLimits.millis / 3) break;
     }
     if (stored[0] !== undefined) return this.#examine(stored[0], undefined);
-    return { kind: "none", calls: this.#calls, example: mostTelling(this.#replies) };
+    return { kind: "none", calls: this.#calls, example: mostInformative(this.#replies) };
   }
 
   /** The writes that the leader has sent on, or has at least not refused. */
@@ -147,7 +147,7 @@ export class ClientTrials {
         else if (
           response === undefined ||
           mayBeTooEarly(response) ||
-          this.#world.leader() !== leader
+          this.#environment.leader() !== leader
         )
           again.push(call);
       }
@@ -157,13 +157,13 @@ export class ClientTrials {
   }
 
   /** A leader may send a new entry only with its next heartbeat, which can take longer than a step. */
-  async #awaitSpread({ appends }: ValueSpread, leader: number): Promise<void> {
-    const { watch, ids } = this.#world;
+  async #awaitSpread({ appends }: TrialValueReplication, leader: number): Promise<void> {
+    const { watch, ids } = this.#environment;
     // The requests of one heartbeat may have been built before the write.
     const nextHeartbeat = watch.requestsBy(leader) + ids.length;
     const isSent = () => appends.size > 0;
     const isDue = () =>
-      watch.requestsBy(leader) >= nextHeartbeat || this.#world.leader() !== leader;
+      watch.requestsBy(leader) >= nextHeartbeat || this.#environment.leader() !== leader;
     await this.#until(isSent);
     const hasHeartbeats = watch.requestsBy(leader) > 0;
     if (hasHeartbeats) await this.#until(() => isSent() || isDue(), trialLimits.heartbeatMillis);
@@ -196,7 +196,7 @@ export class ClientTrials {
   async #examine(first: TrialWrite, read: ClientCall | undefined): Promise<TrialsResult> {
     const { call } = first;
     const leader = await this.#leader();
-    const follower = this.#world.ids.findIndex((_, node) => node !== leader);
+    const follower = this.#environment.ids.findIndex((_, node) => node !== leader);
     const [aside, writes] = await Promise.all([
       leader === undefined ? undefined : this.#write(call, newKey(), leader, follower),
       leader === undefined ? [first] : this.#repeated(first, leader),
@@ -210,7 +210,7 @@ export class ClientTrials {
     const isRefusal =
       aside?.response !== undefined &&
       aside.spread.appends.size === 0 &&
-      successIn(aside.response, call) !== true &&
+      indicatesSuccess(aside.response, call) !== true &&
       writes.every((write) => this.#formOf(write) !== asideForm);
     const unread = [...this.#readReplies].map(([each, response]) => ({ call: each, response }));
     return {
@@ -221,7 +221,7 @@ export class ClientTrials {
       receipt,
       refusal: isRefusal ? asideForm : undefined,
       read: learnedRead,
-      unreadExample: learnedRead === undefined ? mostTelling(unread) : undefined,
+      unreadExample: learnedRead === undefined ? mostInformative(unread) : undefined,
     };
   }
 
@@ -243,16 +243,22 @@ export class ClientTrials {
     // A call that ignores its key returns the value here, too.
     if (response !== undefined && findValueLocation(response, newer.keyAndValue) !== undefined)
       return undefined;
-    return { call, absent: response && normalizeReply(response, keyAndValue, this.#world.ids) };
+    return {
+      call,
+      absent: response && normalizeReply(response, keyAndValue, this.#environment.ids),
+    };
   }
 
-  #receiptOf(writes: readonly TrialWrite[], aside: TrialWrite | undefined): Receipt | undefined {
+  #receiptOf(
+    writes: readonly TrialWrite[],
+    aside: TrialWrite | undefined,
+  ): WriteReceipt | undefined {
     const welcome = writes.filter(isWelcome);
     const [first] = welcome;
     const forms = welcome.flatMap((write) => this.#formOf(write) ?? []);
     if (first?.response === undefined) return undefined;
     const isPending = saysPending(first.response);
-    if (isPending && successIn(first.response, first.call) !== true) return undefined;
+    if (isPending && indicatesSuccess(first.response, first.call) !== true) return undefined;
     // A follower that says the same without a majority shows that the reply promises nothing.
     const alike = aside !== undefined && forms.includes(this.#formOf(aside) ?? "") ? [aside] : [];
     const isAlwaysLate = [...welcome, ...alike].every(({ isAfterMajority }) => isAfterMajority);
@@ -260,15 +266,15 @@ export class ClientTrials {
   }
 
   #formOf({ response, keyAndValue }: TrialWrite): string | undefined {
-    return response && normalizeReply(response, keyAndValue, this.#world.ids);
+    return response && normalizeReply(response, keyAndValue, this.#environment.ids);
   }
 
   async #write(call: ClientCall, key: string, leader: number, node = leader): Promise<TrialWrite> {
     const keyAndValue = { key, value: String(randomInt(100_000_000, 900_000_000)) };
-    const spread = this.#world.watch.watch(keyAndValue.value, leader);
+    const spread = this.#environment.watch.watch(keyAndValue.value, leader);
     const response = await this.#ask(node, call, keyAndValue);
     if (response !== undefined) this.#replies.push({ call, response });
-    const isAfterMajority = 2 * spread.holders.size > this.#world.ids.length;
+    const isAfterMajority = 2 * spread.holders.size > this.#environment.ids.length;
     return { call, keyAndValue, response, spread, isAfterMajority };
   }
 
@@ -282,16 +288,17 @@ export class ClientTrials {
     const timeout = new AbortController();
     const timer = setTimeout(() => timeout.abort(), trialLimits.stepMillis);
     const signal = AbortSignal.any([this.#signal, timeout.signal]);
-    const result = await this.#world.ask(node, call, keyAndValue, signal);
+    const result = await this.#environment.ask(node, call, keyAndValue, signal);
     clearTimeout(timer);
-    this.#wasDisturbed ||= timeout.signal.aborted || this.#world.leader() !== this.#firstLeader;
+    this.#wasDisturbed ||=
+      timeout.signal.aborted || this.#environment.leader() !== this.#firstLeader;
     return result.kind === "answered" ? result.response : undefined;
   }
 
   /** Undefined if no further call may be made. */
   async #leader(): Promise<number | undefined> {
-    await this.#until(() => this.#world.leader() !== undefined, Infinity);
-    return this.#isOver ? undefined : this.#world.leader();
+    await this.#until(() => this.#environment.leader() !== undefined, Infinity);
+    return this.#isOver ? undefined : this.#environment.leader();
   }
 
   async #until(isReached: () => boolean, millis = trialLimits.stepMillis): Promise<void> {
@@ -324,7 +331,7 @@ function isWelcome({ response, call }: TrialWrite): boolean {
 }
 
 function isGood(response: WireResponse, call: ClientCall): boolean {
-  return successIn(response, call) ?? !saysNotLeader(response);
+  return indicatesSuccess(response, call) ?? !saysNotLeader(response);
 }
 
 /** 12 is gRPC's "unimplemented". */
@@ -341,7 +348,7 @@ function mayBeTooEarly(response: WireResponse): boolean {
   );
 }
 
-function mostTelling(replies: readonly TrialReply[]): TrialReply | undefined {
+function mostInformative(replies: readonly TrialReply[]): TrialReply | undefined {
   return (
     replies.find(({ response }) => response.status !== "failed") ??
     replies.find(({ response }) => !isNoSuchCall(response)) ??

@@ -9,11 +9,11 @@ import {
 import { unescape } from "node:querystring";
 import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
-import { GrpcFrames, messageInFrame } from "./grpc-frames.ts";
+import { GrpcFrameSplitter, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
 import {
-  passOn,
-  repeatMillis,
+  passToRouter,
+  repeatedRequestTimeoutMillis,
   warnOfFailure,
   warnOfSize,
   type CallDirection,
@@ -32,7 +32,7 @@ const millisPerUnit: Readonly<Record<string, number>> = {
 };
 
 /** Carries one call of gRPC. Each of its messages goes through the router, also those of a stream. */
-export async function carryGrpcCall(
+export async function proxyGrpcCall(
   route: CallRoute,
   methods: GrpcMethods,
   caller: ServerHttp2Stream,
@@ -135,7 +135,7 @@ class GrpcCall {
     source: Http2Stream,
     sink: { write(frame: Buffer): void; end(): void },
   ): void {
-    const frames = new GrpcFrames();
+    const frames = new GrpcFrameSplitter();
     const order = new OrderedSendQueue();
     const inTurn = (send: () => void) => order.add(() => (this.#isOver ? undefined : send()));
     let reading = Promise.resolve();
@@ -159,7 +159,7 @@ class GrpcCall {
     if (direction === "request") this.#requests++;
     // In a stream of requests nobody can tell which request a reply answers.
     const isTied = this.#requests === 1 && this.#method?.streamsRequests !== true;
-    passOn(this.#route, direction, {
+    passToRouter(this.#route, direction, {
       name: this.#name,
       values,
       bytes: frame.length,
@@ -184,7 +184,7 @@ class GrpcCall {
   /** Makes the call once more, and drops its reply. */
   #repeat(frame: Buffer): boolean {
     try {
-      const headers = { ...this.#headers, "grpc-timeout": `${repeatMillis}m` };
+      const headers = { ...this.#headers, "grpc-timeout": `${repeatedRequestTimeoutMillis}m` };
       const callee = this.#route.callees.sessionTo(this.#route.to)?.request(headers);
       callee?.on("error", () => {});
       callee?.resume().end(frame);
@@ -202,7 +202,7 @@ class GrpcCall {
       this.#method === undefined
         ? this.#methods.whyUnknown(this.#headers[":path"] ?? "")
         : `A ${direction} does not match ${this.#method.file}, or has an unknown compression.`;
-    this.#route.switchboard.warn(
+    this.#route.router.warn(
       null,
       `unread ${this.#name}`,
       `The calls of ${this.#name} are forwarded, but Raft Lab cannot read them. ${why}`,

@@ -6,7 +6,7 @@ import { messageBytesLimit } from "../../wire.ts";
 const headBytes = 5;
 
 /** Cuts the bytes of a call into its messages. */
-export class GrpcFrames {
+export class GrpcFrameSplitter {
   #chunks: Buffer[] = [];
   #length = 0;
   #needed = headBytes;

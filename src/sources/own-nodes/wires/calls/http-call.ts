@@ -1,12 +1,12 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { MessageId } from "../../../../trace/index.ts";
-import { beginExchange, exchange, wholeBody } from "./http-exchange.ts";
-import { carryHttpReply } from "./http-reply.ts";
+import { beginHttpRequest, readWholeBody, sendHttpRequest } from "./http-exchange.ts";
+import { proxyHttpReply } from "./http-reply.ts";
 import { readHttpRequest } from "./http-values.ts";
-import { passOn, repeatMillis, warnOfSize, type CallRoute } from "./route.ts";
+import { passToRouter, repeatedRequestTimeoutMillis, warnOfSize, type CallRoute } from "./route.ts";
 
 /** Carries one call of HTTP. If the request or the reply is lost, the caller's connection breaks. */
-export async function carryHttpCall(
+export async function proxyHttpCall(
   route: CallRoute,
   path: string,
   caller: IncomingMessage,
@@ -18,7 +18,7 @@ export async function carryHttpCall(
     if (!response.writableEnded) left.abort();
   });
   const lose = () => void response.destroy();
-  const body = await wholeBody(caller);
+  const body = await readWholeBody(caller);
   if (body === "tooLarge") warnOfSize(route, "request", path.slice(0, 100));
   if (!Buffer.isBuffer(body)) return lose();
   const request = { method: caller.method ?? "GET", path, headers: caller.headers, body };
@@ -26,11 +26,11 @@ export async function carryHttpCall(
   await callees.look(to);
 
   const send = async (host: string, replyTo: MessageId | undefined): Promise<void> => {
-    const reply = await beginExchange(host, to.port, request, left.signal);
+    const reply = await beginHttpRequest(host, to.port, request, left.signal);
     if (reply === "refused") callees.refused(to);
     if (typeof reply === "string") return void response.destroy();
     const call = { route, name, replyTo, response, left: left.signal, lose };
-    return carryHttpReply(call, reply).finally(() => reply.destroy());
+    return proxyHttpReply(call, reply).finally(() => reply.destroy());
   };
 
   // A request also arrives if its caller has stopped waiting: many programs never wait for the reply.
@@ -43,10 +43,15 @@ export async function carryHttpCall(
   const repeat = () => {
     const host = callees.hostOf(to);
     if (host !== undefined)
-      void exchange(host, to.port, request, AbortSignal.timeout(repeatMillis));
+      void sendHttpRequest(
+        host,
+        to.port,
+        request,
+        AbortSignal.timeout(repeatedRequestTimeoutMillis),
+      );
     return host !== undefined;
   };
-  return passOn(route, "request", {
+  return passToRouter(route, "request", {
     repeat,
     name,
     values,

@@ -23,15 +23,15 @@ const ofConnection =
   /^(?:connection|keep-alive|proxy-[a-z]+|transfer-encoding|te|trailer|upgrade|http2-settings|expect)$/;
 
 /** Sends one request, and reads the whole reply. */
-export async function exchange(
+export async function sendHttpRequest(
   host: string,
   port: number,
   content: HttpRequest,
   signal: AbortSignal,
 ): Promise<HttpResult> {
-  const reply = await beginExchange(host, port, content, signal);
+  const reply = await beginHttpRequest(host, port, content, signal);
   if (typeof reply === "string") return { kind: reply };
-  const body = await wholeBody(reply);
+  const body = await readWholeBody(reply);
   reply.destroy();
   if (!Buffer.isBuffer(body)) return { kind: body };
   return { kind: "answered", status: reply.statusCode ?? 0, headers: reply.headers, body };
@@ -41,7 +41,7 @@ export async function exchange(
  * Sends one request on a connection of its own, and waits for the head of the reply. A connection that stayed
  * open would block a server with one thread. `signal` closes the connection, but not before the request has left.
  */
-export function beginExchange(
+export function beginHttpRequest(
   host: string,
   port: number,
   content: HttpRequest,
@@ -76,7 +76,7 @@ export function headersToSend({ headers, body }: HttpContent): IncomingHttpHeade
   return { ...Object.fromEntries(kept), ...(hasLength && { "content-length": `${body.length}` }) };
 }
 
-export function wholeBody(message: IncomingMessage): Promise<Buffer | "broken" | "tooLarge"> {
+export function readWholeBody(message: IncomingMessage): Promise<Buffer | "broken" | "tooLarge"> {
   return new Promise((resolve) => {
     const chunks: Buffer[] = [];
     let length = 0;

@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
-import { headersToSend, wholeBody } from "./http-exchange.ts";
+import { headersToSend, readWholeBody } from "./http-exchange.ts";
 import { readHttpReply } from "./http-values.ts";
 import { announcesStream, mayBeStreamed, ReplyStreamSplitter } from "./reply-parts.ts";
-import { passOn, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
+import { passToRouter, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
 import { OrderedSendQueue } from "./stream-order.ts";
 
 /** A call of HTTP whose request has arrived. */
@@ -21,13 +21,13 @@ export interface DeliveredHttpCall {
 }
 
 /** Carries a reply to its caller. Each message of a stream goes through the router as soon as it is whole. */
-export async function carryHttpReply(
+export async function proxyHttpReply(
   call: DeliveredHttpCall,
   reply: IncomingMessage,
 ): Promise<void> {
-  if (mayBeStreamed(reply)) return carryStream(call, reply);
+  if (mayBeStreamed(reply)) return proxyStream(call, reply);
   const { route, name, response } = call;
-  const body = await wholeBody(reply);
+  const body = await readWholeBody(reply);
   if (body === "tooLarge") warnOfSize(route, "reply", name);
   if (!Buffer.isBuffer(body)) return void response.destroy();
   const headers = headersToSend({ headers: reply.headers, body });
@@ -36,7 +36,7 @@ export async function carryHttpReply(
   );
 }
 
-async function carryStream(call: DeliveredHttpCall, reply: IncomingMessage): Promise<void> {
+async function proxyStream(call: DeliveredHttpCall, reply: IncomingMessage): Promise<void> {
   const { route, name, response } = call;
   const [parts, order] = [new ReplyStreamSplitter(reply), new OrderedSendQueue()];
   const { "content-length": _, ...headers } = headersToSend({
@@ -87,7 +87,14 @@ async function pass(
   const read = await readHttpReply({ status, headers, body });
   if (read.kind === "reply") {
     const { values } = read;
-    return passOn(route, "reply", { name, values, bytes: body.length, replyTo, deliver, lose });
+    return passToRouter(route, "reply", {
+      name,
+      values,
+      bytes: body.length,
+      replyTo,
+      deliver,
+      lose,
+    });
   }
   warnOfFailure(route, name, read.text);
   return void deliver();

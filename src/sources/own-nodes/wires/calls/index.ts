@@ -1,2 +1,2 @@
-export { openCallsWire } from "./calls-wire.ts";
-export { whyNoDetour } from "./detours.ts";
+export { openRpcWire } from "./calls-wire.ts";
+export { whyNotInterceptable } from "./call-interceptor.ts";

@@ -2,11 +2,11 @@ import { createServer as createHttpServer, type IncomingMessage, type Server } f
 import { createServer as createHttp2Server, type Http2Server } from "node:http2";
 import { createServer, Socket, type Server as NetServer } from "node:net";
 import { sleep } from "../../../../platform/index.ts";
-import { otherProtocolTopic, type Switchboard } from "../../wire.ts";
-import type { Callees } from "./callees.ts";
-import { carryGrpcCall } from "./grpc-call.ts";
+import { otherProtocolTopic, type WireRouter } from "../../wire.ts";
+import type { CalleeRegistry } from "./callees.ts";
+import { proxyGrpcCall } from "./grpc-call.ts";
 import type { GrpcMethods } from "./grpc-methods.ts";
-import { carryHttpCall } from "./http-call.ts";
+import { proxyHttpCall } from "./http-call.ts";
 import {
   listeningHost,
   listenOn,
@@ -31,9 +31,9 @@ const refusal = "Raft Lab forwards only to the nodes that it has started.";
  * or it is the node's proxy. Both kinds take gRPC and HTTP, and forward only to the nodes.
  */
 export class RelayPorts {
-  readonly #callees: Callees;
+  readonly #callees: CalleeRegistry;
   readonly #methods: GrpcMethods;
-  readonly #switchboard: Switchboard;
+  readonly #router: WireRouter;
   readonly #listeners: NetServer[] = [];
   readonly #entrances = new Map<Socket, Entrance>();
   readonly #http: Server;
@@ -45,14 +45,14 @@ export class RelayPorts {
   /** The nodes whose relays are shut. Each signal ends the wait for one process. */
   readonly #shut = new Map<number, AbortController>();
 
-  constructor(callees: Callees, methods: GrpcMethods, switchboard: Switchboard) {
+  constructor(callees: CalleeRegistry, methods: GrpcMethods, router: WireRouter) {
     this.#callees = callees;
     this.#methods = methods;
-    this.#switchboard = switchboard;
+    this.#router = router;
     this.#http = createHttpServer({ requireHostHeader: false }, (request, response) => {
       const target = this.#targetOf(request);
       if (target === undefined) response.writeHead(403, { connection: "close" }).end(refusal);
-      else void carryHttpCall(target.route, target.path, request, response);
+      else void proxyHttpCall(target.route, target.path, request, response);
     });
     // If we closed an idle connection, the node's next call could fail without a fault.
     this.#http.keepAliveTimeout = 0;
@@ -144,7 +144,7 @@ export class RelayPorts {
     if (known !== undefined) return known;
     const server = createHttp2Server({ maxSessionMemory: 64 });
     server.on("stream", (stream, headers) => {
-      void carryGrpcCall(this.#route(from, to), this.#methods, stream, headers);
+      void proxyGrpcCall(this.#route(from, to), this.#methods, stream, headers);
     });
     this.#grpc.set(key, server);
     return server;
@@ -190,7 +190,7 @@ export class RelayPorts {
     if (endpoint !== undefined) return endpoint;
     const { ids, endpoints } = this.#callees;
     const ports = endpoints.map(({ node, port }) => `${port} (${ids[node]})`).join(", ");
-    this.#switchboard.warn(
+    this.#router.warn(
       from,
       "no node",
       `${ids[from]} called ${address.slice(0, 100)}, and was refused: the nodes of this run have the ports ${ports}. If your program expects a node there, correct "nodes" or "address".`,
@@ -201,7 +201,7 @@ export class RelayPorts {
   #refuseProtocol(socket: Socket): void {
     const from = this.#entrances.get(socket)?.from;
     if (from === undefined) return;
-    this.#switchboard.warn(
+    this.#router.warn(
       from,
       otherProtocolTopic,
       `${this.#callees.ids[from]} sent something that is neither plain gRPC nor plain HTTP. Raft Lab cannot forward TLS, WebSockets or a protocol of your own.`,
@@ -209,6 +209,6 @@ export class RelayPorts {
   }
 
   #route(from: number, to: ListeningPort): CallRoute {
-    return { from, to, callees: this.#callees, switchboard: this.#switchboard };
+    return { from, to, callees: this.#callees, router: this.#router };
   }
 }

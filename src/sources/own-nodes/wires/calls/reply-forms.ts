@@ -15,7 +15,7 @@ export function normalizeReply(
   ids: readonly string[],
 ): string {
   const varying = new Set([words.key, words.value, ...ids]);
-  const parts = leavesOf(response.values).map(([path, leaf]) => {
+  const parts = leafValuesOf(response.values).map(([path, leaf]) => {
     const text = String(leaf);
     const isCode = typeof leaf === "number" && codeField.test(path) && text !== words.value;
     if (isCode) return [path, text];
@@ -32,7 +32,7 @@ export function normalizeReply(
 export function saysPending({ status, values }: WireResponse): boolean {
   const isPending = (leaf: unknown) =>
     /queued|pending|scheduled|will be|not yet/i.test(String(leaf));
-  return status === "accepted" || leavesOf(values).some(([, leaf]) => isPending(leaf));
+  return status === "accepted" || leafValuesOf(values).some(([, leaf]) => isPending(leaf));
 }
 
 /** Where a reply has the value, as `value` of the setup says it: a field, and the words around the value. */
@@ -40,7 +40,7 @@ export function findValueLocation(
   { values }: WireResponse,
   { key, value }: KeyAndValue,
 ): string | undefined {
-  const holding = leavesOf(values).filter(([, leaf]) => String(leaf).includes(value));
+  const holding = leafValuesOf(values).filter(([, leaf]) => String(leaf).includes(value));
   const [path, leaf] = holding.find(([, each]) => String(each) === value) ?? holding[0] ?? [];
   if (path === undefined) return undefined;
   const field = path.replaceAll(key, "{key}");
@@ -52,9 +52,9 @@ export function findValueLocation(
 }
 
 /** A field with constant words that may stand for success, as `ok` of the setup says it. */
-export function likelyOkOf({ values }: WireResponse): string | undefined {
+export function guessSuccessField({ values }: WireResponse): string | undefined {
   const [path, leaf] =
-    leavesOf(values).find(
+    leafValuesOf(values).find(
       ([name, each]) =>
         typeof each === "string" && /^[^\d"\\]{2,60}$/.test(each) && !/leader|node|id$/i.test(name),
     ) ?? [];
@@ -62,9 +62,9 @@ export function likelyOkOf({ values }: WireResponse): string | undefined {
 }
 
 /** Each text, number and flag of a reply, with its path. The path of a reply without fields is empty. */
-export function leavesOf(values: unknown, path = ""): readonly (readonly [string, unknown])[] {
+export function leafValuesOf(values: unknown, path = ""): readonly (readonly [string, unknown])[] {
   if (!isJsonObject(values) && !Array.isArray(values)) return [[path, values]];
   return Object.entries(values).flatMap(([name, inner]) =>
-    leavesOf(inner, path === "" ? name : `${path}.${name}`),
+    leafValuesOf(inner, path === "" ? name : `${path}.${name}`),
   );
 }

@@ -1,14 +1,14 @@
 import type { MessageId } from "../../../../trace/index.ts";
-import { messageBytesLimit, type Switchboard, type WireMessage } from "../../wire.ts";
-import type { Callees } from "./callees.ts";
+import { messageBytesLimit, type WireMessage, type WireRouter } from "../../wire.ts";
+import type { CalleeRegistry } from "./callees.ts";
 import type { ListeningPort } from "./listening-ports.ts";
 
 /** Who calls whom, and what carries the call. */
 export interface CallRoute {
   readonly from: number;
   readonly to: ListeningPort;
-  readonly callees: Callees;
-  readonly switchboard: Switchboard;
+  readonly callees: CalleeRegistry;
+  readonly router: WireRouter;
 }
 
 /** A request or a reply. Both have the name of their call. */
@@ -21,12 +21,16 @@ export interface CallMessage extends Pick<
 }
 
 /** A request that we repeat has no caller. Its receiver gets this long for it. */
-export const repeatMillis = 5000;
+export const repeatedRequestTimeoutMillis = 5000;
 
 export type CallDirection = "request" | "reply";
 
 /** Gives a message to the router. A call of a node to itself crosses no network, so it arrives at once. */
-export function passOn(route: CallRoute, direction: CallDirection, message: CallMessage): void {
+export function passToRouter(
+  route: CallRoute,
+  direction: CallDirection,
+  message: CallMessage,
+): void {
   const { replyTo, ...rest } = message;
   const [from, to] =
     direction === "request" ? [route.from, route.to.node] : [route.to.node, route.from];
@@ -35,7 +39,7 @@ export function passOn(route: CallRoute, direction: CallDirection, message: Call
     message.deliver(undefined);
     return;
   }
-  route.switchboard.pass({
+  route.router.pass({
     ...rest,
     from,
     to,
@@ -46,7 +50,7 @@ export function passOn(route: CallRoute, direction: CallDirection, message: Call
 
 export function warnOfSize(route: CallRoute, direction: CallDirection, name: string): void {
   const sender = direction === "request" ? route.from : route.to.node;
-  route.switchboard.warn(
+  route.router.warn(
     sender,
     "too large",
     `${route.callees.ids[sender]} sent a ${direction} of more than ${messageBytesLimit / 2 ** 20} MB in ${name}. The call was ended.`,
@@ -56,7 +60,7 @@ export function warnOfSize(route: CallRoute, direction: CallDirection, name: str
 /** Says that a handler has failed. Such a response is no reply of Raft, so no rule may read it as one. */
 export function warnOfFailure(route: CallRoute, name: string, failure: string): void {
   const { node } = route.to;
-  route.switchboard.warn(
+  route.router.warn(
     node,
     `failure of ${name}`,
     `${route.callees.ids[node]} answered ${name} with ${failure.slice(0, 300)}.`,

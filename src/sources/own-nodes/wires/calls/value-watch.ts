@@ -1,9 +1,9 @@
 import type { MessageId } from "../../../../trace/index.ts";
-import type { Switchboard, WireMessage } from "../../wire.ts";
-import { leavesOf } from "./reply-forms.ts";
+import type { WireMessage, WireRouter } from "../../wire.ts";
+import { leafValuesOf } from "./reply-forms.ts";
 
 /** How far the value of one trial write has come. */
-export interface ValueSpread {
+export interface TrialValueReplication {
   /** The requests in which the leader has sent the value. */
   readonly appends: Set<MessageId>;
   readonly receivers: Set<number>;
@@ -12,17 +12,17 @@ export interface ValueSpread {
 }
 
 /** Stands before the router, and looks for the values of trial writes in the messages between the nodes. */
-export class TrialValueWatcher implements Switchboard {
-  readonly #next: Switchboard;
-  readonly #watched = new Map<string, ValueSpread & { readonly leader: number }>();
+export class TrialValueWatcher implements WireRouter {
+  readonly #next: WireRouter;
+  readonly #watched = new Map<string, TrialValueReplication & { readonly leader: number }>();
   readonly #requests = new Map<number, number>();
 
-  constructor(next: Switchboard) {
+  constructor(next: WireRouter) {
     this.#next = next;
   }
 
   /** The result grows until `forget` is called. */
-  watch(value: string, leader: number): ValueSpread {
+  watch(value: string, leader: number): TrialValueReplication {
     const spread = {
       leader,
       appends: new Set<MessageId>(),
@@ -70,7 +70,7 @@ export class TrialValueWatcher implements Switchboard {
 
 /** All texts of a message. A command may be in base64, as Go writes bytes into JSON. */
 function textOf(values: unknown): string {
-  const texts = leavesOf(values).flatMap(([path, leaf]) => [
+  const texts = leafValuesOf(values).flatMap(([path, leaf]) => [
     path,
     String(leaf),
     typeof leaf === "string" ? Buffer.from(leaf, "base64").toString("latin1") : "",

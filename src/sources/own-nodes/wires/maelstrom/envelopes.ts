@@ -20,7 +20,7 @@ export interface Envelope extends NamedBody {
  * The messages on a line of stdout, and the rest of the line from the first thing that is no message. A line
  * has several messages if two threads print at the same time.
  */
-export function envelopesOn(line: string): { envelopes: readonly Envelope[]; rest: string } {
+export function parseEnvelopes(line: string): { envelopes: readonly Envelope[]; rest: string } {
   const only = envelopeOf(line);
   if (only !== undefined) return { envelopes: [only], rest: "" };
   const envelopes: Envelope[] = [];

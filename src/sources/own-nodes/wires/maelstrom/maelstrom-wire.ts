@@ -1,8 +1,8 @@
 import type { MessageId } from "../../../../trace/index.ts";
 import type { Setup } from "../../setup/index.ts";
-import type { NodePipes, Switchboard, Wire, WireNode } from "../../wire.ts";
+import type { NodePipes, Wire, WireNode, WireRouter } from "../../wire.ts";
 import { quotedStartOf, tooDeepText, type JsonObject } from "../json/index.ts";
-import { envelopesOn, type Envelope } from "./envelopes.ts";
+import { parseEnvelopes, type Envelope } from "./envelopes.ts";
 import { MaelstromClient } from "./maelstrom-client.ts";
 
 /**
@@ -11,11 +11,11 @@ import { MaelstromClient } from "./maelstrom-client.ts";
  */
 export function openMaelstromWire(
   setup: Pick<Setup, "nodes">,
-  switchboard: Switchboard,
+  router: WireRouter,
   hasCas = false,
 ): Promise<Wire> {
   const ids = setup.nodes.map(({ id }, index) => id ?? `n${index}`);
-  return Promise.resolve(new MaelstromWire(ids, switchboard, hasCas));
+  return Promise.resolve(new MaelstromWire(ids, router, hasCas));
 }
 
 /** A running process of a node. */
@@ -38,18 +38,18 @@ class MaelstromWire implements Wire {
   readonly silenceAdvice =
     "A node must answer init with init_ok, print each message to stdout as one line of JSON, and flush stdout after each line.";
   readonly #ids: readonly string[];
-  readonly #switchboard: Switchboard;
+  readonly #router: WireRouter;
   readonly #lives = new Map<number, Life>();
   /** Maelstrom numbers all messages in a field `id` beside `src`, and some programs read it. */
   #nextId = 0;
 
-  constructor(ids: readonly string[], switchboard: Switchboard, hasCas: boolean) {
+  constructor(ids: readonly string[], router: WireRouter, hasCas: boolean) {
     this.client = new MaelstromClient(
       (node, src, body) => this.#write(node, this.#textTo(node, src, body)),
       hasCas,
     );
     this.#ids = ids;
-    this.#switchboard = switchboard;
+    this.#router = router;
     this.nodes = ids.map((id) => ({ id, address: "", reaches: ids }));
   }
 
@@ -74,11 +74,11 @@ class MaelstromWire implements Wire {
   }
 
   #read(node: number, life: Life, line: string): void {
-    const { envelopes, rest } = envelopesOn(line);
+    const { envelopes, rest } = parseEnvelopes(line);
     life.isReady ||= envelopes.length > 0;
     for (const envelope of envelopes) this.#route(node, life, envelope);
     if (rest.trim() === "") return;
-    this.#switchboard.print(node, rest);
+    this.#router.print(node, rest);
     const tooDeep = tooDeepText(rest);
     if (tooDeep !== undefined)
       return this.#warn(node, "depth", `printed ${quotedStartOf(rest)} to stdout. ${tooDeep}`);
@@ -118,7 +118,7 @@ class MaelstromWire implements Wire {
       if (awaitsReply) this.#lives.get(to)?.requests.add(from, msgId, id);
       return true;
     };
-    this.#switchboard.pass({
+    this.#router.pass({
       from,
       to,
       name,
@@ -158,7 +158,7 @@ class MaelstromWire implements Wire {
   }
 
   #warn(node: number, topic: string, predicate: string): void {
-    this.#switchboard.warn(node, topic, `${this.#ids[node]} ${predicate}`);
+    this.#router.warn(node, topic, `${this.#ids[node]} ${predicate}`);
   }
 }
 

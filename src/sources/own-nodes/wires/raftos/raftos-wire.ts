@@ -7,17 +7,17 @@ import { errorText, makeTemporaryFolder } from "../../../../platform/node/index.
 import { LineSplitter } from "../../processes/index.ts";
 import { setupName, type Setup } from "../../setup/index.ts";
 import {
+  displayNameOfNodeId,
   messageBytesLimit,
-  nameOfId,
   StartFailure,
-  type Switchboard,
   type Wire,
   type WireNode,
+  type WireRouter,
 } from "../../wire.ts";
 import { quotedStartOf } from "../json/index.ts";
 import { explainRaftosError, pythonAdvice } from "./python-version.ts";
 import { hostAsSeen, raftosAddresses, raftosLoopback } from "./raftos-addresses.ts";
-import { shimGreetingOf, shimSendingOf } from "./shim-lines.ts";
+import { parseShimGreeting, parseShimSendMessage } from "./shim-lines.ts";
 import { shimText } from "./shim-text.ts";
 
 /**
@@ -28,7 +28,7 @@ import { shimText } from "./shim-text.ts";
  */
 export async function openRaftosWire(
   setup: Pick<Setup, "nodes" | "files">,
-  switchboard: Switchboard,
+  router: WireRouter,
 ): Promise<Wire> {
   const server = createServer({ noDelay: true });
   let folder: string | undefined;
@@ -38,7 +38,7 @@ export async function openRaftosWire(
     await once(server.listen(0, raftosLoopback), "listening");
     const addresses = await raftosAddresses(setup);
     const ids = setup.nodes.map(({ id }, index) => id ?? `node${index + 1}`);
-    return new RaftosWire({ ids, addresses, server, folder }, switchboard);
+    return new RaftosWire({ ids, addresses, server, folder }, router);
   } catch (error) {
     server.close();
     if (folder !== undefined) await remove(folder);
@@ -78,14 +78,14 @@ class RaftosWire implements Wire {
   readonly isScripted = true;
   readonly explain = explainRaftosError;
   readonly #prepared: Prepared;
-  readonly #switchboard: Switchboard;
+  readonly #router: WireRouter;
   readonly #shims: readonly Shim[];
   readonly #connections = new Set<Socket>();
 
-  constructor(prepared: Prepared, switchboard: Switchboard) {
+  constructor(prepared: Prepared, router: WireRouter) {
     const { ids, addresses, server, folder } = prepared;
     this.#prepared = prepared;
-    this.#switchboard = switchboard;
+    this.#router = router;
     this.#shims = ids.map((id, node) => ({ node, id, token: randomUUID(), isRunning: false }));
     const listening = server.address();
     this.nodes = this.#shims.map(({ node, id, token }) => ({
@@ -100,7 +100,7 @@ class RaftosWire implements Wire {
     }));
     server.on("connection", (socket) => this.#accept(socket));
     server.on("error", (error) => {
-      switchboard.warn(null, "port", `The port for raftos has failed: ${errorText(error)}`);
+      router.warn(null, "port", `The port for raftos has failed: ${errorText(error)}`);
     });
   }
 
@@ -145,7 +145,7 @@ class RaftosWire implements Wire {
 
   /** The node that this connection belongs to, if it belongs to one. */
   #greet(socket: Socket, line: string): Shim | undefined {
-    const greeting = shimGreetingOf(line);
+    const greeting = parseShimGreeting(line);
     const shim = this.#shims.find(({ token }) => token === greeting?.token);
     if (greeting === undefined || shim?.isRunning !== true) return undefined;
     const address = { host: hostAsSeen(greeting.host), port: greeting.port };
@@ -172,7 +172,7 @@ class RaftosWire implements Wire {
   }
 
   #read(from: Shim, line: string): void {
-    const sending = shimSendingOf(line);
+    const sending = parseShimSendMessage(line);
     if (sending === undefined) {
       this.#warn(from, "garbage", `sent ${quotedStartOf(line)}, and that is not a raftos message.`);
       return;
@@ -198,7 +198,7 @@ class RaftosWire implements Wire {
     // A message to the sender itself crosses no network, so no fault can touch it.
     if (to === from) return void deliver(null);
     const { type: name, ...values } = sending.values;
-    this.#switchboard.pass({
+    this.#router.pass({
       from: from.node,
       to: to.node,
       name,
@@ -216,6 +216,6 @@ class RaftosWire implements Wire {
   }
 
   #warn({ node, id }: Shim, topic: string, predicate: string): void {
-    this.#switchboard.warn(node, topic, `${nameOfId(id)} ${predicate}`);
+    this.#router.warn(node, topic, `${displayNameOfNodeId(id)} ${predicate}`);
   }
 }

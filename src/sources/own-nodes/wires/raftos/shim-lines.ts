@@ -17,13 +17,13 @@ const sendingSchema = v.object({
 });
 
 export type ShimGreeting = v.InferOutput<typeof greetingSchema>;
-export type ShimSending = v.InferOutput<typeof sendingSchema>;
+export type ShimSendMessage = v.InferOutput<typeof sendingSchema>;
 
-export function shimGreetingOf(line: string): ShimGreeting | undefined {
+export function parseShimGreeting(line: string): ShimGreeting | undefined {
   return decoded(greetingSchema, line);
 }
 
-export function shimSendingOf(line: string): ShimSending | undefined {
+export function parseShimSendMessage(line: string): ShimSendMessage | undefined {
   return decoded(sendingSchema, line);
 }
 

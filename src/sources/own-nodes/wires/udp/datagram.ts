@@ -13,9 +13,9 @@ export interface Datagram {
 }
 
 /** As `dst` it means all other nodes, and as `leader` that the leader is unknown. */
-export const everybody = "FFFF";
+export const broadcastId = "FFFF";
 
-export function datagramOf(text: string): Datagram | undefined {
+export function parseDatagram(text: string): Datagram | undefined {
   const json = readJson(text, messageBytesLimit);
   const message = json.kind === "json" ? jsonObjectOf(json.value) : undefined;
   if (message === undefined) return undefined;

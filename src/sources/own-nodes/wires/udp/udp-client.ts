@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
 import { PendingClientRequests, quotedStartOf } from "../json/index.ts";
-import { everybody, fourDigitId, type Datagram } from "./datagram.ts";
+import { broadcastId, fourDigitId, type Datagram } from "./datagram.ts";
 
 interface Question {
   readonly node: number;
@@ -46,8 +46,8 @@ export class UdpClient implements WireClient {
     const request = kind === "read" ? { type: "get" } : { type: "put", value: operation.value };
     const dst = this.#ids[node];
     const bytesFrom = (src: string): Buffer =>
-      Buffer.from(JSON.stringify({ src, dst, leader: everybody, MID: mid, key, ...request }));
-    if (bytesFrom(everybody).length > requestBytesLimit) {
+      Buffer.from(JSON.stringify({ src, dst, leader: broadcastId, MID: mid, key, ...request }));
+    if (bytesFrom(broadcastId).length > requestBytesLimit) {
       return refusal();
     }
     const question = { node, mid, kind, mayBeLogged: this.#leaders.has(node) };
@@ -58,7 +58,7 @@ export class UdpClient implements WireClient {
 
   /** Takes note of any message of a node. */
   overhear(node: number, { values }: Datagram): void {
-    if (values["leader"] === everybody) return;
+    if (values["leader"] === broadcastId) return;
     if (values["leader"] !== this.#ids[node]) {
       this.#leaders.delete(node);
       return;

@@ -2,19 +2,16 @@ import { createSocket, type RemoteInfo, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { errorText } from "../../../../platform/node/index.ts";
 import type { Setup } from "../../setup/index.ts";
-import { StartFailure, type Switchboard, type Wire, type WireNode } from "../../wire.ts";
+import { StartFailure, type Wire, type WireNode, type WireRouter } from "../../wire.ts";
 import { quotedStartOf, tooDeepText } from "../json/index.ts";
-import { datagramOf, everybody, fourDigitId, type Datagram } from "./datagram.ts";
+import { broadcastId, fourDigitId, parseDatagram, type Datagram } from "./datagram.ts";
 import { UdpClient } from "./udp-client.ts";
 
 /**
  * The protocol of Northeastern's course. A node is started with `PORT OWN-ID OTHER-IDS…`, and sends each
  * message to that port as a datagram of JSON. The first one is `hello`, which shows where the node listens.
  */
-export async function openUdpWire(
-  setup: Pick<Setup, "nodes">,
-  switchboard: Switchboard,
-): Promise<Wire> {
+export async function openUdpWire(setup: Pick<Setup, "nodes">, router: WireRouter): Promise<Wire> {
   const ports: Port[] = setup.nodes.map(({ id }, index) => ({
     id: id ?? fourDigitId(index),
     socket: createSocket("udp4"),
@@ -26,7 +23,7 @@ export async function openUdpWire(
     await closePorts(ports);
     throw new StartFailure(`Raft Lab could not open a UDP port for each node: ${errorText(error)}`);
   }
-  return new UdpWire(setup, ports, switchboard);
+  return new UdpWire(setup, ports, router);
 }
 
 /** Our port for one node. */
@@ -62,12 +59,12 @@ class UdpWire implements Wire {
   readonly client: UdpClient;
   readonly silenceAdvice = `A node is started with a port, its own id and the other ids. It must send a message of the type hello to that UDP port of ${loopback}, and then all its other messages.`;
   readonly #ports: readonly Port[];
-  readonly #switchboard: Switchboard;
+  readonly #router: WireRouter;
   #closed: Promise<void> | undefined;
 
-  constructor(setup: Pick<Setup, "nodes">, ports: readonly Port[], switchboard: Switchboard) {
+  constructor(setup: Pick<Setup, "nodes">, ports: readonly Port[], router: WireRouter) {
     this.#ports = ports;
-    this.#switchboard = switchboard;
+    this.#router = router;
     const ids = ports.map(({ id }) => id);
     this.client = new UdpClient(ids, (node, bytes) => this.#send(node, bytes));
     this.nodes = ports.map(({ id, socket }, node) => {
@@ -81,7 +78,7 @@ class UdpWire implements Wire {
     for (const [node, port] of ports.entries()) {
       port.socket.on("message", (bytes, sender) => this.#read(node, port, bytes, sender));
       port.socket.on("error", (error) => {
-        switchboard.warn(node, "port", `The port for ${port.id} has failed: ${errorText(error)}`);
+        router.warn(node, "port", `The port for ${port.id} has failed: ${errorText(error)}`);
       });
     }
   }
@@ -108,10 +105,10 @@ class UdpWire implements Wire {
   #read(node: number, port: Port, bytes: Buffer, sender: RemoteInfo): void {
     if (!port.isRunning) return;
     const text = bytes.toString();
-    const datagram = datagramOf(text);
+    const datagram = parseDatagram(text);
     const isHello = datagram?.type === "hello" && datagram.src === port.id;
     const warn = (topic: string, sentence: string): void =>
-      this.#switchboard.warn(node, topic, sentence);
+      this.#router.warn(node, topic, sentence);
     if (isHello && port.process === undefined) {
       port.process = sender;
     } else if (!isSameSender(sender, port.process)) {
@@ -143,14 +140,14 @@ class UdpWire implements Wire {
     const pass = (to: number): void => {
       const deliver = (): boolean => this.#send(to, bytes);
       const fates = { deliver, repeat: deliver, lose() {} };
-      this.#switchboard.pass({ from, to, name, values, bytes: bytes.length, ...fates });
+      this.#router.pass({ from, to, name, values, bytes: bytes.length, ...fates });
     };
     this.client.overhear(from, datagram);
     const to = this.#ports.findIndex(({ id }) => id === dst);
     // A message to the sender itself crosses no network, so no fault can touch it.
     if (to === from) this.#send(to, bytes);
     else if (to >= 0) pass(to);
-    else if (dst === everybody) {
+    else if (dst === broadcastId) {
       for (const other of this.#ports.keys()) if (other !== from) pass(other);
     } else if (this.client.isClient(dst)) this.client.receive(from, datagram);
     else return false;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NodeProcess } from "../../../../../src/sources/own-nodes/processes/index.ts";
-import { killEditor, watchFamily } from "./family.ts";
+import { killEditor, watchProcessTree } from "./process-tree.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 longTest("a node's children end when the program that started it is killed", (t) =>
@@ -9,7 +9,7 @@ longTest("a node's children end when the program that started it is killed", (t)
 );
 
 longTest("a crash ends a node's children, also those that have left its group", async (t) => {
-  const { launch, started, ended } = await watchFamily(t, 2, "apart");
+  const { launch, started, ended } = await watchProcessTree(t, 2, "apart");
   const node = new NodeProcess(launch, { printed() {} });
   await started();
   assert.equal((await node.kill()).kind, "killed");
@@ -22,8 +22,8 @@ test(
   "children that have left the group end when their parent exits without them",
   onLinux,
   async (t) => {
-    const { launch, started, ended } = await watchFamily(t, 2, "apart");
-    const other = await watchFamily(t, 1, "apart");
+    const { launch, started, ended } = await watchProcessTree(t, 2, "apart");
+    const other = await watchProcessTree(t, 1, "apart");
     const node = new NodeProcess(launch, { printed() {} });
     const neighbour = new NodeProcess(other.launch, { printed() {} });
     t.after(() => neighbour.kill());
@@ -39,7 +39,7 @@ test(
 const skip = process.platform === "win32" && "Windows has no groups of processes";
 
 test("children end when their launcher exits without them", { skip }, async (t) => {
-  const { launch, started, ended } = await watchFamily(t, 1, "together");
+  const { launch, started, ended } = await watchProcessTree(t, 1, "together");
   const node = new NodeProcess(launch, { printed() {} });
   await started();
   node.write("exit\n");

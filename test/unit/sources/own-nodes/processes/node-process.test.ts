@@ -7,13 +7,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import {
   NodeProcess,
-  type Launch,
+  type ProcessLaunchConfig,
   type ProcessListener,
 } from "../../../../../src/sources/own-nodes/processes/index.ts";
 import { until } from "../../../../support/until.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
-function start(launch: Partial<Launch>, stdout?: ProcessListener["stdout"]) {
+function start(launch: Partial<ProcessLaunchConfig>, stdout?: ProcessListener["stdout"]) {
   const lines: string[] = [];
   const node = new NodeProcess(
     { words: [], environment: {}, folder: tmpdir(), ...launch },
@@ -115,7 +115,7 @@ longTest("a program that cannot start is told with what to do", async (t) => {
   // Windows starts no script, whatever its mode and its first line are.
   const isWindows = process.platform === "win32";
   const needsInterpreter = /put its interpreter first/;
-  const cases: readonly (readonly [Partial<Launch>, RegExp])[] = [
+  const cases: readonly (readonly [Partial<ProcessLaunchConfig>, RegExp])[] = [
     [{ words: ["no-such-program"] }, /"no-such-program" was not found\. Install it/],
     [{ words: ["./node"] }, /"\.\/node" was not found in .* Build it first/],
     [

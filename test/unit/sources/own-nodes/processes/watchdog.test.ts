@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Worker } from "node:worker_threads";
 import { NodeProcess } from "../../../../../src/sources/own-nodes/processes/index.ts";
-import { editorWith, killEditor, watchFamily } from "./family.ts";
+import { editorWith, killEditor, watchProcessTree } from "./process-tree.ts";
 
 test("a node ends when the program that started it is killed", (t) => killEditor(t, 0));
 
 test("a node ends when the thread that started it is ended", async (t) => {
-  const { launch, started, ended } = await watchFamily(t, 0, "together");
+  const { launch, started, ended } = await watchProcessTree(t, 0, "together");
   const thread = new Worker(editorWith(launch), { eval: true });
   t.after(() => thread.terminate());
   await started();
@@ -16,7 +16,7 @@ test("a node ends when the thread that started it is ended", async (t) => {
 });
 
 test("a node that is killed before it has started ends as well", async (t) => {
-  const { launch, ended } = await watchFamily(t, 0, "together");
+  const { launch, ended } = await watchProcessTree(t, 0, "together");
   const node = new NodeProcess(launch, { printed() {} });
   assert.equal((await node.kill()).kind, "killed");
   assert.equal(node.write("late\n"), false);

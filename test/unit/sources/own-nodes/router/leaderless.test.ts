@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LeaderlessTime } from "../../../../../src/sources/own-nodes/router/leaderless.ts";
+import { LeaderlessTimer } from "../../../../../src/sources/own-nodes/router/leaderless.ts";
 
 /** Each moment has its second, the leader, and the nodes that can talk to each other. */
 function secondsOf(...moments: readonly (readonly [number, string | null, string])[]) {
-  const time = new LeaderlessTime();
+  const time = new LeaderlessTimer();
   for (const [second, leader, group] of moments) {
     const reaches = (from: string, to: string) => group.includes(from) && group.includes(to);
     time.look(1000 * second, { nodes: ["a", "b", "c"], leader, reaches });

@@ -9,7 +9,7 @@ import type {
   ProcessEnd,
   ProcessListener,
 } from "../../../../../src/sources/own-nodes/processes/index.ts";
-import { MessageReader } from "../../../../../src/sources/own-nodes/reading/index.ts";
+import { MessageReader } from "../../../../../src/sources/own-nodes/message-reading/index.ts";
 import {
   openRoutedSource,
   routerLimits,
@@ -17,9 +17,9 @@ import {
   type RunningNode,
 } from "../../../../../src/sources/own-nodes/router/index.ts";
 import type {
-  Switchboard,
   WireClient,
   WireMessage,
+  WireRouter,
 } from "../../../../../src/sources/own-nodes/wire.ts";
 import { explainRaftosError } from "../../../../../src/sources/own-nodes/wires/raftos/python-version.ts";
 import type { EventOf, TraceEvent } from "../../../../../src/trace/index.ts";
@@ -80,10 +80,10 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
   const warnings: OwnNodesWarning[] = [];
   const events: TraceEvent[] = [];
   const wire = { isClosed: false };
-  let switchboard: Switchboard | undefined;
+  let router: WireRouter | undefined;
   const source = await openRoutedSource(
     async (given) => {
-      switchboard = given;
+      router = given;
       return {
         wireName: "memory",
         wire: {
@@ -115,8 +115,8 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
     { name: "lab", seed, onWarning: (warning) => warnings.push(warning) },
     { ...routerLimits, ...options.limits },
   );
-  assert(switchboard !== undefined);
-  const board = switchboard;
+  assert(router !== undefined);
+  const board = router;
   const run = new Run(source);
   const stopping = new AbortController();
   const ended = run.start(stopping.signal, { onEvent: (event) => events.push(event) });
@@ -148,7 +148,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
   return {
     run,
     control: source.control,
-    switchboard: board,
+    router: board,
     warnings,
     wire,
     ended,

@@ -134,7 +134,7 @@ for (const limits of [{ flights: 2 }, { flightBytes: 250 }]) {
   });
 }
 
-test("a flood is delivered but not all read, and what follows the gap is shown and accuses nobody", async (context) => {
+test("a flood is delivered but not all read, and what follows the gap is shown and causes no finding", async (context) => {
   const nodes = await memoryNodes(context, { limits: { unread: 20 } });
   await elect(nodes);
   nodes.vote("a", "c", 2);

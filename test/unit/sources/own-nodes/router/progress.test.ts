@@ -81,10 +81,10 @@ test("only what follows a kill and a restart shows that the nodes survive them",
 });
 
 test("another protocol ends the wait only if a majority uses it, and no message has come", async (context) => {
-  const { control, switchboard, heartbeat } = await memoryNodes(context);
-  switchboard.warn(0, otherProtocolTopic, "a uses TLS.");
+  const { control, router, heartbeat } = await memoryNodes(context);
+  router.warn(0, otherProtocolTopic, "a uses TLS.");
   assert.equal(control.cannotStart, false);
-  switchboard.warn(1, otherProtocolTopic, "b uses TLS.");
+  router.warn(1, otherProtocolTopic, "b uses TLS.");
   assert.equal(control.cannotStart, true);
   heartbeat("a", "b");
   assert.equal(control.cannotStart, false);

@@ -18,7 +18,7 @@ import {
 import { placeholderNames } from "../../../../../src/sources/own-nodes/setup/placeholders.ts";
 import { nodeKeys } from "../../../../../src/sources/own-nodes/setup/read-nodes.ts";
 import { taskKeys } from "../../../../../src/sources/own-nodes/setup/read-tasks.ts";
-import { withProgram } from "../../../../../src/sources/own-nodes/setup/with-program.ts";
+import { replaceProgramInSetup } from "../../../../../src/sources/own-nodes/setup/replace-program.ts";
 import { setupKeys } from "../../../../../src/sources/own-nodes/setup/read-setup.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
@@ -219,7 +219,7 @@ const withCommands = (line: string, word: string) =>
 
 test("another Python replaces the program of each command, and nothing else", () => {
   assert.equal(
-    withProgram(withCommands("python3", "python3"), "python3", "C:\\my env"),
+    replaceProgramInSetup(withCommands("python3", "python3"), "python3", "C:\\my env"),
     withCommands("'C:\\\\my env'", "C:\\\\my env"),
   );
 });

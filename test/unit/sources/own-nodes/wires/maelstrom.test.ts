@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClientOperation, ClientOutcome } from "../../../../../src/sources/own-nodes/wire.ts";
 import { openMaelstromWire } from "../../../../../src/sources/own-nodes/wires/maelstrom/index.ts";
-import { StandInSwitchboard, threeNodes } from "./stand-in-switchboard.ts";
+import { FakeRouter, threeNodes } from "./fake-router.ts";
 
 const line = (src: string, dest: string, body: object) => JSON.stringify({ src, dest, body });
 
 /** Three nodes that have answered init. A test prints for them, and reads their stdin. */
 async function cluster() {
-  const board = new StandInSwitchboard();
+  const board = new FakeRouter();
   const wire = await openMaelstromWire(threeNodes("raft"), board);
   const start = (node: number) => {
     const process = { stdin: [] as string[], print: (_line: string): void => {} };

@@ -6,11 +6,11 @@ import { createInterface } from "node:readline";
 import { test, type TestContext } from "node:test";
 import { openRaftosWire } from "../../../../../src/sources/own-nodes/wires/raftos/index.ts";
 import { until } from "../../../../support/until.ts";
-import { StandInSwitchboard, threeNodes } from "./stand-in-switchboard.ts";
+import { FakeRouter, threeNodes } from "./fake-router.ts";
 
 /** Three connections that play the shims of nodes on the ports 8000 to 8002. Nothing listens there. */
 async function cluster(t: TestContext) {
-  const board = new StandInSwitchboard();
+  const board = new FakeRouter();
   const wire = await openRaftosWire(threeNodes("python", "lab.py"), board);
   t.after(() => wire.close());
   const link = (node: number, greeting: object = {}) => {
@@ -88,8 +88,8 @@ test("garbage, an unknown receiver and a second address each get a sentence", as
 });
 
 test("nodes get free ports only if the setup passes addresses, and the shim is removed", async () => {
-  const fixed = await openRaftosWire(threeNodes("lab.py", "{number}"), new StandInSwitchboard());
-  const passed = await openRaftosWire(threeNodes("lab.py", "{port}"), new StandInSwitchboard());
+  const fixed = await openRaftosWire(threeNodes("lab.py", "{number}"), new FakeRouter());
+  const passed = await openRaftosWire(threeNodes("lab.py", "{port}"), new FakeRouter());
   await Promise.all([fixed.close(), passed.close()]);
   assert.deepEqual(fixed.nodes[0]?.reaches, ["", "", ""]);
   assert.equal(new Set(passed.nodes.map(({ address }) => address)).size, 3);

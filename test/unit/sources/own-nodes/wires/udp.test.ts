@@ -5,11 +5,11 @@ import { test, type TestContext } from "node:test";
 import type { ClientOperation } from "../../../../../src/sources/own-nodes/wire.ts";
 import { openUdpWire } from "../../../../../src/sources/own-nodes/wires/udp/index.ts";
 import { until } from "../../../../support/until.ts";
-import { StandInSwitchboard, threeNodes } from "./stand-in-switchboard.ts";
+import { FakeRouter, threeNodes } from "./fake-router.ts";
 
 /** Three sockets that play the nodes 0000 to 0002, and have said hello. */
 async function cluster(t: TestContext) {
-  const board = new StandInSwitchboard();
+  const board = new FakeRouter();
   const wire = await openUdpWire(threeNodes("kvstore"), board);
   t.after(() => wire.close());
   const socketFor = (node: number) => {
@@ -65,7 +65,7 @@ test("a UDP node gets its port and the ids as arguments, unless its command plac
   const [port, ...ids] = wire.nodes[1]?.words ?? [];
   assert.equal(wire.nodes[1]?.address, `127.0.0.1:${port}`);
   assert.deepEqual(ids, ["0001", "0000", "0002"]);
-  const placed = await openUdpWire(threeNodes("raft", "--port={port}"), new StandInSwitchboard());
+  const placed = await openUdpWire(threeNodes("raft", "--port={port}"), new FakeRouter());
   await placed.close();
   assert.deepEqual(placed.nodes[0]?.words, []);
 });

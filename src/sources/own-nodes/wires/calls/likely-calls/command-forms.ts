@@ -1,6 +1,6 @@
 import type { FileLines } from "./project-lines.ts";
 
-export type Intent = "write" | "read";
+export type ReadOrWrite = "write" | "read";
 
 /** How the project spells a command. */
 export interface CommandForms {
@@ -18,7 +18,7 @@ const spelledRead = /\b(GET|READ|get) [{<$]{0,2}(?:key|k|x|foo|%s)\b/;
 const quotedOperation = /["'](op|operation|action|type|cmd|command)["']/;
 
 /** Finds the commands of a project in its client, its state machine and its README. */
-export function commandFormsIn(files: readonly FileLines[]): Record<Intent, CommandForms> {
+export function commandFormsIn(files: readonly FileLines[]): Record<ReadOrWrite, CommandForms> {
   const all = files.flatMap(({ lines }) => lines);
   // `PUT` and `GET` are also methods of HTTP.
   const lines = all.filter((line) => !/method|route|["'`]\/\w/i.test(line));

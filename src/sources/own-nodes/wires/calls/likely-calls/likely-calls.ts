@@ -1,13 +1,13 @@
 import type { ClientCallSetup } from "../../../setup/index.ts";
 import type { GrpcMethod, RequestField } from "../grpc-methods.ts";
 import { purposeOf, nameParts, type CallPurpose } from "./call-names.ts";
-import { commandFormsIn, type CommandForms, type Intent } from "./command-forms.ts";
+import { commandFormsIn, type CommandForms, type ReadOrWrite } from "./command-forms.ts";
 import { httpRoutesIn, type RequestEncoding, type HttpRoute } from "./http-routes.ts";
 import { projectLinesOf, type FileLines, type ProjectText } from "./project-lines.ts";
 import { requestShapesOf, fieldRoleOf, type RequestShape } from "./request-shapes.ts";
 
 /** The calls with which a client may write and read, the likeliest first. */
-export type LikelyCalls = Readonly<Record<Intent, readonly ClientCallSetup[]>>;
+export type LikelyCalls = Readonly<Record<ReadOrWrite, readonly ClientCallSetup[]>>;
 
 export interface CallSources {
   /** The methods of gRPC that stream nothing. */
@@ -31,7 +31,7 @@ export function likelyCallsOf({ methods, texts, httpPorts }: CallSources): Likel
   const forms = commandFormsIn(files);
   const routes = httpPorts.length > 0 ? httpRoutesIn(files) : [];
   const functions = xmlRpcFunctionsIn(files);
-  const callsFor = (intent: Intent) => {
+  const callsFor = (intent: ReadOrWrite) => {
     const ranked = [
       ...methods.flatMap((method) => grpcCalls(method, methods, intent, forms[intent])),
       ...httpPorts.flatMap((port) => [
@@ -46,21 +46,25 @@ export function likelyCallsOf({ methods, texts, httpPorts }: CallSources): Likel
 }
 
 /** Whether the name and the request together ask for this. A read must never be a write in disguise. */
-function suits(purpose: CallPurpose, intent: Intent, { request, hasVerb }: RequestShape): boolean {
+function suits(
+  purpose: CallPurpose,
+  intent: ReadOrWrite,
+  { request, hasVerb }: RequestShape,
+): boolean {
   if (purpose === intent) return true;
   if (purpose === "general") return intent === "write" || hasVerb;
   const hasKeyField = Object.values(request).includes("{key}");
   return purpose === "unknown" && hasKeyField && hasVerb;
 }
 
-function rankOf(purpose: CallPurpose, intent: Intent): number {
+function rankOf(purpose: CallPurpose, intent: ReadOrWrite): number {
   return purpose === intent ? 0 : 1;
 }
 
 function grpcCalls(
   { name, path, request }: GrpcMethod,
   all: readonly GrpcMethod[],
-  intent: Intent,
+  intent: ReadOrWrite,
   forms: CommandForms,
 ): readonly Ranked[] {
   if (request.parts.some(isTerm)) return [];
@@ -129,7 +133,7 @@ function xmlRpcFunctionsIn(files: readonly FileLines[]): readonly XmlRpcFunction
 function xmlRpcCalls(
   { name, parameters }: XmlRpcFunction,
   port: string,
-  intent: Intent,
+  intent: ReadOrWrite,
   forms: CommandForms,
 ): readonly Ranked[] {
   const purpose = purposeOf(name);
@@ -146,7 +150,7 @@ function xmlRpcCalls(
 function httpCalls(
   route: HttpRoute,
   port: string,
-  intent: Intent,
+  intent: ReadOrWrite,
   forms: CommandForms,
 ): readonly Ranked[] {
   const { path } = route;
@@ -186,7 +190,7 @@ function httpCalls(
 
 function httpShapes(
   route: HttpRoute,
-  intent: Intent,
+  intent: ReadOrWrite,
   forms: CommandForms,
 ): readonly RequestShape[] {
   const { path } = route;

@@ -1,6 +1,6 @@
 import type { RequestField } from "../grpc-methods.ts";
 import { nameParts } from "./call-names.ts";
-import type { CommandForms, Intent } from "./command-forms.ts";
+import type { CommandForms, ReadOrWrite } from "./command-forms.ts";
 
 export type FieldRole = "key" | "value" | "operation" | "command" | "serial";
 
@@ -29,7 +29,7 @@ export interface RequestShape {
 /** The ways to fill these fields for a write or a read, the likeliest first. Other fields are left out. */
 export function requestShapesOf(
   fields: readonly RequestField[],
-  intent: Intent,
+  intent: ReadOrWrite,
   forms: CommandForms,
 ): readonly RequestShape[] {
   const usable = fields.filter(({ kind }) => kind !== "other");
@@ -80,7 +80,11 @@ function isCommandName({ name }: RequestField): boolean {
   return /^(?:command|cmd|request|query)$/i.test(name);
 }
 
-function verbFor(field: RequestField, intent: Intent, forms: CommandForms): string | undefined {
+function verbFor(
+  field: RequestField,
+  intent: ReadOrWrite,
+  forms: CommandForms,
+): string | undefined {
   const verbs = intent === "write" ? ["set", "put", "write"] : ["get", "read"];
   if (field.kind === "choice")
     return field.choices.find((choice) => verbs.includes(nameParts(choice).at(-1) ?? ""));

@@ -16,8 +16,8 @@ import protobuf from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor.js";
 import type { WireMessage } from "../../../../../../src/sources/own-nodes/wire.ts";
 import {
-  GrpcFrames,
   grpcFrameOf,
+  GrpcFrameSplitter,
 } from "../../../../../../src/sources/own-nodes/wires/calls/grpc-frames.ts";
 import { wiredNodes, type WiredOptions } from "./wired-nodes.ts";
 
@@ -46,7 +46,7 @@ const grpcNodes = (context: TestContext, options: WiredOptions = {}) =>
 /** A node that answers each message. */
 function answering(respond: (frame: Buffer, headers: IncomingHttpHeaders) => object = () => ({})) {
   return createServer().on("stream", (stream, headers) => {
-    const frames = new GrpcFrames();
+    const frames = new GrpcFrameSplitter();
     stream.respond({ "content-type": "application/grpc" }, { waitForTrailers: true });
     stream.on("data", (chunk: Buffer) => {
       for (const frame of frames.take(chunk) ?? [])
@@ -79,7 +79,7 @@ async function call(
   let status: unknown;
   const note = (said: IncomingHttpHeaders) => (status = said["grpc-status"]);
   const bytes = await buffer(stream.on("response", note).on("trailers", note).end(body));
-  return [status, new GrpcFrames().take(bytes)?.length];
+  return [status, new GrpcFrameSplitter().take(bytes)?.length];
 }
 
 test("a call through the proxy is two messages with names, defaults and numbers", async (context) => {

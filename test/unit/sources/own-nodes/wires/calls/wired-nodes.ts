@@ -1,4 +1,4 @@
-/** A wire with servers of this process as its nodes, and a switchboard that a test controls. */
+/** A wire with servers of this process as its nodes, and a router that a test controls. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -7,10 +7,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { TestContext } from "node:test";
 import type { ClientOperation, WireMessage } from "../../../../../../src/sources/own-nodes/wire.ts";
-import type { CallsSetup } from "../../../../../../src/sources/own-nodes/wires/calls/calls-wire.ts";
-import { openCallsWire } from "../../../../../../src/sources/own-nodes/wires/calls/index.ts";
+import type { RpcWireSetup } from "../../../../../../src/sources/own-nodes/wires/calls/calls-wire.ts";
+import { openRpcWire } from "../../../../../../src/sources/own-nodes/wires/calls/index.ts";
 
-export interface WiredOptions extends Partial<CallsSetup> {
+export interface WiredOptions extends Partial<RpcWireSetup> {
   /** The files of the project. */
   readonly files?: Readonly<Record<string, string>>;
 }
@@ -30,7 +30,7 @@ export async function wiredNodes(context: TestContext, { files = {}, ...setup }:
   };
   const nodes = [0, 1, 2].map(() => ({ command: ["./raft"], environment: {} }));
   const proto = (setup.proto ?? []).map((name) => join(project, name));
-  const wire = await openCallsWire(
+  const wire = await openRpcWire(
     { wire: "http", nodes, project, ...setup, proto },
     {
       pass(message) {

@@ -3,7 +3,7 @@ import type { Entry } from "../../src/raft/index.ts";
 import { observedEventKinds } from "../../src/rules/checks/index.ts";
 import { citeRule, type Certainty } from "../../src/rules/index.ts";
 import { Run } from "../../src/run/index.ts";
-import { openRunIn, runMetadataOf } from "../../src/sources/saved/index.ts";
+import { openRunFromBytes, runMetadataOf } from "../../src/sources/saved/index.ts";
 import { serializeRun } from "../../src/sources/saved/writing/serialize-run.ts";
 import { TraceEncoder } from "../../src/trace/index.ts";
 import { command, Observer } from "./observed-run.ts";
@@ -64,7 +64,7 @@ export async function savedOwnRun(plan: OwnRunPlan) {
   });
   await run.start(new AbortController().signal);
   const pieces = [...serializeRun(run.history, 0, runMetadataOf(run), new TraceEncoder())];
-  const opened = await openRunIn(Buffer.from(pieces.map(({ text }) => text).join("")));
+  const opened = await openRunFromBytes(Buffer.from(pieces.map(({ text }) => text).join("")));
   assert(opened.kind === "run" && opened.problem === null);
   return opened;
 }

@@ -7,8 +7,8 @@ import {
   isNamedAsPage,
   plainPageName,
   runMetadataOf,
+  serializeWholeRun,
   TooLargeForPage,
-  wholeRun,
   withWriteProgress,
   writePage,
   type PageContent,
@@ -87,6 +87,6 @@ function announced(run: Run, { out }: Terminal): PageContent["run"] {
   const events = history.events(history.start.seq, history.count);
   const text = exportPrivacyNotice({ ...description, events }, inEnglish);
   if (text !== undefined) out(`${oneLine(text)}\n`);
-  const written = wholeRun(history, runMetadataOf(run), description.bookmarks);
+  const written = serializeWholeRun(history, runMetadataOf(run), description.bookmarks);
   return { name: description.file?.name ?? "", text: withWriteProgress(written) };
 }

@@ -5,22 +5,22 @@
 // `reading/`, `writing/` and `packed/`, which need no Node.
 
 export {
-  carryLimits,
+  countLineEnds,
   embeddedFiles,
   embeddedRunName,
   embeddedTaskRunName,
+  embedLimits,
+  hasOmittedFiles,
   htmlOfReport,
   isEmbeddedRun,
-  lackHtml,
-  lacksFiles,
-  lineEndsIn,
+  omittedFilesMarkerHtml,
   parseEmbeddedTaskNumber,
-  reportTooLarge,
+  reportTooLargeMessage,
   type EmbeddedFile,
 } from "./packed/embedded-files.ts";
 export { listRunBackups } from "./node/run-backups.ts";
 export { isReportAt, mayHoldRunAt, openRun } from "./node/open-run.ts";
-export { embedFileAsHtml, pageWith, TooLargeForPage, type PageContent } from "./node/pack.ts";
+export { embedFileAsHtml, embedInPage, TooLargeForPage, type PageContent } from "./node/pack.ts";
 export { RunStorage } from "./node/run-storage.ts";
 export { saveRun } from "./node/save-run.ts";
 export { listClusterHistoryFiles } from "./node/cluster-history-folder.ts";
@@ -34,12 +34,17 @@ export {
 export { plainPageName, writePage } from "./node/write-page.ts";
 export { CannotUnpack, type CourseTexts } from "./packed/index.ts";
 export { isNamedAsPage } from "./packed/open-file.ts";
-export { openRunIn, type OpenedRun } from "./reading/index.ts";
-export { runMetadataOf, wholeRun, withWriteProgress, type RunMetadata } from "./writing/index.ts";
+export { openRunFromBytes, type OpenedRun } from "./reading/index.ts";
+export {
+  runMetadataOf,
+  serializeWholeRun,
+  withWriteProgress,
+  type RunMetadata,
+} from "./writing/index.ts";
 export {
   openClusterHistory,
   type OpenedClusterHistory,
-  type OpenedPart,
+  type OpenedHistoryPart,
 } from "./cluster-history/open-cluster-history.ts";
 export {
   milestonesIn,

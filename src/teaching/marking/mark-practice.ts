@@ -1,4 +1,4 @@
-import { lacksFiles } from "../../sources/saved/index.ts";
+import { hasOmittedFiles } from "../../sources/saved/index.ts";
 import {
   answerLimits,
   answersFileName,
@@ -96,7 +96,7 @@ export async function reportsOfPracticeIn({
   const reports: SubmissionFile[] = [];
   for (const page of pagesAmong(files)) {
     const content = await ifReadable(page.read());
-    if (content === undefined || lacksFiles(content)) continue;
+    if (content === undefined || hasOmittedFiles(content)) continue;
     const embedded = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
     if (embedded.map(submissionFileName).join() === answersFileName) reports.push(page);
   }

@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { openRunIn } from "../../../src/sources/saved/index.ts";
+import { openRunFromBytes } from "../../../src/sources/saved/index.ts";
 import { repetition } from "../../support/case-count.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
@@ -95,7 +95,7 @@ test("a run, a report and a page are dropped or chosen, and a run is downloaded"
   await panel.locator('[data-command="saveRun"]').first().dispatchEvent("click");
   const download = await downloading;
   assert.equal(download.suggestedFilename(), "live.rafttrace");
-  const opened = await openRunIn(await readFile(await download.path()));
+  const opened = await openRunFromBytes(await readFile(await download.path()));
   assert.deepEqual([opened.problem, opened.kind === "run" && opened.history.count], [null, 812]);
 });
 

@@ -1,14 +1,14 @@
 import type { ExtensionContext } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { nameKey } from "../../../teaching/answers/index.ts";
-import { carryLimits } from "../../../sources/saved/index.ts";
+import { embedLimits } from "../../../sources/saved/index.ts";
 import { typedIn } from "../../../teaching/report/index.ts";
 import { labReportUri } from "../window/lab-report.ts";
 import { readSmallFile } from "./small-file.ts";
 
 /** The name that the student has typed into the lab's report; undefined if there is none. */
 export async function nameInReport(extension: ExtensionContext): Promise<string | undefined> {
-  const bytes = await readSmallFile(labReportUri(extension), carryLimits.fileBytes).catch(
+  const bytes = await readSmallFile(labReportUri(extension), embedLimits.fileBytes).catch(
     () => null,
   );
   const name = (bytes && typedIn(textOfUserFile(bytes)))?.name ?? "";

@@ -11,7 +11,7 @@ import {
 } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { carryLimits, embeddedFiles, isEmbeddedRun } from "../../../sources/saved/index.ts";
+import { embeddedFiles, embedLimits, isEmbeddedRun } from "../../../sources/saved/index.ts";
 import {
   describeWriteError,
   fieldsIn,
@@ -111,7 +111,7 @@ export class ReportEditor {
     this.#turns = { typed: 0, saved: 0 };
     const { size } = await workspace.fs.stat(this.uri);
     const html =
-      size > carryLimits.fileBytes ? "" : textOfUserFile(await workspace.fs.readFile(this.uri));
+      size > embedLimits.fileBytes ? "" : textOfUserFile(await workspace.fs.readFile(this.uri));
     if (fieldsIn(html).length === 0) return await this.#giveWay();
     this.#hasBrowser = (await findBrowser()) !== undefined;
     if (this.#file === undefined) return this.#draw(html);

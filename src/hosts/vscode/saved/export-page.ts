@@ -8,8 +8,8 @@ import type { Run } from "../../../run/index.ts";
 import {
   isNamedAsPage,
   runMetadataOf,
+  serializeWholeRun,
   TooLargeForPage,
-  wholeRun,
   withWriteProgress,
   writePage,
 } from "../../../sources/saved/index.ts";
@@ -29,7 +29,7 @@ export async function exportPage(
   if (run === undefined) return refuseNothingToSave(host);
   // The run may go on. The page gets only the events that the question is about.
   const { history, description } = run;
-  const written = wholeRun(history, runMetadataOf(run), session?.bookmarks.items);
+  const written = serializeWholeRun(history, runMetadataOf(run), session?.bookmarks.items);
   const events = history.events(history.start.seq, history.count);
   const detail = exportPrivacyNotice({ ...description, events }, host.t);
   const [question, yes] = [l10n.t("Export this run as a web page?"), l10n.t("Export")];

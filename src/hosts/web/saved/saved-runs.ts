@@ -18,7 +18,7 @@ import {
 import type { RunFile } from "../../../sources/saved/reading/index.ts";
 import {
   runMetadataOf,
-  wholeRun,
+  serializeWholeRun,
   withWriteProgress,
 } from "../../../sources/saved/writing/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
@@ -129,7 +129,7 @@ async function downloadRun({ host, panel: { run, session } }: WebContext): Promi
   if (run === undefined) return refuseNothingToSave(host);
   const name = `${proposedFileName(run)}.rafttrace`;
   return await saveWithProgress(host, name, async (options) => {
-    const written = wholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
+    const written = serializeWholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
     const pieces: string[] = [];
     const slicer = new TimeSlicer();
     for (const piece of withWriteProgress(written, options)) {

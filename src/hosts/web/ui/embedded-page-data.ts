@@ -1,4 +1,4 @@
-import { pageDataId, pageDataOf, type PageData } from "../../../sources/saved/packed/index.ts";
+import { pageDataId, parsePageData, type PageData } from "../../../sources/saved/packed/index.ts";
 
 /**
  * The run and the course that `raft-lab page` or VS Code has put into this file.
@@ -11,5 +11,5 @@ export async function readEmbeddedPageData(): Promise<PageData> {
     await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
   }
   const json = document.getElementById(pageDataId)?.textContent;
-  return typeof json === "string" ? pageDataOf(json) : {};
+  return typeof json === "string" ? parsePageData(json) : {};
 }

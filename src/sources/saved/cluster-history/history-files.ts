@@ -107,7 +107,7 @@ export function milestonesIn(part: Uint8Array): readonly Milestone[] {
   return milestones.filter((milestone) => hasNote(part, milestone));
 }
 
-export interface WeighedPart {
+export interface PartRetentionInfo {
   readonly bytes: number;
   readonly milestones: readonly Milestone[];
 }
@@ -116,7 +116,7 @@ export interface WeighedPart {
  * The oldest parts that a history must lose to fit the limits. It keeps its first and its newest part, and for each
  * milestone the first part that has it and the part after that one, which shows how it ended.
  */
-export function partsToDrop<Part extends WeighedPart>(
+export function partsToDrop<Part extends PartRetentionInfo>(
   parts: readonly Part[],
   limits: Pick<typeof clusterHistoryLimits, "bytes" | "parts">,
 ): readonly Part[] {

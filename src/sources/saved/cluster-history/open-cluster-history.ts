@@ -1,6 +1,6 @@
 import { lastIndex } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import { openRunIn, type OpenedRun, type OpenRunOptions } from "../reading/read-run.ts";
+import { openRunFromBytes, type OpenedRun, type OpenRunOptions } from "../reading/read-run.ts";
 import {
   clusterHistoryLimits,
   hasNote,
@@ -11,14 +11,14 @@ import {
 /** All that is left of the runs of one cluster. */
 export interface OpenedClusterHistory<File extends StoredFile = StoredFile> {
   /** Oldest first. There may be none, if no file can be read. */
-  readonly parts: readonly OpenedPart<File>[];
+  readonly parts: readonly OpenedHistoryPart<File>[];
   /** True if something came after the last part that can be read. */
   readonly lacksEnd: boolean;
   /** A sentence for each file that was not read whole. */
   readonly problems: readonly string[];
 }
 
-export interface OpenedPart<File extends StoredFile = StoredFile> {
+export interface OpenedHistoryPart<File extends StoredFile = StoredFile> {
   readonly file: ClusterHistoryFile<File>;
   readonly content: Uint8Array;
   readonly opened: Extract<OpenedRun, { readonly kind: "run" }>;
@@ -34,7 +34,7 @@ export async function openClusterHistory<File extends StoredFile>(
   files: readonly ClusterHistoryFile<File>[],
   { signal, progress }: Omit<OpenRunOptions, "name"> = {},
 ): Promise<OpenedClusterHistory<File>> {
-  const parts: OpenedPart<File>[] = [];
+  const parts: OpenedHistoryPart<File>[] = [];
   const problems: string[] = [];
   let left = files.reduce((sum, { bytes }) => sum + bytes, 0);
   for (const [at, file] of files.entries()) {
@@ -56,7 +56,7 @@ export async function openClusterHistory<File extends StoredFile>(
   return { parts, lacksEnd, problems };
 }
 
-type ReadPart<File extends StoredFile = StoredFile> = Omit<OpenedPart<File>, "isAfterGap">;
+type ReadPart<File extends StoredFile = StoredFile> = Omit<OpenedHistoryPart<File>, "isAfterGap">;
 
 /** The part, or a sentence that says why it cannot be used. */
 async function openPart<File extends StoredFile>(
@@ -65,7 +65,7 @@ async function openPart<File extends StoredFile>(
 ): Promise<ReadPart<File> | string> {
   const content = await file.read().catch(() => undefined);
   if (content === undefined) return "The file cannot be read.";
-  const opened = await openRunIn(content, { ...(signal && { signal }) });
+  const opened = await openRunFromBytes(content, { ...(signal && { signal }) });
   if (opened.kind === "refused") return opened.problem.text;
   if (!hasNote(content, "version 1")) return "This release of Raft Lab cannot read the file.";
   // Otherwise a node would seem to be down, only because the file ends before its start.

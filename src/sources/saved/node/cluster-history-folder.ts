@@ -9,7 +9,7 @@ import {
   type ClusterHistoryFile,
   type StoredFile,
 } from "../cluster-history/history-files.ts";
-import { carryLimits } from "../packed/embedded-files.ts";
+import { embedLimits } from "../packed/embedded-files.ts";
 
 /** The parts of the history of the cluster in a folder, oldest first. Nothing of them is read yet. */
 export async function listClusterHistoryFiles(
@@ -24,16 +24,16 @@ export async function listClusterHistoryFiles(
     const path = join(historyFolder, name);
     const file = parsePartFileName(name) && (await toFileResult(lstat(path)));
     if (file?.kind !== "found") continue;
-    const read = async () => (await readRegular(path, carryLimits.fileBytes)) ?? new Uint8Array();
+    const read = async () => (await readRegular(path, embedLimits.fileBytes)) ?? new Uint8Array();
     files.push({ name, bytes: file.value.size, read });
   }
-  return selectClusterHistoryFiles(files, await clusterIn(folder));
+  return selectClusterHistoryFiles(files, await readClusterId(folder));
 }
 
 /** What the parts call the cluster in a folder; undefined if the folder holds none. */
-export async function clusterIn(folder: string): Promise<string | undefined> {
+export async function readClusterId(folder: string): Promise<string | undefined> {
   const found = await toFileResult(
-    readRegular(join(folder, "cluster.json"), carryLimits.fileBytes),
+    readRegular(join(folder, "cluster.json"), embedLimits.fileBytes),
   );
   const bytes = found.kind === "found" ? found.value : undefined;
   return bytes && parseClusterId(textOfBytes(bytes));

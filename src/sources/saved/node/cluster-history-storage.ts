@@ -28,8 +28,8 @@ import {
   type Milestone,
   type PartNote,
 } from "../cluster-history/history-files.ts";
-import { isRoutine } from "./run-backups.ts";
-import { clusterIn, listClusterHistoryFiles } from "./cluster-history-folder.ts";
+import { isIdleEvent } from "./run-backups.ts";
+import { listClusterHistoryFiles, readClusterId } from "./cluster-history-folder.ts";
 
 export interface ClusterHistoryStorageOptions {
   readonly cluster: Pick<Cluster, "subscribe">;
@@ -147,10 +147,10 @@ export class ClusterHistoryStorage {
   }
 
   #inTurn(step: () => Promise<void>): Promise<void> {
-    return (this.#writing = this.#writing.then(() => this.#patiently(step)));
+    return (this.#writing = this.#writing.then(() => this.#withRetry(step)));
   }
 
-  async #patiently(step: () => Promise<void>): Promise<void> {
+  async #withRetry(step: () => Promise<void>): Promise<void> {
     for (let tries = 0; !this.#isEnded; tries++) {
       try {
         return await step();
@@ -281,7 +281,7 @@ export class ClusterHistoryStorage {
   /** Makes room for the next part. Undefined if the folder is gone, or holds another cluster now. */
   async #nextName(): Promise<HistoryPartId | undefined> {
     const { folder } = this.#options;
-    const cluster = (await clusterIn(folder)) ?? (await this.#clusterWithoutFile());
+    const cluster = (await readClusterId(folder)) ?? (await this.#clusterWithoutFile());
     if (cluster === undefined || cluster !== (this.#name?.cluster ?? cluster)) return undefined;
     const historyFolder = join(folder, storyFolderName);
     await mkdir(historyFolder).catch((error: unknown) => {
@@ -365,7 +365,7 @@ export class ClusterHistoryStorage {
 
 /** While a node is down, the heartbeats to it are lost. The cluster is at rest all the same. */
 function isWork(event: TraceEvent): boolean {
-  return event.kind === "dropped" ? event.action !== undefined : !isRoutine(event);
+  return event.kind === "dropped" ? event.action !== undefined : !isIdleEvent(event);
 }
 
 function linesOf(notes: readonly PartNote[]): string {

@@ -22,7 +22,7 @@ export class TooLargeForPage extends Error {
  *
  * @throws TooLargeForPage
  */
-export async function pageWith(page: string, { run, course }: PageContent): Promise<string> {
+export async function embedInPage(page: string, { run, course }: PageContent): Promise<string> {
   if (run === undefined && course === undefined) return page;
   const data = {
     version: pageDataVersion,

@@ -2,7 +2,7 @@ import { readdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { toFileResult, writeAtomically } from "../../../platform/node/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { withStart } from "./with-start.ts";
+import { replaceFileStart } from "./replace-file-start.ts";
 
 /** Five nodes at the default speed need about one copy an hour, so this is enough for a day of work. */
 const maxCopies = 8;
@@ -36,7 +36,7 @@ export class RunBackups {
   /** Call this with all new events of the file. */
   follow(events: readonly TraceEvent[]): void {
     for (const event of events) {
-      if (isRoutine(event)) continue;
+      if (isIdleEvent(event)) continue;
       this.#uncopied ??= { first: event.seq, count: 0 };
       this.#uncopied.count++;
     }
@@ -56,7 +56,7 @@ export class RunBackups {
     const until = Math.max(written, (older[0]?.until ?? 0) + 1);
     await writeAtomically(
       join(folder, `until-${until}.rafttrace`),
-      withStart([], this.#path, 0),
+      replaceFileStart([], this.#path, 0),
       "user",
     );
     await remove(older.slice(maxCopies - 1));
@@ -83,7 +83,7 @@ export async function listRunBackups(folder: string): Promise<readonly RunBackup
 }
 
 /** True for the events that also happen in a cluster without work. */
-export function isRoutine({ kind }: TraceEvent): boolean {
+export function isIdleEvent({ kind }: TraceEvent): boolean {
   return kind === "woke" || kind === "sent" || kind === "received" || kind === "printed";
 }
 

@@ -12,8 +12,8 @@ import {
 } from "../../../platform/node/index.ts";
 import { TraceEncoder } from "../../../trace/index.ts";
 import { CutPoints } from "../cut-points.ts";
-import { isRoutine, RunBackups } from "./run-backups.ts";
-import { withStart } from "./with-start.ts";
+import { isIdleEvent, RunBackups } from "./run-backups.ts";
+import { replaceFileStart } from "./replace-file-start.ts";
 import {
   serializeEvents,
   serializeRun,
@@ -86,7 +86,7 @@ export class RunStorage {
     this.#backups = new RunBackups(options.path);
     this.#cutPoints = this.#noCutPoints();
     this.#unsubscribe = options.cluster.subscribe((event) => {
-      if (!isRoutine(event) || this.#lacksNotes) this.#saveSoon();
+      if (!isIdleEvent(event) || this.#lacksNotes) this.#saveSoon();
     });
     if (options.history.count > 0) this.#saveSoon();
   }
@@ -201,7 +201,11 @@ export class RunStorage {
     this.#noted = { ...this.#noted, remarks: "{}" };
     this.#encoder = encoder;
     this.#bytes = 0;
-    await writeAtomically(path, withStart(this.#counted(beginning), path, cutPoint.bytes), "user");
+    await writeAtomically(
+      path,
+      replaceFileStart(this.#counted(beginning), path, cutPoint.bytes),
+      "user",
+    );
     this.#cutPoints.cut(cutPoint, this.#bytes);
     this.#bytes += kept;
     this.#makeRoom();

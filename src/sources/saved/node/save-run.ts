@@ -2,7 +2,7 @@ import { writeAtomically } from "../../../platform/node/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { Bookmark } from "../../../run/index.ts";
 import {
-  wholeRun,
+  serializeWholeRun,
   withWriteProgress,
   type RunMetadata,
   type WritingOptions,
@@ -25,6 +25,6 @@ export async function saveRun(
   options.signal?.throwIfAborted();
   await writeAtomically(
     path,
-    withWriteProgress(wholeRun(history, about, options.bookmarks), options),
+    withWriteProgress(serializeWholeRun(history, about, options.bookmarks), options),
   );
 }

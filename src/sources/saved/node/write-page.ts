@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { renameToBackup, writeAtomically } from "../../../platform/node/index.ts";
 import { beginsAsReport } from "./open-run.ts";
-import { pageWith, type PageContent } from "./pack.ts";
+import { embedInPage, type PageContent } from "./pack.ts";
 
 /** The name of the plain page. The build puts it into `dist`, beside the bundles. */
 export const plainPageName = "raft-lab.html";
@@ -18,7 +18,7 @@ export async function writePage(
   content: PageContent,
   path: string,
 ): Promise<{ readonly bytes: number; readonly keptAs: string | null }> {
-  const page = await pageWith(await readFile(join(built, plainPageName), "utf8"), content);
+  const page = await embedInPage(await readFile(join(built, plainPageName), "utf8"), content);
   const keptAs = (await beginsAsReport(path)) ? await renameToBackup(path) : null;
   await writeAtomically(path, page);
   return { bytes: Buffer.byteLength(page), keptAs };

@@ -3,7 +3,7 @@ import { detectReportFormat, pageInMhtml } from "../../text/index.ts";
 import { parsePartFileName } from "../cluster-history/history-files.ts";
 import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
 
-/** A file that an HTML report carries in packed form. */
+/** A file that an HTML report embeds in packed form. */
 export interface EmbeddedFile {
   /** A name without a folder. */
   readonly name: string;
@@ -13,10 +13,10 @@ export interface EmbeddedFile {
   readonly unpack: (signal?: AbortSignal) => Promise<Uint8Array>;
 }
 
-/** The name under which a report carries its run. */
+/** The name under which a report embeds its run. */
 export const embeddedRunName = "run.rafttrace";
 
-/** The name under which a report of the raftos lab carries the run of an earlier task. */
+/** The name under which a report of the raftos lab embeds the run of an earlier task. */
 export function embeddedTaskRunName(task: number): string {
   return `task${task}.rafttrace`;
 }
@@ -33,7 +33,7 @@ export function isEmbeddedRun({ name }: Pick<EmbeddedFile, "name">): boolean {
 }
 
 /** Every reader of a report has these limits. docs/formats.md lists them, too. */
-export const carryLimits = {
+export const embedLimits = {
   /** The report itself, and one of its files after unpacking. */
   fileBytes: 50 * 1024 * 1024,
   /** All files after unpacking. */
@@ -46,13 +46,14 @@ export const carryLimits = {
   files: 402,
 } as const;
 
-export const reportTooLarge = "It is larger than 50 MB, which is the limit for a lab report.";
+export const reportTooLargeMessage =
+  "It is larger than 50 MB, which is the limit for a lab report.";
 
-/** Counts the ends of lines, but stops at the first one beyond `carryLimits.lines`. */
-export function lineEndsIn(text: Uint8Array): number {
+/** Counts the ends of lines, but stops at the first one beyond `embedLimits.lines`. */
+export function countLineEnds(text: Uint8Array): number {
   let count = 0;
   for (let at = text.indexOf(0x0a); at !== -1; at = text.indexOf(0x0a, at + 1)) {
-    if (++count > carryLimits.lines) break;
+    if (++count > embedLimits.lines) break;
   }
   return count;
 }
@@ -79,20 +80,20 @@ const marker = 'data-raft-lab-file="';
 
 const lackMarker = 'data-raft-lab-lacks="files"';
 
-/** A hidden element of a report that shows a run or files which it does not carry. */
-export const lackHtml = `<div hidden ${lackMarker}></div>`;
+/** A hidden element of a report that shows a run or files which it does not embed. */
+export const omittedFilesMarkerHtml = `<div hidden ${lackMarker}></div>`;
 
-export function lacksFiles(page: Uint8Array): boolean {
+export function hasOmittedFiles(page: Uint8Array): boolean {
   return htmlOfReport(page).includes(lackMarker);
 }
 
-/** The files that a page carries; empty if it carries none. Nothing is unpacked yet. */
+/** The files that a page embeds; empty if it embeds none. Nothing is unpacked yet. */
 export function embeddedFiles(page: Uint8Array): readonly EmbeddedFile[] {
   const html = htmlOfReport(page);
   const used = { bytes: 0, lines: { runs: 0, others: 0 } };
   const files: EmbeddedFile[] = [];
   // Text of the page may hold the marker, too. But there it does not stand between `<` and `>`.
-  for (let start = html.indexOf("<"); start !== -1 && files.length < carryLimits.files;) {
+  for (let start = html.indexOf("<"); start !== -1 && files.length < embedLimits.files;) {
     const end = html.indexOf(">", start);
     if (end === -1) break;
     const tag = html.slice(start, end);
@@ -121,10 +122,10 @@ function fileOf(tag: string, gzip: string, used: Used): EmbeddedFile {
       throw new CannotUnpack(`A newer version of Raft Lab packed ${name} into the report.`);
     }
     if (stated !== version || given === undefined || declared === undefined) throw damaged(name);
-    if (bytes > carryLimits.fileBytes) {
+    if (bytes > embedLimits.fileBytes) {
       throw new CannotUnpack(`The report's copy of ${name} is larger than 50 MB.`);
     }
-    if (used.bytes + bytes > carryLimits.allBytes) throw beyond(name, "200 MB");
+    if (used.bytes + bytes > embedLimits.allBytes) throw beyond(name, "200 MB");
     used.bytes += bytes;
     const content = await unpackBytes({ bytes, gzip }, signal);
     if (content === "damaged") throw damaged(name);
@@ -133,8 +134,8 @@ function fileOf(tag: string, gzip: string, used: Used): EmbeddedFile {
     }
     const kind =
       name === embeddedRunName || parsePartFileName(name) !== undefined ? "runs" : "others";
-    const lines = lineEndsIn(content) + used.lines[kind];
-    if (lines > carryLimits.lines) throw beyond(name, "1,000,000 lines");
+    const lines = countLineEnds(content) + used.lines[kind];
+    if (lines > embedLimits.lines) throw beyond(name, "1,000,000 lines");
     used.lines[kind] = lines;
     return content;
   };

@@ -1,4 +1,4 @@
-// Reads what a report or a web page carries. This part needs no Node, so a web page can import it.
+// Reads what a report or a web page embeds. This part needs no Node, so a web page can import it.
 export {
   mayHoldRun,
   openPackedRun,
@@ -6,5 +6,5 @@ export {
   runsOfReport,
   type EmbeddedRun,
 } from "./open-file.ts";
-export { pageDataId, pageDataOf, type CourseTexts, type PageData } from "./page-data.ts";
+export { pageDataId, parsePageData, type CourseTexts, type PageData } from "./page-data.ts";
 export { CannotUnpack } from "./unpack.ts";

@@ -1,6 +1,6 @@
 import { detectReportFormat, formatDetectionBytes } from "../../text/index.ts";
 import {
-  openRunIn,
+  openRunFromBytes,
   readSavedRun,
   type OpenedRun,
   type OpenRunOptions,
@@ -8,14 +8,14 @@ import {
 import type { RunFile, RunProblem } from "../reading/saved-source.ts";
 import { parsePartFileName, type HistoryPartId } from "../cluster-history/history-files.ts";
 import {
-  carryLimits,
   embeddedFiles,
+  embedLimits,
   htmlOfReport,
   isEmbeddedRun,
-  reportTooLarge,
+  reportTooLargeMessage,
   type EmbeddedFile,
 } from "./embedded-files.ts";
-import { pageDataIn, type PageData } from "./page-data.ts";
+import { findPageDataInHtml, type PageData } from "./page-data.ts";
 import { CannotUnpack } from "./unpack.ts";
 
 /**
@@ -28,16 +28,16 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
   const options = { name: file.name, ...given };
   const isReport = detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
   if (!isReport && !isNamedAsPage(file.name)) return await readSavedRun(file, options);
-  if (file.size > carryLimits.fileBytes) return refused("foreign", reportTooLarge);
+  if (file.size > embedLimits.fileBytes) return refused("foreign", reportTooLargeMessage);
   const page = await firstBytes(file, file.size);
   return await orRefused(async () => {
     // A student can type anything into a report, also what looks like the data of a page.
-    const data = isReport ? undefined : pageDataIn(htmlOfReport(page));
+    const data = isReport ? undefined : findPageDataInHtml(htmlOfReport(page));
     const [first, ...others] = data?.run ? [data.run] : embeddedFiles(page).filter(isEmbeddedRun);
     if (first === undefined) {
       return refused("foreign", "It is not a lab report that contains a run, or an exported run.");
     }
-    const opened = await openRunIn(await first.unpack(options.signal), options);
+    const opened = await openRunFromBytes(await first.unpack(options.signal), options);
     return opened.kind === "run" ? { ...opened, otherRuns: others.length } : opened;
   });
 }
@@ -47,10 +47,10 @@ export interface EmbeddedRun extends EmbeddedFile {
   readonly partId: HistoryPartId | undefined;
 }
 
-/** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */
+/** The saved runs that a lab report embeds; empty for any other file. `openRunFile` opens the first of them. */
 export async function runsOfReport(file: RunFile): Promise<readonly EmbeddedRun[]> {
   const isReport = detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
-  if (!isReport || file.size > carryLimits.fileBytes) return [];
+  if (!isReport || file.size > embedLimits.fileBytes) return [];
   const runs = embeddedFiles(await firstBytes(file, file.size)).filter(isEmbeddedRun);
   return runs.map((run) => ({ ...run, partId: parsePartFileName(run.name) }));
 }
@@ -60,7 +60,9 @@ export function openPackedRun(
   { name, unpack }: NonNullable<PageData["run"]>,
   options: OpenRunOptions,
 ): Promise<OpenedRun> {
-  return orRefused(async () => openRunIn(await unpack(options.signal), { name, ...options }));
+  return orRefused(async () =>
+    openRunFromBytes(await unpack(options.signal), { name, ...options }),
+  );
 }
 
 export function isNamedAsPage(name: string): boolean {

@@ -47,7 +47,7 @@ const namedTexts = v.array(v.tuple([v.string(), v.string()]));
  *
  * @throws CannotUnpack
  */
-export function pageDataOf(json: string): PageData {
+export function parsePageData(json: string): PageData {
   if (decodedAs(versioned, json).version > pageDataVersion) {
     throw new CannotUnpack("A newer version of Raft Lab has packed the data in this page.");
   }
@@ -70,13 +70,13 @@ export function pageDataOf(json: string): PageData {
  *
  * @throws CannotUnpack
  */
-export function pageDataIn(html: string): PageData | undefined {
+export function findPageDataInHtml(html: string): PageData | undefined {
   // The page's own script has only the id, without the attribute around it.
   const tag = html.lastIndexOf(["id=", pageDataId, ""].join('"'));
   if (tag === -1) return undefined;
   const start = html.indexOf(">", tag) + 1;
   const end = html.indexOf("<", start);
-  return pageDataOf(html.slice(start, end === -1 ? undefined : end));
+  return parsePageData(html.slice(start, end === -1 ? undefined : end));
 }
 
 function decodedAs<Schema extends v.GenericSchema>(schema: Schema, json: string) {

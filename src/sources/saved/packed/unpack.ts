@@ -45,13 +45,13 @@ const pieceLength = 16 * 1024;
 
 /** Decodes base64 piece by piece. An editor may have broken its lines. */
 function decoded(base64: string): ReadableStream<Uint8Array<ArrayBuffer>> {
-  const pace = new TimeSlicer();
+  const slicer = new TimeSlicer();
   let [at, rest] = [0, ""];
   return new ReadableStream({
     async pull(stream) {
       let binary = "";
       while (binary === "" && at < base64.length) {
-        if (pace.isOver) await pace.rest();
+        if (slicer.isOver) await slicer.rest();
         const text = rest + base64.slice(at, at + pieceLength).replace(/\s/g, "");
         at += pieceLength;
         const end = at < base64.length ? text.length - (text.length % 4) : text.length;

@@ -17,7 +17,7 @@ export type OpenedRun =
       /** The run's events, with what the checks have found. */
       readonly history: History;
       readonly bookmarks: readonly Bookmark[];
-      /** How many more saved runs the report carries, after this one. */
+      /** How many more saved runs the report embeds, after this one. */
       readonly otherRuns?: number;
     })
   | { readonly kind: "refused"; readonly problem: RunProblem };
@@ -31,7 +31,10 @@ export interface OpenRunOptions {
 }
 
 /** Opens a run from bytes that the caller has read already, for example from a zip file. */
-export function openRunIn(bytes: Uint8Array, options: OpenRunOptions = {}): Promise<OpenedRun> {
+export function openRunFromBytes(
+  bytes: Uint8Array,
+  options: OpenRunOptions = {},
+): Promise<OpenedRun> {
   const read: RunFile["read"] = (into, position) => {
     const piece = bytes.subarray(position, position + into.length);
     into.set(piece);

@@ -1,2 +1,7 @@
 // Makes the text of a saved run. This part needs no Node, so a web page can import it.
-export { runMetadataOf, wholeRun, withWriteProgress, type RunMetadata } from "./serialize-run.ts";
+export {
+  runMetadataOf,
+  serializeWholeRun,
+  withWriteProgress,
+  type RunMetadata,
+} from "./serialize-run.ts";

@@ -52,7 +52,7 @@ const pieceLength = 64 * 1024;
 const maxPausesPerChunk = 64;
 
 /** The text of all that a history keeps. The run may go on while it is read, but later events are not in it. */
-export function wholeRun(
+export function serializeWholeRun(
   history: History,
   about: RunMetadata,
   bookmarks?: readonly Bookmark[],

@@ -6,7 +6,7 @@ import { hasRaftosViolation } from "../../../rules/index.ts";
 import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
 import { findEditedFiles } from "../../../sources/live/index.ts";
 import {
-  carryLimits,
+  embedLimits,
   listClusterHistoryFiles,
   openClusterHistory,
   openRun,
@@ -144,7 +144,7 @@ async function reportAt(
   path: string,
   task: Task,
 ): Promise<Pick<LabProgress, "report" | "answers">> {
-  const bytes = await readRegular(path, carryLimits.fileBytes).catch(unlessAbsent);
+  const bytes = await readRegular(path, embedLimits.fileBytes).catch(unlessAbsent);
   const html = bytes ? textOfUserFile(bytes) : "";
   const typed = typedIn(html);
   if (typed === null || isDraftReport(html)) return { report: null, answers: typed?.answers ?? [] };

@@ -1,4 +1,4 @@
-import { carryLimits, lineEndsIn } from "../../../sources/saved/index.ts";
+import { countLineEnds, embedLimits } from "../../../sources/saved/index.ts";
 import type { SavedReportFormat } from "../../../sources/text/index.ts";
 
 /** A file of a submission that has not been read yet. */
@@ -26,11 +26,11 @@ export class UnreadableSubmission extends Error {
  */
 export const limits = {
   /** The size of one file after unpacking. */
-  fileBytes: carryLimits.fileBytes,
+  fileBytes: embedLimits.fileBytes,
   /** The size of all files that are read from one submission, after unpacking. */
-  submissionBytes: carryLimits.allBytes,
+  submissionBytes: embedLimits.allBytes,
   /** The lines of all node files and logs of one submission. */
-  lines: carryLimits.lines,
+  lines: embedLimits.lines,
   /** The number of files in one submission, of any kind, with those in its zips. */
   files: 20_000,
   /** How deep folders may lie in folders. */
@@ -61,7 +61,7 @@ export class Budget {
   }
 
   takeLines(path: string, text: Uint8Array): void {
-    const lines = this.#lines + lineEndsIn(text);
+    const lines = this.#lines + countLineEnds(text);
     if (lines > limits.lines) {
       throw new UnreadableSubmission(
         `${path} was not read: the limit for one submission is 1,000,000 lines.`,

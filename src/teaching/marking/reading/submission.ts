@@ -16,7 +16,7 @@ import {
 import {
   embeddedRunName,
   openClusterHistory,
-  openRunIn,
+  openRunFromBytes,
   parseClusterId,
   parseEmbeddedTaskNumber,
   parsePartFileName,
@@ -317,7 +317,7 @@ async function readRun(
   const runs = files.filter(({ path }) => isRun(path));
   for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
     try {
-      const opened = await openRunIn(await file.read());
+      const opened = await openRunFromBytes(await file.read());
       if (opened.problem !== null) problems.push(`${file.path}: ${opened.problem.text}`);
       if (opened.kind === "run") return { file: file.path, opened };
     } catch (error) {

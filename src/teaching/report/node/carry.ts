@@ -2,18 +2,18 @@ import { textOfBytes } from "../../../cluster/index.ts";
 import { kindOf } from "../../../sources/text/index.ts";
 import {
   CannotUnpack,
-  carryLimits,
+  countLineEnds,
   embeddedFiles,
   embeddedRunName,
   embeddedTaskRunName,
   embedFileAsHtml,
-  lackHtml,
-  lineEndsIn,
+  embedLimits,
   milestonesIn,
+  omittedFilesMarkerHtml,
   parsePartFileName,
   partsToDrop,
   type EmbeddedFile,
-  type OpenedPart,
+  type OpenedHistoryPart,
 } from "../../../sources/saved/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { answersFileName, includesAllAnswers, readAnswers } from "../../answers/index.ts";
@@ -31,7 +31,7 @@ export interface ReportAttachments {
 interface ToCarry extends Originals {
   readonly answers?: string | undefined;
   /** The history of the cluster, if there is no single run. */
-  readonly parts?: readonly OpenedPart[];
+  readonly parts?: readonly OpenedHistoryPart[];
   readonly earlierTasks?: readonly EarlierTask[];
 }
 
@@ -42,7 +42,7 @@ interface ToCarry extends Originals {
 export async function carry(
   { files, run, hasOtherLogs, answers, parts = [], earlierTasks = [] }: ToCarry,
   t: Translate,
-  room: number = carryLimits.pageBytes,
+  room: number = embedLimits.pageBytes,
 ): Promise<ReportAttachments> {
   const ofAnswers =
     answers === undefined ? [] : [await embedFileAsHtml(answersFileName, Buffer.from(answers))];
@@ -70,7 +70,7 @@ export async function carry(
       t("The logs of other programs are not packed into this report. Hand them in separately."),
   ].filter((each) => each !== false);
   // Otherwise the marking would take this for a report that was written without a cluster.
-  const lack = answers !== undefined && leftOut.length > 0 ? [lackHtml] : [];
+  const lack = answers !== undefined && leftOut.length > 0 ? [omittedFilesMarkerHtml] : [];
   return {
     elements: [
       ...(ofRun ?? []),
@@ -100,7 +100,7 @@ async function packedTasks(
 
 /** Packs the parts that fit, at least those with the milestones or none. Open Run shows the first of them. */
 async function packedHistory(
-  parts: readonly OpenedPart[],
+  parts: readonly OpenedHistoryPart[],
   room: number,
 ): Promise<readonly string[]> {
   const all = [];
@@ -127,8 +127,8 @@ async function packed(
   let lines = 0;
   for (const [name, text] of files) {
     const bytes = Buffer.from(text);
-    lines += lineEndsIn(bytes);
-    if (bytes.length > carryLimits.fileBytes || lines > carryLimits.lines) return null;
+    lines += countLineEnds(bytes);
+    if (bytes.length > embedLimits.fileBytes || lines > embedLimits.lines) return null;
     elements.push(await embedFileAsHtml(name, bytes));
     if (lengthOf(elements) > room) return null;
   }

@@ -2,14 +2,14 @@ import { constants } from "node:fs";
 import { copyFile, readFile, stat } from "node:fs/promises";
 import { errorName } from "../../../cluster/index.ts";
 import { isAlreadyExistsError, retryRead, toFileResult } from "../../../platform/node/index.ts";
-import { carryLimits } from "../../../sources/saved/index.ts";
+import { embedLimits } from "../../../sources/saved/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 
 /** The bytes of a report. Empty if the file is far too large for one, and null if there is no such file. */
 export async function readReportFile(path: string): Promise<Buffer | null> {
   const found = await toFileResult(stat(path));
   if (found.kind !== "found" || !found.value.isFile()) return null;
-  return found.value.size > carryLimits.fileBytes
+  return found.value.size > embedLimits.fileBytes
     ? Buffer.alloc(0)
     : await retryRead(path, () => readFile(path));
 }

@@ -17,14 +17,14 @@ import {
 } from "../../../sources/files/node/index.ts";
 import {
   CannotUnpack,
-  carryLimits,
   embeddedFiles,
   embeddedRunName,
+  embedLimits,
   filesOfTasksWithoutRun,
   isEmbeddedRun,
   listClusterHistoryFiles,
   openRun,
-  openRunIn,
+  openRunFromBytes,
   parseClusterId,
   parseEmbeddedTaskNumber,
   runsOfLab,
@@ -156,7 +156,7 @@ function withTasks(source: ReportSource, tasks: readonly OpenedTask[]): ReportSo
 
 function textAt(path: string): RunText {
   return async () =>
-    (await stat(path)).size > carryLimits.fileBytes
+    (await stat(path)).size > embedLimits.fileBytes
       ? null
       : retryRead(path, () => readFile(path, "utf8"));
 }
@@ -199,7 +199,7 @@ export function readEmbeddedSource(
       );
       return withAnswers({ ...sourceOfFiles(labOf(files), files), clusterHistory }, answers);
     }
-    const opened = await openRunIn(Buffer.from(run), options);
+    const opened = await openRunFromBytes(Buffer.from(run), options);
     const source = sourceOfRun(opened, files, () => Promise.resolve(run));
     return withAnswers(withTasks(source, await tasksAmong(parts, options)), answers);
   });
@@ -215,7 +215,7 @@ async function tasksAmong(
     if (task === undefined) continue;
     const bytes = await unpack();
     const text = () => Promise.resolve(textOfBytes(bytes));
-    tasks.push({ task, opened: await openRunIn(bytes, options), text });
+    tasks.push({ task, opened: await openRunFromBytes(bytes, options), text });
   }
   return tasks;
 }

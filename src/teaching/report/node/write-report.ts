@@ -3,10 +3,10 @@ import { basename, dirname, extname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import {
-  carryLimits,
+  embedLimits,
   htmlOfReport,
   isReportAt,
-  reportTooLarge,
+  reportTooLargeMessage,
 } from "../../../sources/saved/index.ts";
 import { detectReportFormat } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
@@ -139,8 +139,8 @@ async function pageAt(source: string): Promise<string | Unreadable | null> {
     const html = htmlOfReport(bytes);
     if (fieldsIn(html).length > 0) return html;
     const reason =
-      (await stat(source)).size > carryLimits.fileBytes
-        ? reportTooLarge
+      (await stat(source)).size > embedLimits.fileBytes
+        ? reportTooLargeMessage
         : detectReportFormat(bytes) === null
           ? "It is not a report that Raft Lab has written."
           : "It has only the text of a report. Use the .html file that Raft Lab wrote.";

@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
-import { pageDataIn } from "../../../../src/sources/saved/packed/page-data.ts";
+import { findPageDataInHtml } from "../../../../src/sources/saved/packed/page-data.ts";
 import { taskOfFiles } from "../../../../src/teaching/practice/index.ts";
 import { isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { folderWith } from "../../../marking/class-with.ts";
@@ -25,7 +25,9 @@ async function run(folder: string, ...args: readonly string[]) {
 const page = (folder: string) => run(folder, "page", "--out", join(folder, "lab.html"));
 
 async function packedIn(folder: string) {
-  const files = await pageDataIn(await readFile(join(folder, "lab.html"), "utf8"))?.course?.();
+  const files = await findPageDataInHtml(
+    await readFile(join(folder, "lab.html"), "utf8"),
+  )?.course?.();
   assert(files !== undefined);
   return files;
 }

@@ -43,7 +43,7 @@ test("embedded files survive what editors and browsers do to a page", async () =
   }
 });
 
-test("a page carries nothing just because its text speaks of embedded files", () => {
+test("a page embeds nothing just because its text speaks of embedded files", () => {
   const said = '<p>&lt;div data-raft-lab-file="a.log" data-version="1"&gt;</p>';
   for (const html of ["", "<p>Hello", "<<<<", said]) {
     assert.deepEqual(embeddedFiles(Buffer.from(html)), [], html);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
-import { openRunIn } from "../../../../src/sources/saved/index.ts";
+import { openRunFromBytes } from "../../../../src/sources/saved/index.ts";
 import { TraceEncoder } from "../../../../src/trace/index.ts";
 
 /** Opens a recording with these members and events. */
@@ -12,7 +12,7 @@ function opened(events: readonly object[], ids: readonly string[] = []) {
     { record: "about", members, date: 0, run: { kind: "recording", test: "TestA" } },
     ...events.map((event, seq) => ({ seq, time: seq, ...event })),
   ];
-  return openRunIn(Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join("")));
+  return openRunFromBytes(Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join("")));
 }
 
 const names = (count: number) => Array.from({ length: count }, (_, at) => `x${at}`);
@@ -62,6 +62,6 @@ test("a run that begins at a moment with too many variables is refused", async (
   history.take({ seq: 0, time: 0, node: "n0", kind: "variablesChanged", changes });
   const about = { members: [], date: 0, run: { kind: "recording", test: "TestA" } } as const;
   const lines = [...new TraceEncoder().beginning(about, history.moment(1))];
-  const run = await openRunIn(Buffer.from(`${lines.join("\n")}\n`));
+  const run = await openRunFromBytes(Buffer.from(`${lines.join("\n")}\n`));
   assert.deepEqual([run.kind, run.problem?.kind], ["refused", "tooLarge"]);
 });

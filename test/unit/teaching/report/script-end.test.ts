@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { nodeSummary } from "../../../../src/commands/cluster/node-summary.ts";
 import { History } from "../../../../src/run/history/index.ts";
-import { openRun, openRunIn, runMetadataOf } from "../../../../src/sources/saved/index.ts";
+import { openRun, openRunFromBytes, runMetadataOf } from "../../../../src/sources/saved/index.ts";
 import { serializeRun } from "../../../../src/sources/saved/writing/serialize-run.ts";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
 import { scriptEndAction, TraceEncoder } from "../../../../src/trace/index.ts";
@@ -38,7 +38,7 @@ test("a run that is saved from a moment after the end of a script can be read", 
   const pieces = [
     ...serializeRun(history, history.count - 1, runMetadataOf(run), new TraceEncoder()),
   ];
-  const again = await openRunIn(Buffer.from(pieces.map(({ text }) => text).join("")));
+  const again = await openRunFromBytes(Buffer.from(pieces.map(({ text }) => text).join("")));
   assert.equal(again.problem, null);
 });
 

@@ -7,7 +7,7 @@ const chunkBytes = 256 * 1024;
  *
  * The rest is copied as bytes. That is much less work for the process than to make the text again.
  */
-export async function* withStart(
+export async function* replaceFileStart(
   start: Iterable<string>,
   path: string,
   from: number,

@@ -3,7 +3,7 @@ import type { TextDocument } from "vscode-languageserver-textdocument";
 import {
   parseInSteps,
   runScenario,
-  type Parsed,
+  type ScenarioParseResult,
   type ScenarioProblem,
 } from "../../sources/scenario/index.ts";
 import { problemLimit } from "../../sources/text/index.ts";
@@ -47,7 +47,10 @@ export class ScenarioDiagnostics {
  * A puzzle is also played, because the editor has no other way to try its solution. That is quick: its scene
  * and its solution are short.
  */
-function problemsOf(parsed: Parsed, lines: readonly string[]): readonly ScenarioProblem[] {
+function problemsOf(
+  parsed: ScenarioParseResult,
+  lines: readonly string[],
+): readonly ScenarioProblem[] {
   if (parsed.kind === "problems") return parsed.problems;
   if (parsed.scenario.puzzle === undefined) return [];
   return runScenario(parsed.scenario).failures.map(({ line, text }) => {
@@ -56,7 +59,7 @@ function problemsOf(parsed: Parsed, lines: readonly string[]): readonly Scenario
 }
 
 /** Marks each problem at the word where it begins. */
-function diagnosticsOf(parsed: Parsed, text: string): Diagnostic[] {
+function diagnosticsOf(parsed: ScenarioParseResult, text: string): Diagnostic[] {
   const lines = text.split("\n");
   const problems = problemsOf(parsed, lines);
   return problems.slice(0, problemLimit).map(({ line, column, text: message }) => {

@@ -11,18 +11,27 @@ import {
   type RaftState,
 } from "../../raft/index.ts";
 import { formatLogTail, formatNodeStates, sameTerms } from "./format-state.ts";
-import type { CommittedExpectation, Count, Expectation, Nodes, ReadResult } from "./scenario.ts";
+import type {
+  CommittedExpectation,
+  Expectation,
+  NodeCount,
+  NodeSelection,
+  ReadResult,
+} from "./scenario.ts";
 import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** An expectation that can be checked at every moment. */
-export interface Claim {
+export interface ExpectationCheck {
   holds(): boolean;
   /** Tells what is true instead, when the expectation does not hold. */
   instead(): string;
 }
 
 /** The claim that an expectation makes. It is about the nodes that the text chooses at this moment. */
-export function claimOf(expectation: Expectation, cluster: ScenarioCluster): Claim {
+export function createExpectationCheck(
+  expectation: Expectation,
+  cluster: ScenarioCluster,
+): ExpectationCheck {
   switch (expectation.kind) {
     case "leader":
       return leads(cluster, expectation.among);
@@ -67,7 +76,7 @@ export function claimOf(expectation: Expectation, cluster: ScenarioCluster): Cla
   }
 }
 
-function leads(cluster: ScenarioCluster, among: Nodes | null): Claim {
+function leads(cluster: ScenarioCluster, among: NodeSelection | null): ExpectationCheck {
   const nodes = among === null ? cluster.of("connected") : cluster.choose(among);
   const holds = (): boolean => {
     const states = nodes.flatMap((id) => cluster.stateOf(id) ?? []);
@@ -80,7 +89,7 @@ function leads(cluster: ScenarioCluster, among: Nodes | null): Claim {
   return { holds, instead: () => formatNodeStates(cluster, nodes) };
 }
 
-function voters(cluster: ScenarioCluster, are: Nodes): Claim {
+function voters(cluster: ScenarioCluster, are: NodeSelection): ExpectationCheck {
   const wanted = cluster.choose(are);
   const newest = (): PlacedConfiguration | undefined => {
     return cluster.stateOf(cluster.leader() ?? "")?.configurations.at(-1);
@@ -105,9 +114,9 @@ function voters(cluster: ScenarioCluster, are: Nodes): Claim {
 /** `isSo` must be true for every chosen node. A node that is down makes the claim false. */
 function everyNode(
   cluster: ScenarioCluster,
-  on: Nodes,
+  on: NodeSelection,
   isSo: (state: RaftState) => boolean,
-): Claim {
+): ExpectationCheck {
   const nodes = cluster.choose(on);
   const isSoAt = (id: NodeId): boolean => {
     const state = cluster.stateOf(id);
@@ -125,9 +134,9 @@ function everyNode(
 
 function allAlike(
   cluster: ScenarioCluster,
-  on: Nodes,
+  on: NodeSelection,
   areAlike: (one: RaftState, other: RaftState) => boolean,
-): Claim {
+): ExpectationCheck {
   const nodes = cluster.choose(on);
   const holds = (): boolean => {
     const first = cluster.stateOf(nodes[0] ?? "");
@@ -149,22 +158,26 @@ function sameLog({ log: one }: RaftState, { log: other }: RaftState): boolean {
   });
 }
 
-function applied(cluster: ScenarioCluster, commands: readonly string[], on: Nodes): Claim {
+function applied(
+  cluster: ScenarioCluster,
+  commands: readonly string[],
+  on: NodeSelection,
+): ExpectationCheck {
   const nodes = cluster.choose(on);
   const isSoAt = (id: NodeId): boolean => {
-    const found = cluster.witness.appliedAt(id);
+    const found = cluster.facts.appliedAt(id);
     return found.length === commands.length && found.every((each, at) => each === commands[at]);
   };
   const instead = (): string => {
     const wrong = nodes.filter((id) => !isSoAt(id));
     return wrong
-      .map((id) => `${id} has applied ${formatLogTail(cluster.witness.appliedAt(id))}`)
+      .map((id) => `${id} has applied ${formatLogTail(cluster.facts.appliedAt(id))}`)
       .join("; ");
   };
   return { holds: () => nodes.length > 0 && nodes.every(isSoAt), instead };
 }
 
-function read(cluster: ScenarioCluster, what: ReadResult, on: Nodes): Claim {
+function read(cluster: ScenarioCluster, what: ReadResult, on: NodeSelection): ExpectationCheck {
   const nodes = cluster.choose(on);
   const isSoAt = (id: NodeId): boolean => {
     const newest = cluster.readAt(id);
@@ -189,18 +202,22 @@ function shownRead(cluster: ScenarioCluster, id: NodeId): string {
   return `answered that ${name} is ${fate.value ?? "not set"}, as of entry ${fate.index}`;
 }
 
-function committed(cluster: ScenarioCluster, what: CommittedExpectation, on: Count): Claim {
+function committed(
+  cluster: ScenarioCluster,
+  what: CommittedExpectation,
+  on: NodeCount,
+): ExpectationCheck {
   const wanted = on === "all" ? cluster.members.length : on;
-  const { witness } = cluster;
+  const { facts } = cluster;
   if (what.kind === "index") {
     const holders = (): readonly NodeId[] =>
-      cluster.members.filter((id) => witness.commitIndexOf(id) >= what.index);
+      cluster.members.filter((id) => facts.commitIndexOf(id) >= what.index);
     const instead = (): string => `it is committed on ${formatLogTail(holders())}`;
     return { holds: () => holders().length >= wanted, instead };
   }
-  const commands = what.kind === "commands" ? what.commands : [...witness.acknowledged];
+  const commands = what.kind === "commands" ? what.commands : [...facts.acknowledged];
   const isOn = (command: string): number =>
-    cluster.members.filter((id) => witness.hasApplied(id, command)).length;
+    cluster.members.filter((id) => facts.hasApplied(id, command)).length;
   const instead = (): string => {
     if (commands.length === 0) return "nothing was acknowledged";
     const missing = commands.filter((command) => isOn(command) < wanted);
@@ -214,14 +231,14 @@ function committed(cluster: ScenarioCluster, what: CommittedExpectation, on: Cou
 }
 
 function uncommitted(
-  { witness }: ScenarioCluster,
+  { facts }: ScenarioCluster,
   { what }: Extract<Expectation, { kind: "uncommitted" }>,
-): Claim {
+): ExpectationCheck {
   if (what.kind === "index") {
-    const holds = (): boolean => witness.highestCommit < what.index;
-    return { holds, instead: () => `index ${witness.highestCommit} was committed` };
+    const holds = (): boolean => facts.highestCommit < what.index;
+    return { holds, instead: () => `index ${facts.highestCommit} was committed` };
   }
-  const found = (): readonly string[] => what.commands.filter((each) => witness.wasCommitted(each));
+  const found = (): readonly string[] => what.commands.filter((each) => facts.wasCommitted(each));
   return {
     holds: () => found().length === 0,
     instead: () => `${formatLogTail(found())} was committed`,
@@ -229,11 +246,10 @@ function uncommitted(
 }
 
 function total(
-  { witness }: ScenarioCluster,
+  { facts }: ScenarioCluster,
   expectation: Extract<Expectation, { kind: "total" }>,
-): Claim {
+): ExpectationCheck {
   const { of, comparison, amount } = expectation;
-  const holds = (): boolean =>
-    comparison === "<=" ? witness[of] <= amount : witness[of] >= amount;
-  return { holds, instead: () => `there were ${witness[of]}` };
+  const holds = (): boolean => (comparison === "<=" ? facts[of] <= amount : facts[of] >= amount);
+  return { holds, instead: () => `there were ${facts[of]}` };
 }

@@ -5,18 +5,22 @@ import {
   type Persistent,
   type RaftState,
 } from "../../raft/index.ts";
-import type { GameChronicle, GameRequest } from "./game-chronicle.ts";
+import type { GameHistory, GameRequest } from "./game-history.ts";
 import type { WinCondition } from "./scenario.ts";
 
 // The parts of `Game.key`. They leave out times, ids and the numbers of messages, because these depend on
 // the order of the moves and decide nothing.
 
-export function savedKey({ currentTerm, votedFor, log }: Omit<Persistent, "snapshot">): string {
+export function persistentStateKey({
+  currentTerm,
+  votedFor,
+  log,
+}: Omit<Persistent, "snapshot">): string {
   return `${currentTerm} ${votedFor} ${entriesKey(slice(log, 1))}`;
 }
 
 export function stateKey(state: RaftState): string {
-  return `${savedKey(state)} ${state.commitIndex} ${roleKey(state)}`;
+  return `${persistentStateKey(state)} ${state.commitIndex} ${roleKey(state)}`;
 }
 
 function roleKey({ role }: RaftState): string {
@@ -40,17 +44,17 @@ export function requestKey({ node, operation, answer, mustSee }: GameRequest): s
 }
 
 /** The part of the past on which the condition depends, beyond what nodes and clients still know. */
-export function historyKey(condition: WinCondition, chronicle: GameChronicle): string {
+export function historyKey(condition: WinCondition, history: GameHistory): string {
   switch (condition.kind) {
     case "majorityOverwritten":
-      return chronicle.onMajority
+      return history.onMajority
         .map(({ index, entry }) => `${index} ${entriesKey([entry])}`)
         .toSorted()
         .join();
     case "breaks":
-      return [...chronicle.pastFacts].toSorted().join();
+      return [...history.pastFacts].toSorted().join();
     case "confirmedLost":
-      return chronicle.confirmed.map(({ confirmedIn }) => confirmedIn).join();
+      return history.confirmed.map(({ confirmedIn }) => confirmedIn).join();
     default:
       return "";
   }

@@ -1,8 +1,8 @@
 import { commandOf } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
-import type { Line } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
 import { readMessageNumber } from "./read-manual-step.ts";
-import type { Client, GameClientOperation, GameMove, OfferedMove } from "./scenario.ts";
+import type { AllowedMove, Client, GameClientOperation, GameMove } from "./scenario.ts";
 
 // A move is one line of the scenario language that names single nodes, so that it is one click.
 
@@ -21,12 +21,12 @@ const firstWords = [
 const maxWordLength = 40;
 
 /** Reads a whole line as a move. `nodes` are the nodes of the cluster. */
-export function readMove(line: Line, nodes: readonly NodeId[]): GameMove | undefined {
+export function readMove(line: LineScanner, nodes: readonly NodeId[]): GameMove | undefined {
   const move = readMoveWords(line, nodes);
   return move && line.ends() && line.problem === undefined ? move : undefined;
 }
 
-function readMoveWords(line: Line, nodes: readonly NodeId[]): GameMove | undefined {
+function readMoveWords(line: LineScanner, nodes: readonly NodeId[]): GameMove | undefined {
   const kind = line.oneOf(firstWords);
   if (kind === undefined) return undefined;
   if (kind === "submit") {
@@ -52,7 +52,7 @@ function readMoveWords(line: Line, nodes: readonly NodeId[]): GameMove | undefin
 
 /** `"x=1"` */
 export function readCommand(
-  line: Line,
+  line: LineScanner,
 ): { readonly typed: string; readonly command: string } | undefined {
   const { column } = line;
   const typed = line.quoted();
@@ -64,7 +64,7 @@ export function readCommand(
 }
 
 /** `as alice 1`. Null if the line names no client. */
-export function readClient(line: Line): Client | null | undefined {
+export function readClient(line: LineScanner): Client | null | undefined {
   if (!line.has("as")) return null;
   const name = readName(line, "the name of a client");
   if (name === undefined) return undefined;
@@ -72,7 +72,7 @@ export function readClient(line: Line): Client | null | undefined {
   return sequence === undefined ? undefined : { name, sequence };
 }
 
-export function readName(line: Line, what: string): string | undefined {
+export function readName(line: LineScanner, what: string): string | undefined {
   return (line.peek()?.length ?? 0) > maxWordLength ? line.wrong(tooLong) : line.word(what);
 }
 
@@ -105,7 +105,7 @@ export function serializeMove(move: GameMove): string {
 /** Whether a puzzle offers the move. `isCopy` is true if the move delivers a message for the second time. */
 export function isAllowed(
   move: GameMove,
-  allowed: readonly OfferedMove[],
+  allowed: readonly AllowedMove[],
   isCopy = false,
 ): boolean {
   const node = "node" in move ? move.node : move.to;

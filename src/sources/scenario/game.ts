@@ -15,23 +15,23 @@ import { checks } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import {
-  GameChronicle,
+  GameHistory,
   type CommittedEntry,
   type GameRequest,
-  type Letter,
+  type MessageEnvelope,
   type NodeInput,
-} from "./game-chronicle.ts";
-import { featOf, type Feat } from "./feats.ts";
-import { historyKey, messageKey, requestKey, savedKey, stateKey } from "./game-key.ts";
+} from "./game-history.ts";
+import { findWinEvidence, type WinEvidence } from "./win-evidence.ts";
+import { historyKey, messageKey, persistentStateKey, requestKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameOperation, readMove } from "./game-move.ts";
-import { Line, alternativesText } from "./line.ts";
+import { alternativesText, LineScanner } from "./line-scanner.ts";
 import { puzzleSetupStepKinds } from "./read-puzzle.ts";
 import { readStep } from "./read-step.ts";
 import { ScenarioRun, type FailedLine } from "./run.ts";
 import type {
+  AllowedMove,
   GameClientOperation,
   GameMove,
-  OfferedMove,
   Puzzle,
   Scenario,
   ScenarioStep,
@@ -73,13 +73,13 @@ export interface GameTurn {
   /** Null for a step. A move about a message has the message's number. */
   readonly move: GameMove | null;
   /** The message that the move has delivered or lost, as it was before the move. */
-  readonly letter: Letter | undefined;
+  readonly envelope: MessageEnvelope | undefined;
   readonly events: readonly TraceEvent[];
   readonly inputs: readonly NodeInput[];
 }
 
 /** Why a line cannot be played. The game has not changed then. */
-export interface Obstacle {
+export interface MoveRejection {
   readonly kind:
     | "unreadable"
     | "notAllowed"
@@ -103,15 +103,15 @@ export class Game {
   /** The lines of the scene that have failed. Such a game is not what its author meant. */
   readonly sceneFailures: readonly FailedLine[];
   readonly #cluster: ScenarioCluster;
-  readonly #chronicle: GameChronicle;
+  readonly #history: GameHistory;
   readonly #ids: readonly NodeId[];
-  readonly #allowed: readonly OfferedMove[];
+  readonly #allowed: readonly AllowedMove[];
   readonly #conditions: Puzzle["conditions"];
   readonly #made: GameMove[] = [];
   /** For each node whose disk is writing, the inputs since the write began. Their replies wait for it. */
   readonly #behindDisk = new Map<NodeId, readonly NodeInput[]>();
   #last: GameTurn | null = null;
-  #feats: readonly (Feat | undefined)[] = [];
+  #winEvidence: readonly (WinEvidence | undefined)[] = [];
 
   constructor(scenario: Scenario, { ignoring, isQuick = false, listener }: GameOptions = {}) {
     this.scenario = { ...timeless(scenario), ignoring: ignoring ?? scenario.ignoring };
@@ -119,14 +119,14 @@ export class Game {
     this.#conditions = scenario.puzzle?.conditions ?? [];
     const named = this.#conditions.flatMap((each) => (each.kind === "breaks" ? each.check : []));
     const take = (event: TraceEvent): void => {
-      this.#chronicle.take(event);
+      this.#history.take(event);
       listener?.(event);
     };
     this.#cluster = new ScenarioCluster(this.scenario, take, () => {}, {
       checks: isQuick ? checks.filter(({ id }) => named.includes(id)) : checks,
       wakesAtOnce: true,
     });
-    this.#chronicle = new GameChronicle(this.#cluster, scenario.size);
+    this.#history = new GameHistory(this.#cluster, scenario.size);
     this.#ids = this.#cluster.members;
     const failures = this.#playSteps(scenario.steps);
     this.#checkWin();
@@ -141,24 +141,26 @@ export class Game {
   }
 
   /** The messages that wait, and those of which the player may deliver a copy. Oldest first. */
-  get letters(): readonly Letter[] {
-    const { letters } = this.#chronicle;
+  get envelopes(): readonly MessageEnvelope[] {
+    const { envelopes } = this.#history;
     // A second copy of a reply never tells a node anything new.
-    const copies = letters
-      .filter((letter) => letter.fate === "delivered" && !letter.message.kind.endsWith("Reply"))
-      .filter((letter) => isAllowed(moveOf("deliver", letter), this.#allowed, true))
+    const copies = envelopes
+      .filter(
+        (envelope) => envelope.fate === "delivered" && !envelope.message.kind.endsWith("Reply"),
+      )
+      .filter((envelope) => isAllowed(moveOf("deliver", envelope), this.#allowed, true))
       .slice(-gameLimits.copies);
-    return letters.filter((letter) => letter.fate === "waiting" || copies.includes(letter));
+    return envelopes.filter((envelope) => envelope.fate === "waiting" || copies.includes(envelope));
   }
 
   /** What the clients have asked and were told, in the scene too. Oldest first. */
   get requests(): readonly GameRequest[] {
-    return this.#chronicle.requests;
+    return this.#history.requests;
   }
 
   /** The entries that any node has ever committed, in the scene too. */
   get committed(): readonly CommittedEntry[] {
-    return this.#chronicle.committed;
+    return this.#history.committed;
   }
 
   get findings(): readonly Finding[] {
@@ -176,27 +178,27 @@ export class Game {
   }
 
   get isWon(): boolean {
-    return this.#feats.length > 0 && !this.#feats.includes(undefined);
+    return this.#winEvidence.length > 0 && !this.#winEvidence.includes(undefined);
   }
 
   /** What makes each winning condition true. Null until all of them are. */
-  get feats(): readonly Feat[] | null {
-    return this.isWon ? this.#feats.filter((feat) => feat !== undefined) : null;
+  get winEvidence(): readonly WinEvidence[] | null {
+    return this.isWon ? this.#winEvidence.filter((evidence) => evidence !== undefined) : null;
   }
 
   /** The winning conditions that are not true now. */
   get unmet(): Puzzle["conditions"] {
-    return this.#conditions.filter((_, at) => this.#feats[at] === undefined);
+    return this.#conditions.filter((_, at) => this.#winEvidence[at] === undefined);
   }
 
   /** True while so many messages wait that the player cannot cause more. */
   get isCrowded(): boolean {
-    return isCrowded(this.#chronicle.letters);
+    return isCrowded(this.#history.envelopes);
   }
 
   /** The moves that are possible now: those at nodes, and then those of the messages, oldest first. */
   moves(): readonly GameMove[] {
-    const { letters } = this;
+    const { envelopes } = this;
     const operations = this.#allowed
       .filter((each) => each.kind === "submit" || each.kind === "read")
       .filter((each, at, all) => all.findIndex((other) => isSameOperation(each, other)) === at)
@@ -211,34 +213,37 @@ export class Game {
       { kind: "crash", node },
       { kind: "restart", node },
     ]);
-    const ofLetters = letters.flatMap((each) => [moveOf("deliver", each), moveOf("lose", each)]);
-    return [...atNodes, ...ofLetters].filter(
-      (move) => this.#obstacleTo(move, letters) === undefined,
+    const ofEnvelopes = envelopes.flatMap((each) => [
+      moveOf("deliver", each),
+      moveOf("lose", each),
+    ]);
+    return [...atNodes, ...ofEnvelopes].filter(
+      (move) => this.#obstacleTo(move, envelopes) === undefined,
     );
   }
 
   /** Plays a line, which may be any text. Undefined if it was played. */
-  play(text: string): Obstacle | undefined {
+  play(text: string): MoveRejection | undefined {
     if (text.length > gameLimits.line) {
       return { kind: "unreadable", text: `a move has at most ${gameLimits.line} characters` };
     }
-    const line = new Line(1, text);
+    const line = new LineScanner(1, text);
     const move = readMove(line, this.#ids);
     return move === undefined ? unreadable(line) : this.make(move);
   }
 
   /** Undefined if the move was made. */
-  make(wanted: GameMove): Obstacle | undefined {
-    const { letters } = this;
-    const obstacle = this.#obstacleTo(wanted, letters);
+  make(wanted: GameMove): MoveRejection | undefined {
+    const { envelopes } = this;
+    const obstacle = this.#obstacleTo(wanted, envelopes);
     if (obstacle !== undefined) return obstacle;
-    const [letter] = "to" in wanted ? lettersMeant(wanted, letters) : [];
-    const move = "to" in wanted && letter !== undefined ? moveOf(wanted.kind, letter) : wanted;
-    this.#chronicle.beginTurn();
+    const [envelope] = "to" in wanted ? envelopesMeant(wanted, envelopes) : [];
+    const move = "to" in wanted && envelope !== undefined ? moveOf(wanted.kind, envelope) : wanted;
+    this.#history.beginTurn();
     this.#carryOut(move);
     this.#finishDisks();
     this.#made.push(move);
-    this.#endTurn(move, letter);
+    this.#endTurn(move, envelope);
     return undefined;
   }
 
@@ -246,13 +251,13 @@ export class Game {
    * Plays a step as the scene does, such as `elect n1 by n2`, `talk all` or `lose all to all`. It is no move,
    * so nothing limits it: a player's lines belong to `play`. A step that fails may have been played in part.
    */
-  direct(text: string): Obstacle | undefined {
-    const line = new Line(1, text);
+  direct(text: string): MoveRejection | undefined {
+    const line = new LineScanner(1, text);
     const step = readStep(line, new Set(this.#ids));
     if (step === undefined || line.ends() === undefined) return unreadable(line);
     if (!puzzleSetupStepKinds.includes(step.kind))
       return { kind: "notAllowed", text: "a game has no such step" };
-    this.#chronicle.beginTurn();
+    this.#history.beginTurn();
     const [failure] = this.#playSteps([{ ...step, line: 1 }]);
     this.#endTurn(null, undefined);
     return failure && { kind: "impossible", text: failure.text };
@@ -265,19 +270,19 @@ export class Game {
    */
   get key(): string {
     const nodes = this.nodes.map(({ id, state, disk, isWriting }) => {
-      if (state === undefined) return `down ${savedKey(disk)}`;
+      if (state === undefined) return `down ${persistentStateKey(disk)}`;
       if (!isWriting) return stateKey(state);
       const behind = (this.#behindDisk.get(id) ?? []).map(({ input }) =>
         input.kind === "receive" ? messageKey(input.message) : input.kind,
       );
-      return `${stateKey(state)} on ${savedKey(disk)} before ${behind.join()}`;
+      return `${stateKey(state)} on ${persistentStateKey(disk)} before ${behind.join()}`;
     });
-    const letters = this.letters.map(({ message, fate }) => `${fate} ${messageKey(message)}`);
+    const envelopes = this.envelopes.map(({ message, fate }) => `${fate} ${messageKey(message)}`);
     const past = this.#conditions.map((condition, at) => {
-      return `${this.#feats[at] !== undefined} ${historyKey(condition, this.#chronicle)}`;
+      return `${this.#winEvidence[at] !== undefined} ${historyKey(condition, this.#history)}`;
     });
     const requests = this.requests.map(requestKey);
-    return [...nodes, ...letters.toSorted(), ...requests.toSorted(), ...past].join("\n");
+    return [...nodes, ...envelopes.toSorted(), ...requests.toSorted(), ...past].join("\n");
   }
 
   #playSteps(steps: readonly ScenarioStep[]): readonly FailedLine[] {
@@ -311,12 +316,12 @@ export class Game {
     return this.isCrowded ? [{ ...at, text }] : [];
   }
 
-  #obstacleTo(move: GameMove, letters: readonly Letter[]): Obstacle | undefined {
+  #obstacleTo(move: GameMove, envelopes: readonly MessageEnvelope[]): MoveRejection | undefined {
     if (this.isWon) return { kind: "won", text: "the puzzle is already won" };
     if (this.#made.length >= gameLimits.moves) {
       return { kind: "tooManyMoves", text: `a game has at most ${gameLimits.moves} moves` };
     }
-    const meant = "to" in move ? lettersMeant(move, letters) : [];
+    const meant = "to" in move ? envelopesMeant(move, envelopes) : [];
     const isCopy = meant[0]?.fate === "delivered";
     const isOperation = move.kind === "submit" || move.kind === "read";
     const isFree = isOperation && this.scenario.puzzle === undefined;
@@ -325,14 +330,17 @@ export class Game {
     }
     const text = "to" in move ? this.#whyNotMessage(move, meant) : this.#whyNotAt(move);
     if (text !== undefined) return { kind: "impossible", text };
-    if (!(isOperation || isCopy || move.kind === "wake") || !isCrowded(letters)) return undefined;
+    if (!(isOperation || isCopy || move.kind === "wake") || !isCrowded(envelopes)) return undefined;
     const full = `${gameLimits.waiting} messages are waiting: deliver or lose some first`;
     return { kind: "tooManyMessages", text: full };
   }
 
-  #whyNotMessage({ kind, from, to }: MessageMove, meant: readonly Letter[]): string | undefined {
+  #whyNotMessage(
+    { kind, from, to }: MessageMove,
+    meant: readonly MessageEnvelope[],
+  ): string | undefined {
     if (meant.length === 0) {
-      const others = lettersMeant({ kind, from, to, number: null }, this.letters);
+      const others = envelopesMeant({ kind, from, to, number: null }, this.envelopes);
       const only = others.length === 0 ? "" : `, only ${numbersOf(others)}`;
       return `no such message is on its way${only}`;
     }
@@ -411,9 +419,9 @@ export class Game {
     }
   }
 
-  #endTurn(move: GameMove | null, letter: Letter | undefined): void {
-    const { events, inputs } = this.#chronicle;
-    this.#last = { move, letter, events, inputs };
+  #endTurn(move: GameMove | null, envelope: MessageEnvelope | undefined): void {
+    const { events, inputs } = this.#history;
+    this.#last = { move, envelope, events, inputs };
     for (const id of this.#ids) {
       if (this.#cluster.diskOf(id)?.isWriting !== true) this.#behindDisk.delete(id);
       else {
@@ -425,13 +433,15 @@ export class Game {
   }
 
   #checkWin(): void {
-    this.#feats = this.#conditions.map((each) => featOf(each, this.#cluster, this.#chronicle));
+    this.#winEvidence = this.#conditions.map((each) =>
+      findWinEvidence(each, this.#cluster, this.#history),
+    );
   }
 }
 
 type MessageMove = Extract<GameMove, { readonly to: NodeId }>;
 
-const everyMove: readonly OfferedMove[] = (
+const everyMove: readonly AllowedMove[] = (
   ["wake", "deliver", "lose", "crash", "restart"] as const
 ).map((kind) => ({ kind, nodes: null }));
 
@@ -454,13 +464,19 @@ function timeless(scenario: Scenario): Scenario {
   };
 }
 
-function moveOf(kind: MessageMove["kind"], { message: { from, to }, number }: Letter): MessageMove {
+function moveOf(
+  kind: MessageMove["kind"],
+  { message: { from, to }, number }: MessageEnvelope,
+): MessageMove {
   return { kind, from, to, number };
 }
 
 /** The messages that the move can mean. Only `deliver` with a number can mean one that has arrived. */
-function lettersMeant(move: MessageMove, letters: readonly Letter[]): readonly Letter[] {
-  return letters.filter(({ message, number, fate }) => {
+function envelopesMeant(
+  move: MessageMove,
+  envelopes: readonly MessageEnvelope[],
+): readonly MessageEnvelope[] {
+  return envelopes.filter(({ message, number, fate }) => {
     if (message.from !== move.from || message.to !== move.to) return false;
     if (move.number === null) return fate === "waiting";
     return number === move.number && (fate === "waiting" || move.kind === "deliver");
@@ -468,9 +484,9 @@ function lettersMeant(move: MessageMove, letters: readonly Letter[]): readonly L
 }
 
 /** An author cannot see the numbers anywhere else, so each comes with its message. */
-function numbersOf(letters: readonly Letter[]): string {
+function numbersOf(envelopes: readonly MessageEnvelope[]): string {
   return alternativesText(
-    letters.map(({ number, message }) => {
+    envelopes.map(({ number, message }) => {
       const entries = message.kind === "AppendEntries" ? entriesOf(message) : "";
       return `number ${number} (${message.kind} of term ${message.term}${entries})`;
     }),
@@ -483,10 +499,10 @@ function entriesOf({ prevLogIndex, entries }: Extract<Message, { kind: "AppendEn
   return first === last ? ` with entry ${first}` : ` with entries ${first} to ${last}`;
 }
 
-function isCrowded(letters: readonly Letter[]): boolean {
-  return letters.filter(({ fate }) => fate === "waiting").length >= gameLimits.waiting;
+function isCrowded(envelopes: readonly MessageEnvelope[]): boolean {
+  return envelopes.filter(({ fate }) => fate === "waiting").length >= gameLimits.waiting;
 }
 
-function unreadable({ problem }: Line): Obstacle {
+function unreadable({ problem }: LineScanner): MoveRejection {
   return { kind: "unreadable", text: problem?.text ?? "this line is not a move" };
 }

@@ -11,32 +11,32 @@ import { checks } from "../../rules/checks/index.ts";
 import { resultOf } from "../../cluster/index.ts";
 import { findQuestionProblems } from "./read-question.ts";
 import { manualStepReaders } from "./read-manual-step.ts";
-import { Line } from "./line.ts";
+import { LineScanner } from "./line-scanner.ts";
 import { maxScenarioNodes } from "./read-nodes.ts";
 import { PuzzleReader } from "./read-puzzle.ts";
 import type { DriverSettings } from "../simulator/index.ts";
 import { readStep } from "./read-step.ts";
-import { drawProblems, tellingReaders } from "./read-telling.ts";
-import { readSome } from "./read-values.ts";
+import { findDrawStepProblems, narrationStepReaders } from "./read-narration.ts";
+import { readKeywords } from "./read-values.ts";
 import {
   readExtensions,
-  readMessages,
+  readMessageLimit,
   readNodeStart,
-  readSnapshots,
+  readSnapshotSettings,
   readTiming,
 } from "./read-heading.ts";
 import {
   weatherNames,
-  type NodeStart,
-  type ScenarioProblem,
+  type InitialNodeState,
   type Scenario,
+  type ScenarioProblem,
   type ScenarioStep,
   type StepBody,
   type WeatherName,
 } from "./scenario.ts";
 
 /** The scenario in a text, or the problems that the text has. */
-export type Parsed =
+export type ScenarioParseResult =
   | { readonly kind: "scenario"; readonly scenario: Scenario }
   | { readonly kind: "problems"; readonly problems: readonly ScenarioProblem[] };
 
@@ -53,12 +53,12 @@ const maxProblems = 1_000;
 const linesInStep = 100;
 
 /** Reads a scenario, and never throws. For each line that it cannot read, it reports the first problem. */
-export function parseScenario(text: string): Parsed {
+export function parseScenario(text: string): ScenarioParseResult {
   return resultOf(parseInSteps(text));
 }
 
 /** Does the same as `parseScenario`, but yields every few milliseconds to let other work run. */
-export function* parseInSteps(text: string): Generator<void, Parsed> {
+export function* parseInSteps(text: string): Generator<void, ScenarioParseResult> {
   if (text.length > maxScenarioLength) return { kind: "problems", problems: [tooLong] };
   const parser = new Parser();
   for (const [at, line] of text.split(/\r?\n/).entries()) {
@@ -106,7 +106,7 @@ interface Block {
 class Parser {
   readonly #problems: ScenarioProblem[] = [];
   readonly #seen = new Set<Heading>();
-  readonly #nodes = new Map<NodeId, NodeStart>();
+  readonly #nodes = new Map<NodeId, InitialNodeState>();
   readonly #puzzle = new PuzzleReader();
   #title = "";
   #shows = "";
@@ -142,12 +142,12 @@ class Parser {
       return;
     }
     if (!this.#inSteps && this.#puzzle.takeProse(number, text)) return;
-    const line = new Line(number, text);
+    const line = new LineScanner(number, text);
     if (!line.isAtEnd && line.problem === undefined) this.#read(line);
     if (line.problem !== undefined) this.#problems.push(line.problem);
   }
 
-  end(): Parsed {
+  end(): ScenarioParseResult {
     for (const { head } of [...this.#outer, this.#block]) {
       if (head === null) continue;
       this.#wrong(head.line, head.column, `this ${head.body.kind} has no end`);
@@ -166,7 +166,7 @@ class Parser {
       const { steps } = this.#block;
       this.#problems.push(
         ...findQuestionProblems(steps),
-        ...drawProblems(steps, this.#size + this.#added),
+        ...findDrawStepProblems(steps, this.#size + this.#added),
       );
     }
     if (this.#problems.length > 0) {
@@ -193,7 +193,7 @@ class Parser {
     return { kind: "scenario", scenario };
   }
 
-  #read(line: Line): void {
+  #read(line: LineScanner): void {
     const { column } = line;
     const context = { names: this.#block.names, size: this.#size, isInSteps: this.#inSteps };
     if (this.#puzzle.take(line, context)) {
@@ -225,7 +225,7 @@ class Parser {
     if (added !== undefined) this.#add(added, line, column);
   }
 
-  #readHeading(heading: Heading, line: Line): void {
+  #readHeading(heading: Heading, line: LineScanner): void {
     switch (heading) {
       case "title":
       case "shows":
@@ -250,19 +250,22 @@ class Parser {
         this.#extensions = readExtensions(line) ?? paperOnly;
         return;
       case "snapshots":
-        this.#settings = { ...this.#settings, ...readSnapshots(line, this.#settings.limits) };
+        this.#settings = {
+          ...this.#settings,
+          ...readSnapshotSettings(line, this.#settings.limits),
+        };
         return;
       case "messages":
-        this.#settings = { ...this.#settings, ...readMessages(line, this.#settings.limits) };
+        this.#settings = { ...this.#settings, ...readMessageLimit(line, this.#settings.limits) };
         return;
       case "by":
         this.#isByHand = line.oneOf(["hand"]) !== undefined;
         return;
       case "without":
-        this.#ignoring = readSome(line, ruleIds);
+        this.#ignoring = readKeywords(line, ruleIds);
         return;
       case "breaks":
-        this.#breaks = readSome(line, checkIds);
+        this.#breaks = readKeywords(line, checkIds);
         this.#breaksLine = line.number;
         return;
       default:
@@ -271,7 +274,7 @@ class Parser {
   }
 
   /** `node n1 log 1 1 2 term 3 timeout 100..150 ms` */
-  #readNode(line: Line): void {
+  #readNode(line: LineScanner): void {
     if (!this.#seen.has("nodes")) return line.wrong("a line with nodes must come first");
     const name = line.oneOf([...this.#block.names]);
     if (name === undefined) return;
@@ -291,8 +294,8 @@ class Parser {
     return false;
   }
 
-  #add(body: StepBody, line: Line, column: number): void {
-    if (body.kind in tellingReaders && this.#outer.length > 0)
+  #add(body: StepBody, line: LineScanner, column: number): void {
+    if (body.kind in narrationStepReaders && this.#outer.length > 0)
       line.wrong(`${body.kind} cannot be inside a block`, column);
     if (body.kind === "let") this.#block.names.add(body.name);
     // The new node has a name, too, which later lines may use.
@@ -309,7 +312,7 @@ class Parser {
     this.#block = { head, steps: [], names: new Set(this.#block.names) };
   }
 
-  #endBlock(line: Line, column: number): void {
+  #endBlock(line: LineScanner, column: number): void {
     const { head, steps } = this.#block;
     const outer = this.#outer.pop();
     if (outer === undefined || head === null) {

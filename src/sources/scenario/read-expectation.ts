@@ -1,17 +1,17 @@
 import { membersOfCommand } from "../../cluster/index.ts";
-import type { Line } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readCount, readQuotedCommands, readTerms } from "./read-values.ts";
 import {
   roleNames,
-  type Commanded,
+  type CommandsOrIndex,
   type CommittedExpectation,
   type Expectation,
-  type Nodes,
+  type NodeSelection,
   type ReadResult,
 } from "./scenario.ts";
 
-type Read = (line: Line, names: KnownNodeNames) => Expectation | undefined;
+type Read = (line: LineScanner, names: KnownNodeNames) => Expectation | undefined;
 
 /** Read the expectations. Each key is the first word of one. */
 const readers = {
@@ -87,16 +87,16 @@ const firstWords = [
   "read",
 ] as const satisfies readonly FirstWord[];
 
-export function readExpectation(line: Line, names: KnownNodeNames): Expectation | undefined {
+export function readExpectation(line: LineScanner, names: KnownNodeNames): Expectation | undefined {
   const first = line.oneOf(firstWords);
   return first && readers[first](line, names);
 }
 
-function readOn(line: Line, names: KnownNodeNames): Nodes | undefined {
+function readOn(line: LineScanner, names: KnownNodeNames): NodeSelection | undefined {
   return line.oneOf(["on"]) && readNodes(line, names);
 }
 
-function readResult(line: Line): ReadResult | undefined {
+function readResult(line: LineScanner): ReadResult | undefined {
   if (line.has("nothing")) return { kind: "nothing" };
   if (line.has("refused")) return { kind: "refused" };
   const { column } = line;
@@ -108,7 +108,7 @@ function readResult(line: Line): ReadResult | undefined {
   return { kind: "value", name, value };
 }
 
-function readCommanded(line: Line, also: string): Commanded | undefined {
+function readCommanded(line: LineScanner, also: string): CommandsOrIndex | undefined {
   if (line.has("index")) {
     const index = line.whole("an index", { min: 1, max: 999_999 });
     return index === undefined ? undefined : { kind: "index", index };
@@ -117,13 +117,13 @@ function readCommanded(line: Line, also: string): Commanded | undefined {
   return commands && { kind: "commands", commands };
 }
 
-function readSomeTexts(line: Line, also: string): readonly string[] | undefined {
+function readSomeTexts(line: LineScanner, also: string): readonly string[] | undefined {
   const commands = readQuotedCommands(line);
   return commands?.length === 0 ? line.expected(`${also} or a command like "x=1"`) : commands;
 }
 
 function readEntries(
-  line: Line,
+  line: LineScanner,
   names: KnownNodeNames,
   which: "kept" | "gone",
 ): Expectation | undefined {
@@ -134,7 +134,7 @@ function readEntries(
   return { kind: "entries", which, comparison, amount, on };
 }
 
-function readTotal(line: Line, of: "requests" | "bytes"): Expectation | undefined {
+function readTotal(line: LineScanner, of: "requests" | "bytes"): Expectation | undefined {
   const comparison = line.oneOf(["<=", ">="]);
   const amount = comparison && line.whole("a number", { min: 0, max: 999_999_999 });
   if (comparison === undefined || amount === undefined) return undefined;

@@ -1,19 +1,22 @@
 import { usualLimits, type Extensions, type NodeId, type Timing } from "../../raft/index.ts";
 import type { DriverSettings } from "../simulator/index.ts";
-import type { Line } from "./line.ts";
-import { readDuration, readDurations, readTerms } from "./read-values.ts";
-import type { NodeStart } from "./scenario.ts";
+import type { LineScanner } from "./line-scanner.ts";
+import { readDuration, readDurationRange, readTerms } from "./read-values.ts";
+import type { InitialNodeState } from "./scenario.ts";
 
 // Reads the values in the headings of a scenario: the lines that come before its first step.
 
 /** The shortest election timeout, in milliseconds. With almost 0, nodes would do nothing but elect. */
-const shortestTimeout = 20;
+const minTimeoutMillis = 20;
 
 /** The clock drift that nodes with leases must allow for. The clocks in a scenario do not drift. */
 const clockDrift = 0.1;
 
 /** `snapshots every 10 entries`, `snapshots every 10 entries keep 5 chunks of 100 characters` */
-export function readSnapshots(line: Line, limits = usualLimits): DriverSettings | undefined {
+export function readSnapshotSettings(
+  line: LineScanner,
+  limits = usualLimits,
+): DriverSettings | undefined {
   const range = { min: 1, max: 999_999 };
   const entries = line.oneOf(["every"]) && line.whole("a number of entries", range);
   if (entries === undefined || line.oneOf(["entries"]) === undefined) return undefined;
@@ -29,7 +32,10 @@ export function readSnapshots(line: Line, limits = usualLimits): DriverSettings 
 }
 
 /** `messages of 1 entry`, `messages of 5 entries` */
-export function readMessages(line: Line, limits = usualLimits): DriverSettings | undefined {
+export function readMessageLimit(
+  line: LineScanner,
+  limits = usualLimits,
+): DriverSettings | undefined {
   const entries = line.oneOf(["of"]) && line.whole("a number of entries", { min: 1, max: 1000 });
   const noun = entries && line.oneOf([entries === 1 ? "entry" : "entries"]);
   if (entries === undefined || noun === undefined) return undefined;
@@ -37,7 +43,7 @@ export function readMessages(line: Line, limits = usualLimits): DriverSettings |
 }
 
 /** `extensions preVote checkQuorum lease`, or some of them */
-export function readExtensions(line: Line): Extensions | undefined {
+export function readExtensions(line: LineScanner): Extensions | undefined {
   const { column } = line;
   const chosen = new Set<keyof Extensions>();
   while (chosen.size === 0 || !line.isAtEnd) {
@@ -52,8 +58,8 @@ export function readExtensions(line: Line): Extensions | undefined {
 }
 
 /** `timing election 150..300 ms heartbeat 50 ms` */
-export function readTiming(line: Line): Timing | undefined {
-  const electionTimeoutMillis = line.oneOf(["election"]) && readDurations(line);
+export function readTiming(line: LineScanner): Timing | undefined {
+  const electionTimeoutMillis = line.oneOf(["election"]) && readDurationRange(line);
   const { column } = line;
   const heartbeatMillis = electionTimeoutMillis && line.oneOf(["heartbeat"]) && readDuration(line);
   if (electionTimeoutMillis === undefined || heartbeatMillis === undefined) return undefined;
@@ -67,7 +73,10 @@ export function readTiming(line: Line): Timing | undefined {
 }
 
 /** `log 1 1 2 term 3 voted n2 timeout 100..150 ms`, or some of these parts */
-export function readNodeStart(line: Line, nodes: readonly NodeId[]): NodeStart | undefined {
+export function readNodeStart(
+  line: LineScanner,
+  nodes: readonly NodeId[],
+): InitialNodeState | undefined {
   const { column } = line;
   const log = line.has("log") ? readTerms(line) : [];
   if (log === undefined) return undefined;
@@ -84,10 +93,10 @@ export function readNodeStart(line: Line, nodes: readonly NodeId[]): NodeStart |
     return { ...saved, electionTimeoutMillis: null };
   }
   const { column: at } = line;
-  const electionTimeoutMillis = readDurations(line);
+  const electionTimeoutMillis = readDurationRange(line);
   if (electionTimeoutMillis === undefined) return undefined;
-  if (electionTimeoutMillis.min < shortestTimeout) {
-    return line.wrong(`an election timeout must be at least ${shortestTimeout} ms`, at);
+  if (electionTimeoutMillis.min < minTimeoutMillis) {
+    return line.wrong(`an election timeout must be at least ${minTimeoutMillis} ms`, at);
   }
   return { ...saved, electionTimeoutMillis };
 }

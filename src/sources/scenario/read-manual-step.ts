@@ -1,8 +1,8 @@
-import type { Line } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
-import type { ManualStep, Nodes } from "./scenario.ts";
+import type { ManualStep, NodeSelection } from "./scenario.ts";
 
-type Read = (line: Line, names: KnownNodeNames) => ManualStep | undefined;
+type Read = (line: LineScanner, names: KnownNodeNames) => ManualStep | undefined;
 
 /** Read the steps that exist only in scenarios played by hand. Each key is the first word of the line. */
 export const manualStepReaders = {
@@ -39,14 +39,14 @@ export const manualStepReaders = {
   },
 } as const satisfies Record<string, Read>;
 
-export function readMessageNumber(line: Line): number | undefined {
+export function readMessageNumber(line: LineScanner): number | undefined {
   return line.whole("the number of the message", { min: 1, max: 99_999 });
 }
 
 function readLink(
-  line: Line,
+  line: LineScanner,
   names: KnownNodeNames,
-): { readonly from: Nodes; readonly to: Nodes } | undefined {
+): { readonly from: NodeSelection; readonly to: NodeSelection } | undefined {
   const from = readNodes(line, names);
   const to = from && line.oneOf(["to"]) && readNodes(line, names);
   return from && to && { from, to };

@@ -1,6 +1,6 @@
-import type { Line } from "./line.ts";
-import { wholeOf } from "./line.ts";
-import { nodeSets, type Choice, type NodeSet, type Nodes } from "./scenario.ts";
+import type { LineScanner } from "./line-scanner.ts";
+import { parseWholeNumber } from "./line-scanner.ts";
+import { nodeSets, type NodeSelection, type NodeSelector, type NodeSet } from "./scenario.ts";
 
 /** The maximum number of nodes that a scenario may have. */
 export const maxScenarioNodes = 9;
@@ -12,7 +12,7 @@ export const maxScenarioNodes = 9;
 export type KnownNodeNames = ReadonlySet<string>;
 
 /** `n1`, `old n2`, `any 3 followers`, `all except leader n4`. */
-export function readNodes(line: Line, names: KnownNodeNames): Nodes | undefined {
+export function readNodes(line: LineScanner, names: KnownNodeNames): NodeSelection | undefined {
   const of = readChoices(line, names);
   if (of === undefined) return undefined;
   if (!line.has("except")) return { of, except: [] };
@@ -20,8 +20,11 @@ export function readNodes(line: Line, names: KnownNodeNames): Nodes | undefined 
   return except && { of, except };
 }
 
-function readChoices(line: Line, names: KnownNodeNames): readonly Choice[] | undefined {
-  const choices: Choice[] = [];
+function readChoices(
+  line: LineScanner,
+  names: KnownNodeNames,
+): readonly NodeSelector[] | undefined {
+  const choices: NodeSelector[] = [];
   do {
     const choice = readChoice(line, names);
     if (choice === undefined) return undefined;
@@ -30,9 +33,9 @@ function readChoices(line: Line, names: KnownNodeNames): readonly Choice[] | und
   return choices;
 }
 
-function readChoice(line: Line, names: KnownNodeNames): Choice | undefined {
+function readChoice(line: LineScanner, names: KnownNodeNames): NodeSelector | undefined {
   if (line.has("any")) {
-    const isCounted = wholeOf(line.peek() ?? "") !== undefined;
+    const isCounted = parseWholeNumber(line.peek() ?? "") !== undefined;
     const count = isCounted
       ? line.whole("a number of nodes", { min: 1, max: maxScenarioNodes })
       : 1;

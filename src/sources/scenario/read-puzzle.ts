@@ -9,17 +9,17 @@ import {
   readName,
   serializeMove,
 } from "./game-move.ts";
-import { alternativesText, type Line } from "./line.ts";
+import { alternativesText, type LineScanner } from "./line-scanner.ts";
 import { readExpectation } from "./read-expectation.ts";
 import type { KnownNodeNames } from "./read-nodes.ts";
 import {
-  plainMoves,
+  basicMoveKinds,
   winExpectations,
-  type OfferedMove,
-  type ScenarioCommands,
+  type AllowedMove,
   type Expectation,
-  type ScenarioProblem,
   type Puzzle,
+  type ScenarioCommands,
+  type ScenarioProblem,
   type SolutionMove,
   type StepBody,
   type WinCondition,
@@ -77,7 +77,7 @@ export class PuzzleReader {
   #goal: { readonly text: string; readonly line: number } | undefined;
   readonly #story: string[] = [];
   readonly #hints: string[] = [];
-  readonly #allowed: OfferedMove[] = [];
+  readonly #allowed: AllowedMove[] = [];
   readonly #conditions: Puzzle["conditions"][number][] = [];
   readonly #solution: SolutionMove[] = [];
   /** Wrong lines count, too. Otherwise one mistake would be reported again as a missing line. */
@@ -107,7 +107,7 @@ export class PuzzleReader {
   }
 
   /** Reads the line if it belongs to the puzzle, and returns whether it does. */
-  take(line: Line, context: LineContext): boolean {
+  take(line: LineScanner, context: LineContext): boolean {
     const { column } = line;
     const word = line.peek() ?? "";
     const isHeading = ["story", "goal", "hint", "allow"].includes(word);
@@ -131,7 +131,7 @@ export class PuzzleReader {
       this.#foreign.push({ line, column, text: `a puzzle has no ${word}: ${why}` });
   }
 
-  noteStep(step: StepBody, line: Line, column: number): void {
+  noteStep(step: StepBody, line: LineScanner, column: number): void {
     if (!this.hasGoal) return;
     if (!puzzleSetupStepKinds.includes(step.kind)) {
       const instead = ["partition", "isolate", "cut"].includes(step.kind)
@@ -177,7 +177,7 @@ export class PuzzleReader {
   }
 
   /** `allow wake n1 n3 deliver lose`, `allow submit "x=1" as alice 1`, `allow read x from n1` */
-  #readAllow(line: Line, context: LineContext, column: number): void {
+  #readAllow(line: LineScanner, context: LineContext, column: number): void {
     this.#count("allow", line, column);
     if (context.size === 0) return line.wrong("a line with nodes must come first", column);
     const nodes = idsOf(context);
@@ -192,7 +192,7 @@ export class PuzzleReader {
     } while (!line.isAtEnd);
   }
 
-  #readWin(line: Line, context: LineContext, column: number): void {
+  #readWin(line: LineScanner, context: LineContext, column: number): void {
     this.#count("win", line, column);
     if (this.#solutionLine !== undefined)
       return line.wrong("win must come before solution", column);
@@ -200,7 +200,7 @@ export class PuzzleReader {
     if (condition !== undefined) this.#conditions.push({ ...condition, line: line.number });
   }
 
-  #readSolutionMove(line: Line, context: LineContext): void {
+  #readSolutionMove(line: LineScanner, context: LineContext): void {
     const { column } = line;
     this.#lines.solution++;
     const move = readMove(line, idsOf(context));
@@ -214,7 +214,7 @@ export class PuzzleReader {
     this.#solution.push({ move, text: serializeMove(move), line: line.number });
   }
 
-  #count(kind: keyof typeof maxLines, line: Line, column: number): void {
+  #count(kind: keyof typeof maxLines, line: LineScanner, column: number): void {
     if (++this.#lines[kind] !== maxLines[kind] + 1) return;
     const what = kind === "scene" ? "steps in its scene" : `lines with ${kind}`;
     line.wrong(`a puzzle has at most ${maxLines[kind]} ${what}`, column);
@@ -235,8 +235,8 @@ function idsOf(context: LineContext): readonly NodeId[] {
   return initialMembers(context).map(({ id }) => id);
 }
 
-function readAllowance(line: Line, all: readonly NodeId[]): OfferedMove | undefined {
-  const kind = line.oneOf([...plainMoves, "submit", "read"]);
+function readAllowance(line: LineScanner, all: readonly NodeId[]): AllowedMove | undefined {
+  const kind = line.oneOf([...basicMoveKinds, "submit", "read"]);
   if (kind === undefined) return undefined;
   if (kind === "submit") {
     const command = readCommand(line);
@@ -256,7 +256,7 @@ function readAllowance(line: Line, all: readonly NodeId[]): OfferedMove | undefi
   return nodes === undefined ? undefined : { kind, nodes };
 }
 
-function readIds(line: Line, all: readonly NodeId[]): readonly NodeId[] | undefined {
+function readIds(line: LineScanner, all: readonly NodeId[]): readonly NodeId[] | undefined {
   const nodes = new Set<NodeId>();
   do {
     const node = line.oneOf(all);
@@ -266,7 +266,7 @@ function readIds(line: Line, all: readonly NodeId[]): readonly NodeId[] | undefi
   return [...nodes];
 }
 
-function looksLikeNode(line: Line): boolean {
+function looksLikeNode(line: LineScanner): boolean {
   return /^n\d/.test(line.peek() ?? "");
 }
 
@@ -283,7 +283,7 @@ const phrases: readonly (readonly [words: readonly string[], WinCondition])[] = 
   ] as const
 ).map(([text, condition]) => [text.split(" "), condition]);
 
-function readCondition(line: Line, context: LineContext): WinCondition | undefined {
+function readCondition(line: LineScanner, context: LineContext): WinCondition | undefined {
   if (looksLikeNode(line)) return readVote(line, idsOf(context));
   const first = line.peek() ?? "";
   if (checks.some(({ id }) => id === first)) {
@@ -305,14 +305,14 @@ function readCondition(line: Line, context: LineContext): WinCondition | undefin
 }
 
 /** `n2 voted n1` */
-function readVote(line: Line, all: readonly NodeId[]): WinCondition | undefined {
+function readVote(line: LineScanner, all: readonly NodeId[]): WinCondition | undefined {
   const node = line.oneOf(all);
   if (node === undefined) return undefined;
   const candidate = line.oneOf(["voted"]) && line.oneOf(all);
   return candidate === undefined ? undefined : { kind: "voted", node, candidate };
 }
 
-function readPhrase(line: Line): WinCondition | undefined {
+function readPhrase(line: LineScanner): WinCondition | undefined {
   let left = phrases;
   for (let at = 0; ; at++) {
     const word = line.oneOf([...new Set(left.flatMap(([words]) => words[at] ?? []))]);

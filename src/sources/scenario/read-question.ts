@@ -1,7 +1,7 @@
-import type { Line } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
 import { maxScenarioNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readQuoted } from "./read-values.ts";
-import type { Offered, QuestionStep, ScenarioProblem, ScenarioStep } from "./scenario.ts";
+import type { QuestionChoice, QuestionStep, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
 /** The greatest lengths in characters. The question stands beside the picture, which needs the room. */
 const maxLengths = { question: 200, choice: 80, why: 300 };
@@ -9,10 +9,10 @@ const maxLengths = { question: 200, choice: 80, why: 300 };
 /** Read the two lines of a question. */
 export const questionStepReaders = {
   /** `ask "Who wins?" n1 n2`, `ask "Is it committed?" "Yes" "No"` */
-  ask(line: Line, names: KnownNodeNames): QuestionStep | undefined {
+  ask(line: LineScanner, names: KnownNodeNames): QuestionStep | undefined {
     const question = readQuoted(line, "a question", maxLengths.question);
     if (question === undefined) return undefined;
-    const choices: Offered[] = [];
+    const choices: QuestionChoice[] = [];
     while (choices.length < 2 || !line.isAtEnd) {
       const { column } = line;
       const choice = readOffered(line, names);
@@ -25,14 +25,14 @@ export const questionStepReaders = {
     return { kind: "ask", question, choices };
   },
   /** `answer n1 because "Its log is the newest."` */
-  answer(line: Line, names: KnownNodeNames): QuestionStep | undefined {
+  answer(line: LineScanner, names: KnownNodeNames): QuestionStep | undefined {
     const right = readOffered(line, names);
     const why = right && line.oneOf(["because"]) && readQuoted(line, "a reason", maxLengths.why);
     return right === undefined || why === undefined ? undefined : { kind: "answer", right, why };
   },
 };
 
-function readOffered(line: Line, names: KnownNodeNames): Offered | undefined {
+function readOffered(line: LineScanner, names: KnownNodeNames): QuestionChoice | undefined {
   const word = line.peek() ?? "";
   if (/^n\d{1,9}$/.test(word) && names.has(word) && line.has(word))
     return { text: word, node: word };

@@ -1,15 +1,21 @@
 import type { Message } from "../../raft/index.ts";
-import type { Line } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
 import { questionStepReaders } from "./read-question.ts";
 import { readExpectation } from "./read-expectation.ts";
 import { manualStepReaders } from "./read-manual-step.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
-import { tellingReaders } from "./read-telling.ts";
-import { readCommands, readCount, readDuration, readDurations, readTime } from "./read-values.ts";
+import { narrationStepReaders } from "./read-narration.ts";
+import {
+  readCommands,
+  readCount,
+  readDuration,
+  readDurationRange,
+  readTimeWindow,
+} from "./read-values.ts";
 import { nodeSets, weatherNames, type ScenarioCondition, type StepBody } from "./scenario.ts";
 
 /** Reads the step in a line. For a block, it reads only the first line, without the steps in the block. */
-type Read = (line: Line, names: KnownNodeNames) => StepBody | undefined;
+type Read = (line: LineScanner, names: KnownNodeNames) => StepBody | undefined;
 
 /** The RPCs of Figure 2 and of the dissertation. */
 const messageKinds = [
@@ -43,7 +49,7 @@ const taken = new Set<string>([
 
 const readers = {
   run(line) {
-    const millis = readDurations(line);
+    const millis = readDurationRange(line);
     return millis && { kind: "run", millis };
   },
   let(line, names) {
@@ -104,7 +110,7 @@ const readers = {
     const messages = line.oneOf(messageKinds);
     const side = messages && line.oneOf(["from", "to"]);
     const nodes = side && readNodes(line, names);
-    const more = nodes && line.oneOf(["by"]) && readDurations(line);
+    const more = nodes && line.oneOf(["by"]) && readDurationRange(line);
     return messages && side && nodes && more && { kind: "slow", messages, side, nodes, more };
   },
   count: () => ({ kind: "count" }),
@@ -117,7 +123,7 @@ const readers = {
   },
   expect(line, names) {
     const expectation = readExpectation(line, names);
-    const time = expectation && readTime(line);
+    const time = expectation && readTimeWindow(line);
     return expectation && time && { kind: "expect", expectation, time };
   },
   repeat(line) {
@@ -128,7 +134,7 @@ const readers = {
     const condition = readCondition(line);
     return condition && { kind: "when", condition, steps: [] };
   },
-  ...tellingReaders,
+  ...narrationStepReaders,
   ...manualStepReaders,
   ...questionStepReaders,
 } as const satisfies Record<string, Read>;
@@ -172,7 +178,7 @@ const firstWords = [
   "answer",
 ] as const satisfies readonly FirstWord[];
 
-export function readStep(line: Line, names: KnownNodeNames): StepBody | undefined {
+export function readStep(line: LineScanner, names: KnownNodeNames): StepBody | undefined {
   const first = line.oneOf(firstWords);
   return first && readers[first](line, names);
 }
@@ -186,7 +192,7 @@ function onNodes(
   };
 }
 
-function readCondition(line: Line): ScenarioCondition | undefined {
+function readCondition(line: LineScanner): ScenarioCondition | undefined {
   const first = line.oneOf(["leader", "up", "connected", "chance"]);
   if (first === undefined) return undefined;
   if (first === "leader") return { kind: "leader" };

@@ -1,10 +1,10 @@
 import { commandOf } from "../../cluster/index.ts";
 import { unreachable, type Millis, type Term } from "../../raft/index.ts";
 import type { TimeRange } from "../simulator/index.ts";
-import type { Line } from "./line.ts";
-import { wholeOf } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
+import { parseWholeNumber } from "./line-scanner.ts";
 import { maxScenarioNodes } from "./read-nodes.ts";
-import type { ScenarioCommands, Count, Time } from "./scenario.ts";
+import type { ExpectationWindow, NodeCount, ScenarioCommands } from "./scenario.ts";
 
 /** The longest time that one line may take, in milliseconds. */
 const maxMillis = 60_000;
@@ -13,8 +13,8 @@ const maxCount = 1000;
 const units = ["ms", "s"] as const;
 
 /** `500 ms`, `5 s`. */
-export function readDuration(line: Line): Millis | undefined {
-  const range = readDurations(line);
+export function readDuration(line: LineScanner): Millis | undefined {
+  const range = readDurationRange(line);
   if (range === undefined) return undefined;
   return range.min === range.max
     ? range.min
@@ -22,7 +22,7 @@ export function readDuration(line: Line): Millis | undefined {
 }
 
 /** `500 ms`, or `0..13 ms` for any time from 0 to 13 ms. */
-export function readDurations(line: Line): TimeRange | undefined {
+export function readDurationRange(line: LineScanner): TimeRange | undefined {
   const { column } = line;
   const range = line.range("a length of time", { min: 0, max: maxMillis });
   const unit = range && line.oneOf(units);
@@ -33,7 +33,7 @@ export function readDurations(line: Line): TimeRange | undefined {
 }
 
 /** `within 5 s`, `for 2 s`, or nothing, which means now. */
-export function readTime(line: Line): Time | undefined {
+export function readTimeWindow(line: LineScanner): ExpectationWindow | undefined {
   for (const kind of ["within", "for"] as const) {
     if (!line.has(kind)) continue;
     const millis = readDuration(line);
@@ -44,11 +44,11 @@ export function readTime(line: Line): Time | undefined {
 }
 
 /** Terms of a log: `1 1 2*300 5`. */
-export function readTerms(line: Line): readonly Term[] | undefined {
+export function readTerms(line: LineScanner): readonly Term[] | undefined {
   const terms: Term[] = [];
   for (let word = line.peek(); word !== undefined; word = line.peek()) {
     const [term = "", times = "1", ...more] = word.split("*");
-    const [value, count] = [wholeOf(term), wholeOf(times)];
+    const [value, count] = [parseWholeNumber(term), parseWholeNumber(times)];
     if (value === undefined || count === undefined || more.length > 0) break;
     if (value < 1) return line.expected("a term, 1 or more,");
     if (value < (terms.at(-1) ?? 0)) return line.wrong("terms must not decrease along a log");
@@ -61,11 +61,11 @@ export function readTerms(line: Line): readonly Term[] | undefined {
 }
 
 /** `"x=1" "y=2"`, `1 command`, `50 commands of 5000 bytes`. */
-export function readCommands(line: Line): ScenarioCommands | undefined {
+export function readCommands(line: LineScanner): ScenarioCommands | undefined {
   const texts = readQuotedCommands(line);
   if (texts === undefined) return undefined;
   if (texts.length > 0) return { kind: "these", commands: texts };
-  if (wholeOf(line.peek() ?? "") === undefined) {
+  if (parseWholeNumber(line.peek() ?? "") === undefined) {
     return line.expected('commands, like "x=1" or 3 commands,');
   }
   const count = line.whole("a number of commands", { min: 1, max: maxCount });
@@ -77,7 +77,7 @@ export function readCommands(line: Line): ScenarioCommands | undefined {
 }
 
 /** Reads texts in quotes as commands. There may be none. */
-export function readQuotedCommands(line: Line): readonly string[] | undefined {
+export function readQuotedCommands(line: LineScanner): readonly string[] | undefined {
   const commands: string[] = [];
   for (;;) {
     const { column } = line;
@@ -100,13 +100,13 @@ export function readQuotedCommands(line: Line): readonly string[] | undefined {
 }
 
 /** `all`, or a number of nodes. */
-export function readCount(line: Line): Count | undefined {
+export function readCount(line: LineScanner): NodeCount | undefined {
   if (line.has("all")) return "all";
   return line.whole("all, or a number of nodes", { min: 1, max: maxScenarioNodes });
 }
 
 /** A text in quotes, of 1 to `maxLength` characters. */
-export function readQuoted(line: Line, what: string, maxLength: number): string | undefined {
+export function readQuoted(line: LineScanner, what: string, maxLength: number): string | undefined {
   const { column } = line;
   const text = line.quoted()?.trim();
   if (text === undefined) return line.expected(`${what} in quotes`);
@@ -115,8 +115,8 @@ export function readQuoted(line: Line, what: string, maxLength: number): string 
 }
 
 /** Reads one or more of these words. */
-export function readSome<T extends string>(
-  line: Line,
+export function readKeywords<T extends string>(
+  line: LineScanner,
   words: readonly T[],
   isAtEnd = () => line.isAtEnd,
 ): readonly T[] {

@@ -2,13 +2,13 @@ import { ClientSessions, type ClientAnswer, type ClientSession } from "../../clu
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { playManualStep } from "./play-manual-step.ts";
-import { claimOf } from "./expectation-check.ts";
+import { createExpectationCheck } from "./expectation-check.ts";
 import { formatLogTail } from "./format-state.ts";
 import type {
+  NodeSelection,
+  Scenario,
   ScenarioCommands,
   ScenarioCondition,
-  Nodes,
-  Scenario,
   ScenarioStep,
 } from "./scenario.ts";
 import { eventLimit, type ScenarioCluster } from "./scenario-cluster.ts";
@@ -145,7 +145,7 @@ export class ScenarioRun {
       case "slow":
         return this.#slow(step);
       case "count":
-        cluster.witness.countAnew();
+        cluster.facts.countAnew();
         return true;
       case "read":
         return this.#read(step);
@@ -203,7 +203,7 @@ export class ScenarioRun {
     const cluster = this.#cluster;
     const wanted = on === "all" ? cluster.members.length : on;
     const isDone = (text: string): boolean =>
-      cluster.members.filter((id) => cluster.witness.hasApplied(id, text)).length >= wanted;
+      cluster.members.filter((id) => cluster.facts.hasApplied(id, text)).length >= wanted;
     let open = this.#textsOf(commands).map((text): Attempt => {
       return { text, session: this.#sessions.begin(), since: 0, fate: null };
     });
@@ -242,7 +242,7 @@ export class ScenarioRun {
     return Array.from({ length: commands.count }, () => this.#cluster.newCommand(commands.bytes));
   }
 
-  #change({ kind, line }: StepOf<"crash" | "restart">, nodes: Nodes): boolean {
+  #change({ kind, line }: StepOf<"crash" | "restart">, nodes: NodeSelection): boolean {
     return this.#cluster.choose(nodes).every((node) => {
       const fate = this.#cluster.act({ kind, node });
       return fate?.kind !== "refused" || this.#fail(line, `${kind} ${refusalText(fate)}`);
@@ -302,7 +302,7 @@ export class ScenarioRun {
 
   *#expect({ expectation, time, line }: StepOf<"expect">): Generator<void, void> {
     const cluster = this.#cluster;
-    const claim = claimOf(expectation, cluster);
+    const claim = createExpectationCheck(expectation, cluster);
     if (time.kind === "within") yield* cluster.runInSteps(time.millis, () => claim.holds());
     if (time.kind === "for" && claim.holds()) {
       yield* cluster.runInSteps(time.millis, () => !claim.holds());
@@ -334,7 +334,7 @@ export class ScenarioRun {
   /** Reports nodes that stopped because of a bug, even if the line says nothing about them. */
   #reportFailedNodes(line: number): void {
     if (this.#scenario.breaks.length > 0) return;
-    for (const { node, why } of this.#cluster.witness.failed.slice(this.#reported)) {
+    for (const { node, why } of this.#cluster.facts.failed.slice(this.#reported)) {
       this.#fail(line, `${node} violated an invariant: ${why}`);
       this.#reported++;
     }

@@ -22,9 +22,16 @@ import {
 } from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { CutLinks } from "./links.ts";
-import type { Choice, Nodes, NodeSet, NodeStart, Scenario, WeatherName } from "./scenario.ts";
+import type {
+  InitialNodeState,
+  NodeSelection,
+  NodeSelector,
+  NodeSet,
+  Scenario,
+  WeatherName,
+} from "./scenario.ts";
 import { namedWeatherOf } from "./weathers.ts";
-import { ScenarioWitness } from "./witness.ts";
+import { ScenarioFacts } from "./scenario-facts.ts";
 
 /** The greatest number of events in a scenario. Nodes with a bug could send more and more messages. */
 export const eventLimit = 2_000_000;
@@ -43,7 +50,7 @@ export interface ScenarioClusterOptions {
 export class ScenarioCluster {
   readonly random: RandomGenerator;
   readonly links: CutLinks;
-  readonly witness: ScenarioWitness;
+  readonly facts: ScenarioFacts;
   readonly #simulator: Simulator;
   readonly #checker: Checker | undefined;
   readonly #wakesAtOnce: boolean;
@@ -82,11 +89,11 @@ export class ScenarioCluster {
       ),
     });
     this.links = new CutLinks(() => this.members);
-    this.witness = new ScenarioWitness((id) => this.stateOf(id));
+    this.facts = new ScenarioFacts((id) => this.stateOf(id));
     this.setWeather(scenario.weather);
     this.#simulator.subscribe((event) => {
       this.#checker?.take(event);
-      this.witness.take(event);
+      this.facts.take(event);
       listener(event);
     });
   }
@@ -160,7 +167,7 @@ export class ScenarioCluster {
   }
 
   /** Chooses the nodes that fit the description at this moment. Each node appears once. */
-  choose({ of, except }: Nodes): readonly NodeId[] {
+  choose({ of, except }: NodeSelection): readonly NodeId[] {
     const left = new Set(except.flatMap((choice) => this.#chosen(choice)));
     return [...new Set(of.flatMap((choice) => this.#chosen(choice)))].filter((id) => !left.has(id));
   }
@@ -187,7 +194,7 @@ export class ScenarioCluster {
     const id = this.#nextAction();
     this.#simulator.act(id, action);
     this.run(0);
-    return this.witness.fateOf(id);
+    return this.facts.fateOf(id);
   }
 
   /** Submits a command to a node. Returns a function that tells the result as soon as it is known. */
@@ -197,10 +204,10 @@ export class ScenarioCluster {
     session: ClientSession | null,
   ): () => ClientAnswer | undefined {
     const id = this.#nextAction();
-    this.witness.submitted(id, command);
+    this.facts.submitted(id, command);
     const submission = { kind: "submit", node, command } as const;
     this.#simulator.act(id, session === null ? submission : { ...submission, session });
-    return () => this.witness.fateOf(id);
+    return () => this.facts.fateOf(id);
   }
 
   /** Asks a node for the value of a name. */
@@ -215,7 +222,7 @@ export class ScenarioCluster {
     node: NodeId,
   ): { readonly name: string; readonly fate: ClientAnswer | undefined } | undefined {
     const read = this.#reads.get(node);
-    return read && { name: read.name, fate: this.witness.fateOf(read.id) };
+    return read && { name: read.name, fate: this.facts.fateOf(read.id) };
   }
 
   /** A command that is new in this scenario and has at least this many bytes. */
@@ -268,7 +275,7 @@ export class ScenarioCluster {
     return `a${this.#actions++}`;
   }
 
-  #chosen(choice: Choice): readonly NodeId[] {
+  #chosen(choice: NodeSelector): readonly NodeId[] {
     switch (choice.kind) {
       case "name":
         return this.#names.get(choice.name) ?? [choice.name];
@@ -293,7 +300,7 @@ export class ScenarioCluster {
  * The disk of a node whose log has these terms. Two entries with the same index and term must be equal on
  * all nodes (Log Matching, §5.3), so the text of an entry has just these two numbers.
  */
-function firstDisk({ log: terms, currentTerm, votedFor }: NodeStart): Persistent {
+function firstDisk({ log: terms, currentTerm, votedFor }: InitialNodeState): Persistent {
   const entries = terms.map((term, at) => startEntry(at + 1, term));
   return { currentTerm, votedFor: votedFor ?? null, log: logOf(entries) };
 }

@@ -2,7 +2,7 @@ import { citeRule, type Finding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
 import { feedEvents, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { beatsOf, beatsWithin } from "./beats-of.ts";
+import { beatsWithin, scenarioBeats } from "./scenario-beats.ts";
 import { initialMembers } from "./initial-members.ts";
 import { parseInSteps } from "./parse.ts";
 import { runScenarioInSteps, type StepStart } from "./run-scenario.ts";
@@ -49,7 +49,11 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
           total: events.length === outcome.events ? null : outcome.events,
           ...(scenario.isByHand && { isByHand: true }),
         },
-        beats: beatsWithin(beatsOf(starts, outcome, scenario.shows), events[0]?.seq ?? 0, end),
+        beats: beatsWithin(
+          scenarioBeats(starts, outcome, scenario.shows),
+          events[0]?.seq ?? 0,
+          end,
+        ),
       });
       into.begin(beginning);
       await feedEvents(events, into, signal);

@@ -37,7 +37,7 @@ export interface Scenario {
   /** The line that names the checks in `breaks`. */
   readonly breaksLine: number;
   /** The nodes that start with entries, a term or a timeout of their own. All others start empty. */
-  readonly nodes: ReadonlyMap<NodeId, NodeStart>;
+  readonly nodes: ReadonlyMap<NodeId, InitialNodeState>;
   /** In a puzzle, these steps set the scene. */
   readonly steps: readonly ScenarioStep[];
   /** Missing unless the scenario has a goal. */
@@ -50,7 +50,7 @@ export interface Puzzle {
   /** The task, as a sentence for the player. */
   readonly goal: string;
   readonly hints: readonly string[];
-  readonly allowed: readonly OfferedMove[];
+  readonly allowed: readonly AllowedMove[];
   /** The player wins when all of these hold at once. There is at least one. */
   readonly conditions: readonly (WinCondition & { readonly line: number })[];
   /** The shortest solution that the author knows. Empty if the file has none. */
@@ -88,7 +88,7 @@ export type GameMove =
   | (GameClientOperation & { readonly node: NodeId });
 
 /** `repeat` lets the player deliver a request again that has arrived already. */
-export const plainMoves = [
+export const basicMoveKinds = [
   "wake",
   "deliver",
   "lose",
@@ -97,10 +97,10 @@ export const plainMoves = [
   "restart",
   "sync",
 ] as const;
-export type PlainMove = (typeof plainMoves)[number];
+export type BasicMoveKind = (typeof basicMoveKinds)[number];
 
 /** A kind of move that a puzzle offers. For a message, `nodes` are its receivers. Null means all nodes. */
-export type OfferedMove = ({ readonly kind: PlainMove } | GameClientOperation) & {
+export type AllowedMove = ({ readonly kind: BasicMoveKind } | GameClientOperation) & {
   readonly nodes: readonly NodeId[] | null;
 };
 
@@ -128,7 +128,7 @@ export type WinExpectation = Extract<Expectation, { kind: (typeof winExpectation
  * How a node starts if it is not empty, for example like a node in a figure of the paper. `log` has the
  * terms of its entries.
  */
-export interface NodeStart {
+export interface InitialNodeState {
   readonly log: readonly Term[];
   readonly currentTerm: Term;
   /** Missing if the node has not voted in its current term. */
@@ -143,9 +143,9 @@ export type WeatherName = (typeof weatherNames)[number];
 /** The steps of a scenario that is played by hand. In such a scenario, nothing happens without a step. */
 export type ManualStep =
   /** The deadlines of these nodes pass, one node after the other. */
-  | { readonly kind: "wake"; readonly nodes: Nodes }
+  | { readonly kind: "wake"; readonly nodes: NodeSelection }
   /** The disks of these nodes finish all writes, or with `isOnce` only the oldest one. */
-  | { readonly kind: "sync"; readonly nodes: Nodes; readonly isOnce: boolean }
+  | { readonly kind: "sync"; readonly nodes: NodeSelection; readonly isOnce: boolean }
   /**
    * All messages that are under way between these nodes arrive. With a `number`, only that one arrives: 1
    * is the first message that was ever sent over the link. It can arrive again, even if it has arrived
@@ -153,27 +153,32 @@ export type ManualStep =
    */
   | {
       readonly kind: "deliver";
-      readonly from: Nodes;
-      readonly to: Nodes;
+      readonly from: NodeSelection;
+      readonly to: NodeSelection;
       readonly number: number | null;
     }
   /** All messages that are under way between these nodes are lost, or only the one with this `number`. */
-  | { readonly kind: "lose"; readonly from: Nodes; readonly to: Nodes; readonly number?: number }
+  | {
+      readonly kind: "lose";
+      readonly from: NodeSelection;
+      readonly to: NodeSelection;
+      readonly number?: number;
+    }
   /** These nodes exchange messages and save what they learn, until no message is left. */
-  | { readonly kind: "talk"; readonly nodes: Nodes }
+  | { readonly kind: "talk"; readonly nodes: NodeSelection }
   /**
    * The node starts elections until it leads, and only the nodes in `by` vote. Its messages to all other
    * nodes stay under way.
    */
-  | { readonly kind: "elect"; readonly node: Nodes; readonly by: Nodes };
+  | { readonly kind: "elect"; readonly node: NodeSelection; readonly by: NodeSelection };
 
 /** The question of a lesson, and its answer at the place where the run has shown it. Neither changes the run. */
 export type QuestionStep =
-  | { readonly kind: "ask"; readonly question: string; readonly choices: readonly Offered[] }
-  | { readonly kind: "answer"; readonly right: Offered; readonly why: string };
+  | { readonly kind: "ask"; readonly question: string; readonly choices: readonly QuestionChoice[] }
+  | { readonly kind: "answer"; readonly right: QuestionChoice; readonly why: string };
 
 /** What a reader of the lesson sees. None of these changes the run. */
-export type TellingStep =
+export type NarrationStep =
   /** The run stops and shows the text. An invitation asks the reader to cause the next action. */
   | { readonly kind: "caption" | "invite"; readonly text: string }
   /** A chapter begins at the next stop. */
@@ -184,7 +189,7 @@ export type TellingStep =
   | { readonly kind: "mark"; readonly nodes: readonly NodeId[]; readonly label: string };
 
 /** A choice of a question: a node, or a text. */
-export interface Offered {
+export interface QuestionChoice {
   readonly text: string;
   readonly node: NodeId | null;
 }
@@ -195,40 +200,40 @@ export type ScenarioStep = StepBody & { readonly line: number };
 export type StepBody =
   | ManualStep
   | QuestionStep
-  | TellingStep
+  | NarrationStep
   /** Lets time pass. */
   | { readonly kind: "run"; readonly millis: TimeRange }
   /** Gives a name to the nodes that are chosen at this moment. */
-  | { readonly kind: "let"; readonly name: string; readonly nodes: Nodes }
+  | { readonly kind: "let"; readonly name: string; readonly nodes: NodeSelection }
   /** Submits commands to these nodes, or to the leader if `to` is null. It does not wait for answers. */
   | {
       readonly kind: "submit";
       readonly commands: ScenarioCommands;
-      readonly to: Nodes | null;
+      readonly to: NodeSelection | null;
       readonly by: Client | null;
     }
   /** Submits each command again and again until this many nodes have applied it, like a patient client. */
   | {
       readonly kind: "agree";
       readonly commands: ScenarioCommands;
-      readonly on: Count;
+      readonly on: NodeCount;
       readonly within: Millis;
     }
-  | { readonly kind: "crash" | "restart"; readonly nodes: Nodes }
+  | { readonly kind: "crash" | "restart"; readonly nodes: NodeSelection }
   /** The leader hands its leadership to this node. The scenario does not wait for that. */
-  | { readonly kind: "transfer"; readonly to: Nodes }
+  | { readonly kind: "transfer"; readonly to: NodeSelection }
   /** These nodes take a snapshot of their state machine, and remove old entries from their log (§7). */
-  | { readonly kind: "snapshot"; readonly nodes: Nodes }
+  | { readonly kind: "snapshot"; readonly nodes: NodeSelection }
   /** A new node starts, and the leader adds it to the cluster. */
   | { readonly kind: "add"; readonly as: "voter" | "learner" }
   /**
    * The leader removes these nodes from the cluster, and then they stop. The scenario does not wait for
    * that.
    */
-  | { readonly kind: "remove"; readonly nodes: Nodes }
-  | { readonly kind: "isolate" | "rejoin" | "partition"; readonly nodes: Nodes }
+  | { readonly kind: "remove"; readonly nodes: NodeSelection }
+  | { readonly kind: "isolate" | "rejoin" | "partition"; readonly nodes: NodeSelection }
   /** From now on, no message from the nodes in `from` arrives at the nodes in `to`. */
-  | { readonly kind: "cut"; readonly from: Nodes; readonly to: Nodes }
+  | { readonly kind: "cut"; readonly from: NodeSelection; readonly to: NodeSelection }
   | { readonly kind: "heal" }
   | { readonly kind: "weather"; readonly weather: WeatherName }
   /** From now on, messages of this kind take longer if they come from these nodes, or go to them. */
@@ -236,7 +241,7 @@ export type StepBody =
       readonly kind: "slow";
       readonly messages: Message["kind"];
       readonly side: "from" | "to";
-      readonly nodes: Nodes;
+      readonly nodes: NodeSelection;
       readonly more: TimeRange;
     }
   /** The numbers of requests and bytes start again at 0. */
@@ -245,8 +250,8 @@ export type StepBody =
    * Asks these nodes, or the leader if `from` is null, for the value of a name. It does not wait for
    * answers.
    */
-  | { readonly kind: "read"; readonly name: string; readonly from: Nodes | null }
-  | { readonly kind: "expect"; readonly expectation: Expectation; readonly time: Time }
+  | { readonly kind: "read"; readonly name: string; readonly from: NodeSelection | null }
+  | { readonly kind: "expect"; readonly expectation: Expectation; readonly time: ExpectationWindow }
   | { readonly kind: "repeat"; readonly times: number; readonly steps: readonly ScenarioStep[] }
   | {
       readonly kind: "when";
@@ -255,12 +260,12 @@ export type StepBody =
     };
 
 /** A description of some nodes. The nodes are chosen when the run reaches the line. */
-export interface Nodes {
-  readonly of: readonly Choice[];
-  readonly except: readonly Choice[];
+export interface NodeSelection {
+  readonly of: readonly NodeSelector[];
+  readonly except: readonly NodeSelector[];
 }
 
-export type Choice =
+export type NodeSelector =
   /** A node, or a name that a `let` has defined. */
   | { readonly kind: "name"; readonly name: string }
   | { readonly kind: "set"; readonly set: NodeSet }
@@ -294,9 +299,9 @@ export interface Client {
 }
 
 /** A number of nodes; `all` means every node of the cluster. */
-export type Count = number | "all";
+export type NodeCount = number | "all";
 
-export type Time =
+export type ExpectationWindow =
   | { readonly kind: "now" }
   /** The expectation must become true within this time. */
   | { readonly kind: "within"; readonly millis: Millis }
@@ -314,26 +319,26 @@ export type Expectation =
    * One of these nodes leads, and the others follow it. Null means all nodes that run and are not
    * isolated.
    */
-  | { readonly kind: "leader"; readonly among: Nodes | null }
+  | { readonly kind: "leader"; readonly among: NodeSelection | null }
   | { readonly kind: "noLeader" }
   /** The leader's configuration is committed, and has exactly these voters. */
-  | { readonly kind: "voters"; readonly are: Nodes }
-  | { readonly kind: "role"; readonly role: RoleName; readonly on: Nodes }
-  | { readonly kind: "log"; readonly terms: readonly Term[]; readonly on: Nodes }
+  | { readonly kind: "voters"; readonly are: NodeSelection }
+  | { readonly kind: "role"; readonly role: RoleName; readonly on: NodeSelection }
+  | { readonly kind: "log"; readonly terms: readonly Term[]; readonly on: NodeSelection }
   /** The number of entries that are in the log (`kept`), or that a snapshot has replaced (`gone`). */
   | {
       readonly kind: "entries";
       readonly which: "kept" | "gone";
       readonly comparison: "<=" | ">=";
       readonly amount: number;
-      readonly on: Nodes;
+      readonly on: NodeSelection;
     }
-  | { readonly kind: "same"; readonly what: "logs" | "terms"; readonly on: Nodes }
+  | { readonly kind: "same"; readonly what: "logs" | "terms"; readonly on: NodeSelection }
   /** Exactly these commands were applied, in this order. */
-  | { readonly kind: "applied"; readonly commands: readonly string[]; readonly on: Nodes }
-  | { readonly kind: "committed"; readonly what: CommittedExpectation; readonly on: Count }
+  | { readonly kind: "applied"; readonly commands: readonly string[]; readonly on: NodeSelection }
+  | { readonly kind: "committed"; readonly what: CommittedExpectation; readonly on: NodeCount }
   /** No node has ever known this to be committed. */
-  | { readonly kind: "uncommitted"; readonly what: Commanded }
+  | { readonly kind: "uncommitted"; readonly what: CommandsOrIndex }
   | {
       readonly kind: "total";
       readonly of: "requests" | "bytes";
@@ -341,7 +346,7 @@ export type Expectation =
       readonly amount: number;
     }
   /** The result of the newest read at each of these nodes. */
-  | { readonly kind: "read"; readonly what: ReadResult; readonly on: Nodes };
+  | { readonly kind: "read"; readonly what: ReadResult; readonly on: NodeSelection };
 
 export type ReadResult =
   /** The node answered that `name` has this value. */
@@ -353,12 +358,12 @@ export type ReadResult =
 export const roleNames = ["leader", "follower", "candidate"] as const;
 export type RoleName = (typeof roleNames)[number];
 
-export type Commanded =
+export type CommandsOrIndex =
   | { readonly kind: "commands"; readonly commands: readonly string[] }
   | { readonly kind: "index"; readonly index: number };
 
 export type CommittedExpectation =
-  | Commanded
+  | CommandsOrIndex
   /** Every command that was reported to its client as committed. */
   | { readonly kind: "acknowledged" };
 

@@ -1,5 +1,5 @@
 import { ignores, unreachable, type Message } from "../../raft/index.ts";
-import type { Letter } from "../../sources/scenario/index.ts";
+import type { MessageEnvelope } from "../../sources/scenario/index.ts";
 import type { BoardMessage } from "../../views/practice/index.ts";
 import { messageFields, messageLabel } from "../../views/wording/sentences/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
@@ -12,7 +12,11 @@ import {
 import { voteReasonOf } from "../../trace/index.ts";
 
 /** A message names the command of its entry only if the logs on the board show commands, too. */
-export function boardMessageOf(letter: Letter, t: Translate, showsCommands = false): BoardMessage {
+export function boardMessageOf(
+  letter: MessageEnvelope,
+  t: Translate,
+  showsCommands = false,
+): BoardMessage {
   const { message, fate } = letter;
   const { kind, from, to, term } = message;
   return {
@@ -29,7 +33,7 @@ export function boardMessageOf(letter: Letter, t: Translate, showsCommands = fal
   };
 }
 
-export function letterKey({ message: { from, to }, number }: Letter): string {
+export function letterKey({ message: { from, to }, number }: MessageEnvelope): string {
   return `${from} ${to} ${number}`;
 }
 
@@ -39,7 +43,7 @@ function successOf(message: Message): boolean | null {
 }
 
 /** The message as its sender would say it. */
-function saysOf(letter: Letter, showsCommands: boolean, t: Translate): string {
+function saysOf(letter: MessageEnvelope, showsCommands: boolean, t: Translate): string {
   const { message } = letter;
   const { term } = message;
   switch (message.kind) {
@@ -75,7 +79,10 @@ function saysOf(letter: Letter, showsCommands: boolean, t: Translate): string {
 }
 
 /** A refusal does not carry its cause. We take it from the state in which the voter got the request. */
-function refusalText({ message: { term, from }, inReplyTo }: Letter, t: Translate): string {
+function refusalText(
+  { message: { term, from }, inReplyTo }: MessageEnvelope,
+  t: Translate,
+): string {
   const request = inReplyTo?.input.kind === "receive" ? inReplyTo.input.message : undefined;
   const reason =
     inReplyTo && request?.kind === "RequestVote"
@@ -97,7 +104,7 @@ function refusalText({ message: { term, from }, inReplyTo }: Letter, t: Translat
   }
 }
 
-function isReplyToOlderTerm({ message, inReplyTo }: Letter): boolean {
+function isReplyToOlderTerm({ message, inReplyTo }: MessageEnvelope): boolean {
   if (inReplyTo?.input.kind !== "receive") return false;
   const isOlder = inReplyTo.input.message.term < message.term;
   return isOlder && !ignores(inReplyTo.before, "old-terms-are-refused");

@@ -22,9 +22,9 @@ export function boardFrameOf(game: Game, t: Translate, options: BoardOptions = {
 /** The last move in the words of its offer. Empty before the first move, and after a step. */
 export function lastMoveText({ last, requests }: Game, t: Translate): string {
   if (last === null || last.move === null) return "";
-  const { move, letter, inputs } = last;
+  const { move, envelope, inputs } = last;
   if ("to" in move)
-    return letter === undefined ? "" : formatMessageMove(move.kind, letter, t).description;
+    return envelope === undefined ? "" : formatMessageMove(move.kind, envelope, t).description;
   const isLeader = inputs[0]?.before.role.kind === "leader";
   const isRetry = isRetryIn(move, requests.slice(0, -1));
   return formatNodeMove(move, { isLeader, isRetry }, t).description;

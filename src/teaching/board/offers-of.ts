@@ -3,7 +3,7 @@ import {
   serializeMove,
   type Game,
   type GameMove,
-  type Letter,
+  type MessageEnvelope,
 } from "../../sources/scenario/index.ts";
 import type { MoveOffer } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
@@ -12,7 +12,7 @@ import { formatShortCommand, nodeName } from "../../views/wording/narrator/index
 
 /** The moves that are possible now, as buttons. */
 export function offersOf(game: Game, t: Translate): readonly MoveOffer[] {
-  const { letters, nodes, requests } = game;
+  const { envelopes, nodes, requests } = game;
   return game.moves().flatMap((move): readonly MoveOffer[] => {
     const line = serializeMove(move);
     if ("node" in move) {
@@ -21,7 +21,7 @@ export function offersOf(game: Game, t: Translate): readonly MoveOffer[] {
       const at = { kind: "node", node: move.node } as const;
       return [{ line, kind: move.kind, at, ...formatNodeMove(move, { isLeader, isRetry }, t) }];
     }
-    return letters
+    return envelopes
       .filter(({ message: { from, to }, number }) => {
         return from === move.from && to === move.to && number === move.number;
       })
@@ -85,7 +85,7 @@ export function formatNodeMove(
 
 export function formatMessageMove(
   kind: "deliver" | "lose",
-  { message, fate }: Letter,
+  { message, fate }: MessageEnvelope,
   t: Translate,
 ): Pick<MoveOffer, "kind" | "label" | "description"> {
   const [what, to] = [formatMessagePhrase(message, t), nodeName(message.to)];

@@ -2,8 +2,8 @@ import { lastIndex, type NodeId } from "../../raft/index.ts";
 import {
   logHolds,
   type EntryWithIndex,
-  type Feat,
   type Game,
+  type WinEvidence,
 } from "../../sources/scenario/index.ts";
 import type { Spot } from "../../views/practice/index.ts";
 
@@ -14,10 +14,10 @@ export interface EntryAtStake extends EntryWithIndex {
 
 /** Empty if the game is not won, or its goal is about no single entry. */
 export function stakesOf(game: Game): readonly EntryAtStake[] {
-  return (game.feats ?? []).flatMap((feat) => stakeOf(feat, game) ?? []);
+  return (game.winEvidence ?? []).flatMap((feat) => stakeOf(feat, game) ?? []);
 }
 
-export function stakeOf(feat: Feat, game: Game): EntryAtStake | undefined {
+export function stakeOf(feat: WinEvidence, game: Game): EntryAtStake | undefined {
   switch (feat.kind) {
     case "confirmedLost":
       return { index: feat.index, entry: feat.entry, node: feat.leader.id };
@@ -46,7 +46,7 @@ function lackedByLeader({ nodes, committed }: Game): EntryAtStake | undefined {
 
 /** The goal is that one node applies one command. */
 function onlyApplied(
-  { expectation, nodes: [node, ...others] }: Extract<Feat, { kind: "holds" }>,
+  { expectation, nodes: [node, ...others] }: Extract<WinEvidence, { kind: "holds" }>,
   { nodes, committed }: Game,
 ): EntryAtStake | undefined {
   if (expectation.kind !== "applied" || expectation.commands.length !== 1) return undefined;

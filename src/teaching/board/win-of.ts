@@ -1,5 +1,5 @@
 import { sameEntry, unreachable } from "../../raft/index.ts";
-import type { Feat, Game } from "../../sources/scenario/index.ts";
+import type { Game, WinEvidence } from "../../sources/scenario/index.ts";
 import { inNames } from "../../views/wording/sentences/index.ts";
 import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import {
@@ -13,10 +13,10 @@ import { stakeOf, type EntryAtStake } from "./stake-of.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
 export function winOf(game: Game, t: Translate): readonly CitedSentence[] | null {
-  return game.feats?.map((feat) => featSentence(feat, game, t)) ?? null;
+  return game.winEvidence?.map((feat) => featSentence(feat, game, t)) ?? null;
 }
 
-function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
+function featSentence(feat: WinEvidence, game: Game, t: Translate): CitedSentence {
   const stake = stakeOf(feat, game);
   switch (feat.kind) {
     case "breaks": {
@@ -128,7 +128,7 @@ function appliedText(stake: EntryAtStake, { committed }: Game, t: Translate): st
 }
 
 function deletionText(
-  { node, replacement }: Extract<Feat, { replacement: unknown }>,
+  { node, replacement }: Extract<WinEvidence, { replacement: unknown }>,
   t: Translate,
 ): string {
   return replacement === undefined
@@ -137,7 +137,7 @@ function deletionText(
 }
 
 function expectationText(
-  { expectation, nodes }: Extract<Feat, { kind: "holds" }>,
+  { expectation, nodes }: Extract<WinEvidence, { kind: "holds" }>,
   t: Translate,
 ): string {
   const names = joined(nodes.map(nodeName), t);

@@ -69,7 +69,7 @@ function goneText(command: string | undefined, t: Translate): string | undefined
 
 /** Whether the command was never committed, is nowhere now, and cannot come back. */
 function isGone(command: string, game: Game): boolean {
-  const { nodes, letters, requests, committed } = game;
+  const { nodes, envelopes, requests, committed } = game;
   // A disk that is writing may hold an older log, and messages that the board does not show yet.
   if (nodes.some(({ isWriting }) => isWriting)) return false;
   const isSubmitted = requests.some(
@@ -82,7 +82,9 @@ function isGone(command: string, game: Game): boolean {
   );
   const entries = [
     ...nodes.flatMap(({ state, disk }) => slice((state ?? disk).log, 1)),
-    ...letters.flatMap(({ message }) => (message.kind === "AppendEntries" ? message.entries : [])),
+    ...envelopes.flatMap(({ message }) =>
+      message.kind === "AppendEntries" ? message.entries : [],
+    ),
     ...committed.map(({ entry }) => entry),
   ];
   return !canSubmit && !entries.some((each) => each.kind === "command" && each.command === command);
@@ -116,7 +118,7 @@ function prospectOf(node: GameNode, game: Game): { now: Term | undefined; from: 
 /** Whether the node is a candidate that may still get a majority in its term. It asks each voter only once. */
 function mayBeElected({ id, role, currentTerm: term }: RaftState, game: Game): boolean {
   if (role.kind !== "candidate") return false;
-  const { nodes, letters } = game;
+  const { nodes, envelopes } = game;
   const holdsBack = ({ isWriting }: GameNode): boolean =>
     isWriting && !leavesOut(game, "save-before-answering");
   if (leavesOut(game, "majority-elects") || nodes.some(holdsBack)) return true;
@@ -126,7 +128,7 @@ function mayBeElected({ id, role, currentTerm: term }: RaftState, game: Game): b
       disk.currentTerm === term &&
       (disk.votedFor ?? id) !== id &&
       !leavesOut(game, "one-vote-per-term");
-    return letters.some(({ message }) => {
+    return envelopes.some(({ message }) => {
       if (message.term !== term) return false;
       const { from, to } = message;
       if (message.kind === "RequestVote") return from === id && to === voter && !isBound;

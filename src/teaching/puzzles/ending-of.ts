@@ -1,5 +1,5 @@
 import { sameEntry } from "../../raft/index.ts";
-import type { Feat, Game } from "../../sources/scenario/index.ts";
+import type { Game, WinEvidence } from "../../sources/scenario/index.ts";
 import type { Board } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { stakeOf } from "../board/index.ts";
@@ -15,7 +15,7 @@ interface TwoGames {
 export function endingOf(games: TwoGames, boards: readonly Board[], t: Translate): string {
   const { won, kept } = games;
   const conditions = won.scenario.puzzle?.conditions ?? [];
-  const spared = (won.feats ?? [])
+  const spared = (won.winEvidence ?? [])
     .filter((_, at) => kept.unmet.some((each) => each === conditions[at]))
     .flatMap((feat) => sparedText(feat, games, t) ?? []);
   return [...new Set([...electionTexts(won, boards, t), ...spared])].join(" ");
@@ -37,7 +37,7 @@ function electionTexts({ nodes }: Game, boards: readonly Board[], t: Translate):
 }
 
 /** The nodes keep every rule, so whatever Raft promises is true of their game. */
-function sparedText(feat: Feat, { won, kept }: TwoGames, t: Translate): string | undefined {
+function sparedText(feat: WinEvidence, { won, kept }: TwoGames, t: Translate): string | undefined {
   if (feat.kind === "twoLeaders") {
     const isOneTerm = feat.one.currentTerm === feat.other.currentTerm;
     return isOneTerm ? t("No term has two leaders.") : undefined;

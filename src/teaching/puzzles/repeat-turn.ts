@@ -1,5 +1,5 @@
 import type { Message } from "../../raft/index.ts";
-import type { Game, GameMove, GameTurn, Letter } from "../../sources/scenario/index.ts";
+import type { Game, GameMove, GameTurn, MessageEnvelope } from "../../sources/scenario/index.ts";
 
 // The same moves mean other messages in another game: once a node sends one more or one less, the numbers
 // on that link differ. So a move is carried over by what it has done, and not by its line.
@@ -11,18 +11,18 @@ export function repeatTurn(turn: GameTurn, game: Game): boolean {
 }
 
 function counterpartOf(turn: GameTurn, game: Game): GameMove | undefined {
-  const { move, letter } = turn;
+  const { move, envelope } = turn;
   if (move === null) return undefined;
   if ("node" in move) {
     return move.kind === "wake" && wasLeader(turn) !== isLeaderIn(game, move.node)
       ? undefined
       : move;
   }
-  if (letter === undefined) return undefined;
-  const alike = game.letters.filter((each) => topicOf(each) === topicOf(letter));
+  if (envelope === undefined) return undefined;
+  const alike = game.envelopes.filter((each) => topicOf(each) === topicOf(envelope));
   const best =
-    alike.find(({ number }) => number === letter.number) ??
-    alike.find(({ fate }) => fate === letter.fate);
+    alike.find(({ number }) => number === envelope.number) ??
+    alike.find(({ fate }) => fate === envelope.fate);
   return best && { ...move, number: best.number };
 }
 
@@ -36,7 +36,7 @@ export function isLeaderIn({ nodes }: Game, node: string): boolean {
 }
 
 /** A reply counts as the same if it answers the same request, whatever it says. */
-function topicOf({ message, inReplyTo }: Letter): string {
+function topicOf({ message, inReplyTo }: MessageEnvelope): string {
   return inReplyTo?.input.kind === "receive"
     ? `reply to ${requestTopic(inReplyTo.input.message)}`
     : requestTopic(message);

@@ -1,5 +1,5 @@
 import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../raft/index.ts";
-import { Game, parseScenario, type Letter } from "../../sources/scenario/index.ts";
+import { Game, parseScenario, type MessageEnvelope } from "../../sources/scenario/index.ts";
 import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { boardMessageOf, boardOf, playFrame, type FrameScript } from "../board/index.ts";
@@ -20,7 +20,7 @@ export class QuestionGame {
   readonly #game: Game;
   protected readonly t: Translate;
   readonly #hidden: NodeId | null;
-  #held: Letter | null = null;
+  #held: MessageEnvelope | null = null;
 
   constructor(
     start: readonly GeneratedLog[],
@@ -45,8 +45,8 @@ export class QuestionGame {
   }
 
   /** The newest message that waits on this link. */
-  newest(from: NodeId, to: NodeId): Letter {
-    const letter = this.#game.letters.findLast(
+  newest(from: NodeId, to: NodeId): MessageEnvelope {
+    const letter = this.#game.envelopes.findLast(
       ({ message }) => message.from === from && message.to === to,
     );
     invariant(letter !== undefined, `a message from ${from} to ${to} waits`);
@@ -54,14 +54,14 @@ export class QuestionGame {
   }
 
   /** Delivers only the newest message on this link, and returns it. */
-  deliver(from: NodeId, to: NodeId): Letter {
+  deliver(from: NodeId, to: NodeId): MessageEnvelope {
     const letter = this.newest(from, to);
     this.play(deliveryOf(letter));
     return letter;
   }
 
   /** Loses all messages. The board shows the `held` one as waiting, because a copy of it can still arrive. */
-  clearNetwork(held: Letter | null = null): void {
+  clearNetwork(held: MessageEnvelope | null = null): void {
     this.play("lose all to all");
     this.#held = held;
   }
@@ -99,7 +99,7 @@ export class QuestionGame {
   /** All nodes have just started, so their commit indexes would say nothing about the drawn past. */
   #shown({ nodes }: Board): Board {
     const hidden = this.#hidden;
-    const letters = this.#held === null ? this.#game.letters : [this.#held];
+    const letters = this.#held === null ? this.#game.envelopes : [this.#held];
     return {
       nodes: nodes
         .filter(({ id }) => id !== hidden)
@@ -129,12 +129,12 @@ function gameFrom(nodes: readonly GeneratedLog[], more: readonly string[]): Game
   return new Game(parsed.scenario, { isQuick: true });
 }
 
-export function deliveryOf({ message: { from, to }, number }: Letter): string {
+export function deliveryOf({ message: { from, to }, number }: MessageEnvelope): string {
   return `deliver ${from} to ${to} number ${number}`;
 }
 
 /** The panel counts the entries of a request. To find a conflict, a student needs their terms. */
-function withEntryTerms(letter: Letter, t: Translate): BoardMessage {
+function withEntryTerms(letter: MessageEnvelope, t: Translate): BoardMessage {
   const shown = boardMessageOf(letter, t);
   if (letter.message.kind !== "AppendEntries") return shown;
   const terms = letter.message.entries.map(({ term }) => t("term {0}", term));

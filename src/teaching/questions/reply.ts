@@ -1,5 +1,5 @@
 import { invariant, type Term } from "../../raft/index.ts";
-import type { Letter } from "../../sources/scenario/index.ts";
+import type { MessageEnvelope } from "../../sources/scenario/index.ts";
 import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
@@ -46,7 +46,7 @@ interface Exchange extends WaitingRequest {
 function staged(
   { kind, nodes, play }: RequestScript,
   t: Translate,
-): { game: QuestionGame; letter: Letter } {
+): { game: QuestionGame; letter: MessageEnvelope } {
   const { sender, receiver, third } = nodes;
   const game = new QuestionGame([sender, receiver, third], t, {
     hidden: kind === "RequestVote" ? null : third.id,
@@ -56,7 +56,7 @@ function staged(
   return { game, letter };
 }
 
-function exchangeOf(game: QuestionGame, letter: Letter): Exchange {
+function exchangeOf(game: QuestionGame, letter: MessageEnvelope): Exchange {
   const request = letter.message;
   invariant(request.kind === "RequestVote" || request.kind === "AppendEntries", "a request waits");
   const [sender, receiver] = [game.diskOf(request.from), game.diskOf(request.to)];

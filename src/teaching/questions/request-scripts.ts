@@ -1,4 +1,4 @@
-import type { Letter } from "../../sources/scenario/index.ts";
+import type { MessageEnvelope } from "../../sources/scenario/index.ts";
 import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import {
@@ -16,7 +16,7 @@ export interface RequestScript {
   readonly kind: "RequestVote" | "AppendEntries";
   readonly nodes: RequestNodes;
   /** Plays the nodes, and returns the request. It uses no randomness, so the proof can play it again. */
-  readonly play: (game: QuestionGame) => Letter;
+  readonly play: (game: QuestionGame) => MessageEnvelope;
   /** Corrects a student who expects the opposite reply. */
   readonly correction: string;
 }
@@ -68,7 +68,7 @@ function rivals(
   elections: { readonly third: number; readonly sender: number },
 ) {
   const { sender, receiver, third } = nodes;
-  const play = (game: QuestionGame): Letter => {
+  const play = (game: QuestionGame): MessageEnvelope => {
     for (let i = 0; i < elections.third; i++) game.play(`wake ${third.id}`);
     game.deliver(third.id, receiver.id);
     for (let i = 0; i < elections.sender; i++) game.play(`wake ${sender.id}`);
@@ -174,7 +174,7 @@ const agreedIn = ({ sender, receiver }: RequestNodes) => agreedLength(sender.log
 /** The first request of a new leader. */
 function firstRequest(random: RandomGenerator, nodes: RequestNodes) {
   const isAsked = random.happens(0.5);
-  const play = (game: QuestionGame): Letter => {
+  const play = (game: QuestionGame): MessageEnvelope => {
     electSender(game, nodes, isAsked);
     return game.newest(nodes.sender.id, nodes.receiver.id);
   };
@@ -223,7 +223,7 @@ function fittingRequest(random: RandomGenerator, fits: (nodes: RequestNodes) => 
   const nodes = generateLeader(random, fits, commands);
   const first = firstRequest(random, nodes);
   const { sender, receiver } = nodes;
-  const play = (game: QuestionGame): Letter => {
+  const play = (game: QuestionGame): MessageEnvelope => {
     let request = first.play(game);
     while (
       request.message.kind === "AppendEntries" &&

@@ -4,14 +4,22 @@ import { lastIndex, rules } from "../../../../src/raft/index.ts";
 import { Game, gameLimits, serializeMove } from "../../../../src/sources/scenario/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { calm, gameAfter, linesOf, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
+import {
+  gameAfter,
+  linesOf,
+  puzzleText,
+  scenarioIn,
+  stableLeaderSteps,
+  unreachableWinCondition,
+  winningGames,
+} from "./puzzles.ts";
 import { text } from "./texts.ts";
 
 function offered(game: Game): readonly string[] {
   return game.moves().map(serializeMove);
 }
 
-for (const [name, [puzzle, moves]] of Object.entries(wins)) {
+for (const [name, [puzzle, moves]] of Object.entries(winningGames)) {
   test(`the puzzle "${name}" is won by its last move, and not before`, () => {
     // A move after a win is refused, so `gameAfter` shows that no earlier move has won.
     const game = gameAfter(puzzle, moves, { isQuick: true });
@@ -28,39 +36,44 @@ for (const [name, [puzzle, moves]] of Object.entries(wins)) {
 }
 
 test("a deposed leader that lacks a confirmed command has not lost it", () => {
-  const scene = `${calm}; elect n2 by n3; submit "x=1" to n2; talk n2 n3`;
+  const scene = `${stableLeaderSteps}; elect n2 by n3; submit "x=1" to n2; talk n2 n3`;
   const game = gameAfter(`allow wake; ${scene}; win when confirmed command lost`);
   assert.deepEqual([game.requests[0]?.answer?.kind, game.isWon], ["committed", false]);
 });
 
 test("a read that returns the confirmed value is not stale, even from a deposed leader", () => {
-  const [puzzle, moves] = wins.stale;
+  const [puzzle, moves] = winningGames.stale;
   assert(!gameAfter(puzzle.replace("x=2", "y=2"), moves).isWon);
   assert(!gameAfter(puzzle.replace("x=2", "x=1"), moves).isWon);
 });
 
 test("an entry that only a minority had does not count as a majority's", () => {
-  const [puzzle, moves] = wins.majority;
+  const [puzzle, moves] = winningGames.majority;
   assert(!gameAfter(puzzle.replace("n1 log 1 2", "n1 log 1"), moves).isWon);
 });
 
 test("only the moves that the puzzle allows and that do something are offered", () => {
   const allow = 'allow wake n2 crash restart lose to n3 deliver; allow submit "x=1" read x';
-  assert.deepEqual(offered(gameAfter(`${allow}; ${calm}; ${never}`, "wake n2; crash n3")), [
-    'submit "x=1" to n1',
-    "read x from n1",
-    "crash n1",
-    "wake n2",
-    "crash n2",
-    "restart n3",
-    "deliver n2 to n1 number 3",
-    "lose n2 to n3 number 1",
-  ]);
+  assert.deepEqual(
+    offered(
+      gameAfter(`${allow}; ${stableLeaderSteps}; ${unreachableWinCondition}`, "wake n2; crash n3"),
+    ),
+    [
+      'submit "x=1" to n1',
+      "read x from n1",
+      "crash n1",
+      "wake n2",
+      "crash n2",
+      "restart n3",
+      "deliver n2 to n1 number 3",
+      "lose n2 to n3 number 1",
+    ],
+  );
 });
 
 test("a message waits while its receiver is down, and arrives after the restart", () => {
   const game = gameAfter(
-    `allow wake deliver crash restart; ${never}`,
+    `allow wake deliver crash restart; ${unreachableWinCondition}`,
     "wake n1; crash n2; crash n1",
   );
   assert.deepEqual(game.play("deliver n1 to n2"), { kind: "impossible", text: "n2 is down" });
@@ -73,7 +86,7 @@ test("a message waits while its receiver is down, and arrives after the restart"
 test("a client waits for ever, however often timers run out", () => {
   const timers = Array.from({ length: 8 }, () => "wake n1; wake n3").join("; ");
   const game = gameAfter(
-    `allow wake deliver read x submit "x=1"; ${calm}; ${never}`,
+    `allow wake deliver read x submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`,
     `read x from n1; submit "x=1" to n1; ${timers}`,
   );
   assert.deepEqual(
@@ -88,14 +101,14 @@ test("a client waits for ever, however often timers run out", () => {
 test("heartbeats bring a follower the entry whose message was lost", () => {
   const exchange = "deliver n1 to n2; deliver n2 to n1";
   const game = gameAfter(
-    `allow wake deliver lose submit "x=1"; ${calm}; ${never}`,
+    `allow wake deliver lose submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`,
     `submit "x=1" to n1; lose n1 to n2; wake n1; ${exchange}; ${exchange}`,
   );
   assert.equal(game.requests[0]?.answer?.kind, "committed");
 });
 
 test("only a disk that the puzzle names waits for sync, and a crash loses its write", () => {
-  const puzzle = `allow wake deliver crash sync n2; ${never}`;
+  const puzzle = `allow wake deliver crash sync n2; ${unreachableWinCondition}`;
   const game = gameAfter(puzzle, "wake n1; deliver n1 to n2");
   assert.deepEqual(
     game.nodes.map(({ isWriting }) => isWriting),
@@ -111,11 +124,14 @@ test("a request arrives again only if the puzzle allows repeat, and never after 
   const moves = "wake n1; deliver n1 to n2; lose n1 to n3";
   const again = "deliver n1 to n2 number 1";
   assert.equal(
-    gameAfter(`allow wake deliver lose; ${never}`, moves).play(again)?.kind,
+    gameAfter(`allow wake deliver lose; ${unreachableWinCondition}`, moves).play(again)?.kind,
     "impossible",
   );
-  const game = gameAfter(`allow wake deliver lose repeat; ${never}`, `${moves}; ${again}`);
-  assert.equal(game.last?.letter?.fate, "delivered");
+  const game = gameAfter(
+    `allow wake deliver lose repeat; ${unreachableWinCondition}`,
+    `${moves}; ${again}`,
+  );
+  assert.equal(game.last?.envelope?.fate, "delivered");
   assert.equal(game.play("deliver n1 to n3 number 1")?.kind, "impossible");
   assert.match(
     game.play("deliver n2 to n1")?.text ?? "",
@@ -124,7 +140,10 @@ test("a request arrives again only if the puzzle allows repeat, and never after 
 });
 
 test("a move that means no message, or several, is told which messages wait on that link", () => {
-  const game = gameAfter(`allow deliver wake; elect n1 by n2; ${never}`, "deliver n1 to n2");
+  const game = gameAfter(
+    `allow deliver wake; elect n1 by n2; ${unreachableWinCondition}`,
+    "deliver n1 to n2",
+  );
   const waiting =
     "number 1 (RequestVote of term 1) or number 2 (AppendEntries of term 1 with entry 1)";
   assert.deepEqual(
@@ -144,12 +163,17 @@ test("a split vote is won by the votes of the current term, and not by an earlie
 });
 
 test("a command without a client is submitted once", () => {
-  const game = gameAfter(`allow submit "x=1"; ${calm}; ${never}`, 'submit "x=1" to n1');
+  const game = gameAfter(
+    `allow submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`,
+    'submit "x=1" to n1',
+  );
   assert.deepEqual(offered(game), []);
 });
 
 test("a line that is no possible move changes nothing", () => {
-  const game = gameAfter(`allow wake deliver submit "x=1"; ${calm}; ${never}`);
+  const game = gameAfter(
+    `allow wake deliver submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`,
+  );
   const { key } = game;
   const refused = {
     unreadable: [
@@ -175,16 +199,16 @@ test("a line that is no possible move changes nothing", () => {
 });
 
 test("too many waiting messages stop the timers until one is gone", () => {
-  const game = gameAfter(`allow wake lose; ${never}`);
+  const game = gameAfter(`allow wake lose; ${unreachableWinCondition}`);
   while (game.play("wake n1") === undefined);
-  assert.deepEqual([game.letters.length, game.isCrowded], [gameLimits.waiting, true]);
+  assert.deepEqual([game.envelopes.length, game.isCrowded], [gameLimits.waiting, true]);
   assert.equal(game.play("wake n2")?.kind, "tooManyMessages");
   game.play("lose n1 to n2 number 7");
   assert.equal(game.play("wake n2"), undefined);
 });
 
 test("a game ends after its greatest number of moves", () => {
-  const game = gameAfter(`allow crash restart; ${never}`, "", { isQuick: true });
+  const game = gameAfter(`allow crash restart; ${unreachableWinCondition}`, "", { isQuick: true });
   while (game.play(game.made.length % 2 === 0 ? "crash n1" : "restart n1") === undefined);
   assert.deepEqual(
     [game.made.length, game.play("crash n2")?.kind],
@@ -193,7 +217,8 @@ test("a game ends after its greatest number of moves", () => {
 });
 
 test("the key does not depend on the order of independent moves, but on what a disk holds back", () => {
-  const keyAfter = (moves: string) => gameAfter(`allow wake deliver sync n2; ${never}`, moves).key;
+  const keyAfter = (moves: string) =>
+    gameAfter(`allow wake deliver sync n2; ${unreachableWinCondition}`, moves).key;
   const both = "wake n1; wake n3; deliver n1 to n2";
   assert.equal(keyAfter(both), keyAfter("wake n3; wake n1; deliver n1 to n2"));
   assert.notEqual(keyAfter(both), keyAfter("wake n1; wake n3; deliver n3 to n2"));
@@ -202,7 +227,9 @@ test("the key does not depend on the order of independent moves, but on what a d
 
 test("a scene that needs the left-out rule fails with the rule back in", () => {
   const scene = "node n2 log 1; node n3 log 1; elect n1 by n2";
-  const scenario = scenarioIn(puzzleText(`without up-to-date-log; allow wake; ${scene}; ${never}`));
+  const scenario = scenarioIn(
+    puzzleText(`without up-to-date-log; allow wake; ${scene}; ${unreachableWinCondition}`),
+  );
   const failures = new Game(scenario, { ignoring: [] }).sceneFailures;
   assert.deepEqual(
     failures.map((each) => `${each.line} ${each.text}`),
@@ -239,7 +266,9 @@ longTest(
     ];
     const scenario = scenarioIn(
       puzzleText(
-        [allow, calm, ...violations.map((violation) => `win when ${violation}`)].join("; "),
+        [allow, stableLeaderSteps, ...violations.map((violation) => `win when ${violation}`)].join(
+          "; ",
+        ),
       ),
     );
     const leftOut = [...rules.map(({ id }) => [id]), ...rules.map(() => [])];

@@ -31,13 +31,13 @@ export function gameAfter(puzzle: string, moves = "", options: GameOptions = {})
 }
 
 /** n1 leads term 1, all nodes have its no-op, and no message waits. */
-export const calm = "elect n1 by n2; talk all";
+export const stableLeaderSteps = "elect n1 by n2; talk all";
 
 /** A condition that the tests never meet. */
-export const never = "win when log 99 on n1";
+export const unreachableWinCondition = "win when log 99 on n1";
 
 /** For each winning condition: a puzzle, and moves of which the last one wins. */
-export const wins = {
+export const winningGames = {
   oneTerm: [
     "without one-vote-per-term; allow wake deliver; win when two leaders in one term",
     "wake n1; wake n3; deliver n1 to n2; deliver n3 to n2; deliver n2 to n1; deliver n2 to n3",
@@ -47,15 +47,15 @@ export const wins = {
     "wake n1; wake n3; deliver n1 to n2; deliver n3 to n2",
   ],
   differentTerms: [
-    `allow wake deliver; ${calm}; win when two leaders in different terms`,
+    `allow wake deliver; ${stableLeaderSteps}; win when two leaders in different terms`,
     "wake n2; deliver n2 to n3; deliver n3 to n2",
   ],
   lost: [
-    `without majority-commits; allow wake deliver submit "x=1"; ${calm}; win when confirmed command lost`,
+    `without majority-commits; allow wake deliver submit "x=1"; ${stableLeaderSteps}; win when confirmed command lost`,
     'submit "x=1" to n1; wake n2; deliver n2 to n3; deliver n3 to n2',
   ],
   overwritten: [
-    `without majority-commits; allow deliver; ${calm}; submit "x=1"; lose all to all; elect n2 by n3; win when confirmed command overwritten`,
+    `without majority-commits; allow deliver; ${stableLeaderSteps}; submit "x=1"; lose all to all; elect n2 by n3; win when confirmed command overwritten`,
     "deliver n2 to n1 number 4",
   ],
   majority: [
@@ -63,11 +63,11 @@ export const wins = {
     "wake n3; deliver n3 to n2; deliver n2 to n3; deliver n3 to n2; deliver n2 to n3; deliver n3 to n2",
   ],
   stale: [
-    `without reads-confirm-the-leader; allow read x; ${calm}; submit "x=1"; talk all; elect n2 by n3; submit "x=2" to n2; talk n2 n3; win when stale read`,
+    `without reads-confirm-the-leader; allow read x; ${stableLeaderSteps}; submit "x=1"; talk all; elect n2 by n3; submit "x=2" to n2; talk n2 n3; win when stale read`,
     "read x from n1",
   ],
   twice: [
-    `without repeated-once; allow deliver submit "x=1" as alice 1; ${calm}; submit "x=1" as alice 1; talk all; win when command applied twice`,
+    `without repeated-once; allow deliver submit "x=1" as alice 1; ${stableLeaderSteps}; submit "x=1" as alice 1; talk all; win when command applied twice`,
     'submit "x=1" to n1 as alice 1; deliver n1 to n2; deliver n2 to n1',
   ],
   vote: ["allow wake deliver; win when n2 voted n1", "wake n1; deliver n1 to n2"],

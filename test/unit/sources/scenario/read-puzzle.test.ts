@@ -4,7 +4,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { runScenario } from "../../../../src/sources/scenario/index.ts";
-import { calm, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
+import {
+  puzzleText,
+  scenarioIn,
+  stableLeaderSteps,
+  unreachableWinCondition,
+  winningGames,
+} from "./puzzles.ts";
 import { failuresOf, problemsIn, text } from "./texts.ts";
 
 test("a puzzle needs no shows, no by hand, no scene and no solution", () => {
@@ -27,41 +33,71 @@ test("a puzzle needs no shows, no by hand, no scene and no solution", () => {
 
 const mistakes: readonly (readonly [lines: string, problem: string | RegExp])[] = [
   ["allow wake", "2:1 this goal has no condition: add a line that begins with win when"],
-  [never, "2:1 the player has no moves: add a line like allow wake deliver"],
-  [`goal Again.; allow wake; ${never}`, "4:1 there is already a line that begins with goal"],
-  [`hint; allow wake; ${never}`, "4:5 a sentence is expected here, but the line ends"],
-  [`allow wake; wake n1; hint Late.; ${never}`, "6:1 hint must come before the first step"],
-  [`allow wake n4; ${never}; solution; wake n1`, /^4:12 n1, n2 or n3 is expected here/],
+  [unreachableWinCondition, "2:1 the player has no moves: add a line like allow wake deliver"],
   [
-    `allow fly; ${never}`,
+    `goal Again.; allow wake; ${unreachableWinCondition}`,
+    "4:1 there is already a line that begins with goal",
+  ],
+  [
+    `hint; allow wake; ${unreachableWinCondition}`,
+    "4:5 a sentence is expected here, but the line ends",
+  ],
+  [
+    `allow wake; wake n1; hint Late.; ${unreachableWinCondition}`,
+    "6:1 hint must come before the first step",
+  ],
+  [
+    `allow wake n4; ${unreachableWinCondition}; solution; wake n1`,
+    /^4:12 n1, n2 or n3 is expected here/,
+  ],
+  [
+    `allow fly; ${unreachableWinCondition}`,
     /^4:7 wake, deliver, lose, repeat, crash, restart, sync, submit or read is/,
   ],
-  [`allow submit x=1; ${never}`, /^4:14 a command like "x=1" is expected here/],
-  [`allow read ${"x".repeat(41)}; ${never}`, /^4:12 .* at most 40 characters$/],
-  [`allow wake wake; ${never}`, "4:12 a line has only one wake"],
+  [`allow submit x=1; ${unreachableWinCondition}`, /^4:14 a command like "x=1" is expected here/],
+  [`allow read ${"x".repeat(41)}; ${unreachableWinCondition}`, /^4:12 .* at most 40 characters$/],
+  [`allow wake wake; ${unreachableWinCondition}`, "4:12 a line has only one wake"],
   [
-    `extensions preVote; allow wake; ${never}`,
+    `extensions preVote; allow wake; ${unreachableWinCondition}`,
     /^4:1 a puzzle has no extensions: time stands still/,
   ],
-  [`node n1 timeout 1 s; allow wake; ${never}`, /^4:9 a puzzle has no timeout/],
-  [`allow wake; isolate n1; ${never}`, /^5:1 the scene of a puzzle is set with wake, sync, /],
-  [`allow wake; ${"wake n1; ".repeat(101)}${never}`, /^105:1 .* at most 100 steps in its scene$/],
+  [`node n1 timeout 1 s; allow wake; ${unreachableWinCondition}`, /^4:9 a puzzle has no timeout/],
   [
-    `allow wake; submit 1000 commands; ${never}`,
+    `allow wake; isolate n1; ${unreachableWinCondition}`,
+    /^5:1 the scene of a puzzle is set with wake, sync, /,
+  ],
+  [
+    `allow wake; ${"wake n1; ".repeat(101)}${unreachableWinCondition}`,
+    /^105:1 .* at most 100 steps in its scene$/,
+  ],
+  [
+    `allow wake; submit 1000 commands; ${unreachableWinCondition}`,
     "5:1 a line of a scene submits at most 10 short commands",
   ],
   ["allow wake; win when peace", /^5:10 "two leaders in one term", .* but there is "peace"$/],
   ["allow wake; win when two leaders in a term", /^5:25 one or different is expected here/],
   ["allow wake; win when n2 voted n4", /^5:19 n1, n2 or n3 is expected here/],
-  [`allow wake; partition n1; ${never}`, /^5:1 .*; to cut nodes off, lose their messages/],
+  [
+    `allow wake; partition n1; ${unreachableWinCondition}`,
+    /^5:1 .*; to cut nodes off, lose their messages/,
+  ],
   ["allow wake; win when election-safety", /^5:25 breaks is expected here/],
   ["allow wake; win when role leader on any up", "5:10 a condition cannot choose nodes with any"],
-  [`allow wake; ${never}; wake n1`, /^6:1 the steps of the scene come before win/],
-  [`allow wake; ${never}; solution`, "6:1 this solution has no moves"],
-  [`allow wake; ${never}; solution; wake n1; ${never}`, "8:1 win must come before solution"],
-  [`allow wake; ${never}; solution; wake all`, /^7:6 n1, n2 or n3 is expected here/],
   [
-    `allow wake n1; ${never}; solution;   wake n2`,
+    `allow wake; ${unreachableWinCondition}; wake n1`,
+    /^6:1 the steps of the scene come before win/,
+  ],
+  [`allow wake; ${unreachableWinCondition}; solution`, "6:1 this solution has no moves"],
+  [
+    `allow wake; ${unreachableWinCondition}; solution; wake n1; ${unreachableWinCondition}`,
+    "8:1 win must come before solution",
+  ],
+  [
+    `allow wake; ${unreachableWinCondition}; solution; wake all`,
+    /^7:6 n1, n2 or n3 is expected here/,
+  ],
+  [
+    `allow wake n1; ${unreachableWinCondition}; solution;   wake n2`,
     "7:3 no line with allow offers this move to the player",
   ],
 ];
@@ -103,7 +139,7 @@ function failuresOfPuzzle(lines: string): readonly string[] {
 }
 
 test("a puzzle passes as a scenario if its solution wins with the last move, or if it has none", () => {
-  const [puzzle, moves] = wins.oneTerm;
+  const [puzzle, moves] = winningGames.oneTerm;
   assert.deepEqual(failuresOfPuzzle(puzzle), []);
   assert.deepEqual(failuresOfPuzzle(`${puzzle}; solution; ${moves}`), []);
   assert.deepEqual(failuresOfPuzzle(`${puzzle}; solution; ${moves}; wake n2`), [
@@ -118,14 +154,15 @@ test("a puzzle passes as a scenario if its solution wins with the last move, or 
 });
 
 test("a puzzle fails if its scene wins it, or does not fit on the board", () => {
-  assert.deepEqual(failuresOfPuzzle(`allow wake; ${calm}; win when role leader on n1`), [
-    "7 the puzzle is won before the first move",
-  ]);
-  assert.deepEqual(failuresOfPuzzle(`node n1 log 1*31; allow wake; ${never}`), [
+  assert.deepEqual(
+    failuresOfPuzzle(`allow wake; ${stableLeaderSteps}; win when role leader on n1`),
+    ["7 the puzzle is won before the first move"],
+  );
+  assert.deepEqual(failuresOfPuzzle(`node n1 log 1*31; allow wake; ${unreachableWinCondition}`), [
     "6 a puzzle begins with at most 30 entries in a log",
   ]);
   assert.match(
-    failuresOfPuzzle(`allow wake; ${"wake n1; ".repeat(20)}${never}`).join(),
+    failuresOfPuzzle(`allow wake; ${"wake n1; ".repeat(20)}${unreachableWinCondition}`).join(),
     /fewer than 40 waiting/,
   );
 });
@@ -141,7 +178,7 @@ test("the puzzle in docs/scenarios.md is solved, and each phrase in its table wi
   const [, table = ""] = rest.split("| condition");
   const phrases = [...table.matchAll(/^\| `([a-z ]+)`/gm)].map(([, phrase]) => phrase);
   assert.equal(phrases.length, 7);
-  const played = Object.values(wins).map(([puzzle]) => puzzle);
+  const played = Object.values(winningGames).map(([puzzle]) => puzzle);
   assert.deepEqual(
     phrases.filter((phrase) => !played.some((each) => each.endsWith(`win when ${phrase}`))),
     [],

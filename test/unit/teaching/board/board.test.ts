@@ -7,12 +7,12 @@ import { boardFrameOf, offersOf, playFrame, winOf } from "../../../../src/teachi
 import { inEnglish as t } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {
-  calm,
   gameAfter,
-  never,
   puzzleText,
   scenarioIn,
-  wins,
+  stableLeaderSteps,
+  unreachableWinCondition,
+  winningGames,
 } from "../../sources/scenario/puzzles.ts";
 import { text } from "../../sources/scenario/texts.ts";
 
@@ -20,9 +20,13 @@ const all = 'allow wake deliver lose repeat crash restart submit "x=1" as alice 
 const forbidden = "Raft forbids this, but the rule is left out.";
 
 function effectsAfter(scene: string, moves: string): readonly string[] {
-  const game = gameAfter([all, scene, never].filter((part) => part !== "").join("; "), moves, {
-    isQuick: true,
-  });
+  const game = gameAfter(
+    [all, scene, unreachableWinCondition].filter((part) => part !== "").join("; "),
+    moves,
+    {
+      isQuick: true,
+    },
+  );
   return boardFrameOf(game, t).effects.map((each) => `${each.text} ${each.section}`.trim());
 }
 
@@ -63,24 +67,24 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
     "node1 begins its term with an empty entry (a no-op) at index 1. §8",
   ],
   [
-    calm,
+    stableLeaderSteps,
     "wake n2; deliver n2 to n1",
     "node1 learns of term 2 and steps down. §5.1",
     "node1 votes for node2 in term 2. §5.2",
   ],
   [
-    calm,
+    stableLeaderSteps,
     `${submit}; ${exchange}`,
     "node1 commits entry 2: it is on 2 of 3 nodes. §5.3",
     "node1 tells alice that x=1 is committed. §5.3",
   ],
   [
-    calm,
+    stableLeaderSteps,
     `${submit}; ${submit}`,
     "node1 recognises the retry, and does not append the command again. §8",
   ],
   [
-    `without repeated-once; ${calm}`,
+    `without repeated-once; ${stableLeaderSteps}`,
     `${submit}; ${submit}`,
     `node1 appends the retry as entry 3, although its log has the command already. ${forbidden} §8`,
   ],
@@ -108,7 +112,7 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
     "node2 appends entry 3. §5.3",
   ],
   [
-    `without only-conflicts-truncate; ${calm}`,
+    `without only-conflicts-truncate; ${stableLeaderSteps}`,
     `${submit}; deliver n1 to n2; deliver n1 to n2 number 2`,
     `node2 deletes entry 2, although nothing conflicts. ${forbidden} Figure 2`,
   ],
@@ -125,12 +129,12 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
     "node1 sends entry 2 to node2. §5.3",
   ],
   [
-    calm,
+    stableLeaderSteps,
     "read x from n1",
     "Before node1 answers the read, a majority must confirm that it is still the leader. §8",
   ],
   [
-    `without reads-confirm-the-leader; ${calm}`,
+    `without reads-confirm-the-leader; ${stableLeaderSteps}`,
     "read x from n1",
     `node1 answers the read without asking whether it is still the leader. ${forbidden} §8`,
     "node1 tells the client that x is not set. §8",
@@ -171,9 +175,13 @@ const refusals: readonly (readonly [scene: string, moves: string, says: string])
 
 for (const [scene, moves, says] of refusals) {
   test(`after ${moves}, the reply says: ${says}`, () => {
-    const game = gameAfter([all, scene, never].filter((part) => part !== "").join("; "), moves, {
-      isQuick: true,
-    });
+    const game = gameAfter(
+      [all, scene, unreachableWinCondition].filter((part) => part !== "").join("; "),
+      moves,
+      {
+        isQuick: true,
+      },
+    );
     assert.equal(boardFrameOf(game, t).board.messages.at(-1)?.says, says);
   });
 }
@@ -182,7 +190,7 @@ for (const [scene, moves, ...said] of effects) {
   test(`a frame says: ${said[0]}`, () => assert.deepEqual(effectsAfter(scene, moves), said));
 }
 
-const won: Record<keyof typeof wins, string> = {
+const won: Record<keyof typeof winningGames, string> = {
   vote: "node2 has voted for node1 in term 1.",
   oneTerm: "node1 and node3 are both leaders of term 1.",
   check: "node2 voted for node1 and for node3 in term 1.",
@@ -199,17 +207,17 @@ const won: Record<keyof typeof wins, string> = {
 };
 
 test("a win says what is true, and a game that is not won says nothing", () => {
-  const said = Object.entries(wins).map(([name, [puzzle, moves]]) => {
+  const said = Object.entries(winningGames).map(([name, [puzzle, moves]]) => {
     const sentences = winOf(gameAfter(puzzle, moves, { isQuick: true }), t) ?? [];
     return [name, sentences.map((each) => each.text).join(" ")];
   });
   assert.deepEqual(Object.fromEntries(said), won);
-  assert.equal(winOf(gameAfter(wins.oneTerm[0]), t), null);
+  assert.equal(winOf(gameAfter(winningGames.oneTerm[0]), t), null);
 });
 
 test("the board shows the disk of a node that is down, unsaved votes, messages and clients", () => {
   const game = gameAfter(
-    `${all} sync n3; node n1 log 1; elect n1 by n2; talk n1 n2; ${never}`,
+    `${all} sync n3; node n1 log 1; elect n1 by n2; talk n1 n2; ${unreachableWinCondition}`,
     `${submit}; crash n1; deliver n1 to n3 number 1`,
   );
   const { nodes, messages, requests } = boardFrameOf(game, t).board;
@@ -241,7 +249,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
 });
 
 test("a frame says why timers have stopped when the network is full", () => {
-  const game = gameAfter(`allow wake lose; ${never}`);
+  const game = gameAfter(`allow wake lose; ${unreachableWinCondition}`);
   while (game.play("wake n1") === undefined);
   assert.match(boardFrameOf(game, t).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
 });
@@ -272,7 +280,9 @@ longTest(
   "in random games every offer is on the board, and every move has sentences that fit the replies",
   () => {
     const scenario = scenarioIn(
-      puzzleText(`${all} sync n2; node n3 log 1 1; ${calm.replace("n1 by", "n3 by")}; ${never}`),
+      puzzleText(
+        `${all} sync n2; node n3 log 1 1; ${stableLeaderSteps.replace("n1 by", "n3 by")}; ${unreachableWinCondition}`,
+      ),
     );
     for (const [seed, ignoring] of [[], [], [], ...rules.map(({ id }) => [id])].entries()) {
       const random = new RandomGenerator(seed);

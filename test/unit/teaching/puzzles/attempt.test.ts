@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { levelOf } from "../../../../src/teaching/puzzles/index.ts";
-import { wins } from "../../sources/scenario/puzzles.ts";
+import { winningGames } from "../../sources/scenario/puzzles.ts";
 import { attemptAfter, firstFilmStop, levelIn, solutionOf, spotsText } from "./attempts.ts";
 
 const first = levelOf("second-vote");
@@ -58,7 +58,7 @@ test("stored moves are played up to the first one that is impossible", async () 
 });
 
 test("the win of a puzzle without a line shows does not repeat the goal", () => {
-  const [puzzle, moves] = wins.oneTerm;
+  const [puzzle, moves] = winningGames.oneTerm;
   assert.deepEqual(
     attemptAfter(levelIn(puzzle), moves).screen.win?.map(({ text }) => text),
     ["node1 and node3 are both leaders of term 1."],
@@ -82,7 +82,7 @@ test("the film of the solution has a frame for each move, and leaves the attempt
 });
 
 test("there is no film of a solution that is missing or does not win", async () => {
-  const [puzzle] = wins.oneTerm;
+  const [puzzle] = winningGames.oneTerm;
   for (const solution of ["", "; solution; wake n1", "; solution; deliver n1 to n2"]) {
     assert.equal(await attemptAfter(levelIn(puzzle + solution)).solutionFilm(), null);
   }

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { levelOf, type Level, type PuzzleId } from "../../../../src/teaching/puzzles/index.ts";
-import { calm, linesOf, never } from "../../sources/scenario/puzzles.ts";
+import {
+  linesOf,
+  stableLeaderSteps,
+  unreachableWinCondition,
+} from "../../sources/scenario/puzzles.ts";
 import { attemptAfter, levelIn } from "./attempts.ts";
 
 /** What is said after the last move. Before it, nothing may be said. */
@@ -19,7 +23,7 @@ const noTerm = `From here, no two nodes can win the same term. ${advice}`;
 const gone = `The goal needs alice=100, but it is in no log and in no message, and it cannot be submitted any more. ${advice}`;
 
 test("a player who has no move left is told so", () => {
-  const level = levelIn(`allow submit "x=1"; ${calm}; ${never}`);
+  const level = levelIn(`allow submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`);
   assert.equal(deadEndAfter(level, 'submit "x=1" to n1'), `No move is left. ${advice}`);
 });
 

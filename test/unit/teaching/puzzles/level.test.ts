@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isWonBy, levelOf, readLevel } from "../../../../src/teaching/puzzles/index.ts";
-import { never, puzzleText } from "../../sources/scenario/puzzles.ts";
+import { puzzleText, unreachableWinCondition } from "../../sources/scenario/puzzles.ts";
 import { text } from "../../sources/scenario/texts.ts";
 import { solutionOf } from "./attempts.ts";
 
@@ -15,9 +15,12 @@ test("a scenario without a goal is no level", () => {
 });
 
 test("a wrong line and a scene that fails are problems with their lines", () => {
-  assert.deepEqual(linesOfProblems(`allow fly; ${never}`), [4]);
-  assert.deepEqual(linesOfProblems(`allow wake; deliver n1 to n2; ${never}`), [5]);
-  assert.equal(linesOfProblems(`allow wake; ${never}`), "level");
+  assert.deepEqual(linesOfProblems(`allow fly; ${unreachableWinCondition}`), [4]);
+  assert.deepEqual(
+    linesOfProblems(`allow wake; deliver n1 to n2; ${unreachableWinCondition}`),
+    [5],
+  );
+  assert.equal(linesOfProblems(`allow wake; ${unreachableWinCondition}`), "level");
 });
 
 test("edited moves win only if each of them is possible and the last one wins", async () => {

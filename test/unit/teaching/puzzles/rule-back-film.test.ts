@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { levelOf, type Level } from "../../../../src/teaching/puzzles/index.ts";
-import { calm, wins } from "../../sources/scenario/puzzles.ts";
+import { stableLeaderSteps, winningGames } from "../../sources/scenario/puzzles.ts";
 import { attemptAfter, firstFilmStop, levelIn, solutionOf } from "./attempts.ts";
 
 async function endAfter(level: Level | string, moves: string) {
@@ -32,7 +32,7 @@ test("the last frame shows the board with the rule, not the one that the player 
 });
 
 test("a rule that the driver keeps is found, too", async () => {
-  const { moves, said } = await endAfter(...wins.twice);
+  const { moves, said } = await endAfter(...winningGames.twice);
   assert.equal(moves, 1);
   assert.equal(said[1], "node1 does not append entry 3. The client is told: committed as entry 2.");
 });
@@ -46,7 +46,7 @@ test("a leader that ignored a newer term now adopts it", async () => {
 });
 
 test("of several rules that are left out, the film quotes the one that acts", async () => {
-  const [puzzle, moves] = wins.oneTerm;
+  const [puzzle, moves] = winningGames.oneTerm;
   const several = puzzle.replace("one-vote-per-term", "majority-commits one-vote-per-term");
   assert.deepEqual((await endAfter(several, moves)).said.slice(2), [
     "The rule: A node votes for at most one candidate per term, first come, first served.",
@@ -56,7 +56,7 @@ test("of several rules that are left out, the film quotes the one that acts", as
 });
 
 test("moves that reach the goal even with the rule are played to the end, and the film says so", async () => {
-  const puzzle = `without majority-commits; allow deliver submit "x=1"; ${calm}; win when log 1 1 on n2`;
+  const puzzle = `without majority-commits; allow deliver submit "x=1"; ${stableLeaderSteps}; win when log 1 1 on n2`;
   const { moves, said } = await endAfter(puzzle, 'submit "x=1" to n1; deliver n1 to n2');
   assert.deepEqual([moves, said.at(-1)], [2, "Your moves reach the goal even with the rule."]);
 });
@@ -72,7 +72,7 @@ test("if a move becomes impossible and the others still win, the film counts tho
 
 test("a scene that differs with the rule is shown before any move is played", async () => {
   const { moves, marked, said } = await endAfter(
-    `without majority-commits; allow wake deliver; ${calm}; submit "x=1"; lose all to all; win when confirmed command lost`,
+    `without majority-commits; allow wake deliver; ${stableLeaderSteps}; submit "x=1"; lose all to all; win when confirmed command lost`,
     "wake n2; deliver n2 to n3; deliver n3 to n2",
   );
   assert.deepEqual([moves, marked, said.at(-1)], [0, "entry n1 2", missed]);
@@ -132,7 +132,7 @@ test("the film does not stop where the rule is broken without a safety violation
 test("a move means the same message, although the rule has changed the numbers", async () => {
   const attempt = attemptAfter(
     levelIn(
-      `without reads-confirm-the-leader; allow deliver read x submit "x=1"; ${calm}; win when log 1 1 on n2`,
+      `without reads-confirm-the-leader; allow deliver read x submit "x=1"; ${stableLeaderSteps}; win when log 1 1 on n2`,
     ),
     'read x from n1; submit "x=1" to n1; deliver n1 to n2 number 3',
   );

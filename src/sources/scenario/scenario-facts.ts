@@ -3,7 +3,7 @@ import { slice, type Entry, type LogIndex, type NodeId, type RaftState } from ".
 import type { ActionId, Answer, TraceEvent } from "../../trace/index.ts";
 
 /** Remembers everything from the trace that the expectations of a scenario need. */
-export class ScenarioWitness {
+export class ScenarioFacts {
   readonly #stateOf: (id: NodeId) => RaftState | undefined;
   readonly #applied = new Map<NodeId, string[]>();
   readonly #commandAt = new Map<LogIndex, string>();

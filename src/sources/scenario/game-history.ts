@@ -28,7 +28,7 @@ import type { GameClientOperation } from "./scenario.ts";
 import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** A message of a game. Its `number` counts the messages that were ever sent over its link, from 1. */
-export interface Letter {
+export interface MessageEnvelope {
   readonly message: Message;
   readonly number: number;
   readonly fate: "waiting" | "delivered" | "lost";
@@ -72,22 +72,22 @@ export interface CommittedEntry extends EntryWithIndex {
 }
 
 /** A node has deleted an entry from its log. */
-export interface Deletion extends EntryWithIndex {
+export interface EntryDeletion extends EntryWithIndex {
   readonly node: NodeId;
   /** The entry that took its place, if one did. */
   readonly replacement: Entry | undefined;
 }
 
-export interface SecondApplication extends EntryWithIndex {
+export interface DuplicateApply extends EntryWithIndex {
   readonly node: NodeId;
   readonly firstIndex: LogIndex;
 }
 
 /** Remembers from the events of a game what its board shows, and what its winning conditions ask about. */
-export class GameChronicle {
+export class GameHistory {
   readonly #cluster: ScenarioCluster;
   readonly #size: number;
-  readonly #letters = new Map<MessageId, Letter>();
+  readonly #envelopes = new Map<MessageId, MessageEnvelope>();
   readonly #copies = new Map<MessageId, Message>();
   readonly #sent = new Map<string, number>();
   readonly #requests = new Map<ActionId, GameRequest>();
@@ -104,9 +104,9 @@ export class GameChronicle {
   /** Who has led, voted and committed, as texts. Checks remember this after the nodes have forgotten it. */
   readonly pastFacts = new Set<string>();
   /** The first case of each kind. */
-  confirmedDeleted: Deletion | undefined;
-  majorityDeleted: Deletion | undefined;
-  appliedTwice: SecondApplication | undefined;
+  confirmedDeleted: EntryDeletion | undefined;
+  majorityDeleted: EntryDeletion | undefined;
+  appliedTwice: DuplicateApply | undefined;
   /** The events and the inputs since `beginTurn`. */
   events: TraceEvent[] = [];
   inputs: NodeInput[] = [];
@@ -117,8 +117,8 @@ export class GameChronicle {
   }
 
   /** All messages that were ever sent, oldest first. */
-  get letters(): readonly Letter[] {
-    return [...this.#letters.values()];
+  get envelopes(): readonly MessageEnvelope[] {
+    return [...this.#envelopes.values()];
   }
 
   /** Oldest first. */
@@ -138,7 +138,7 @@ export class GameChronicle {
       case "sent":
         return this.#noteSent(event);
       case "duplicated": {
-        const message = this.#letters.get(event.id)?.message;
+        const message = this.#envelopes.get(event.id)?.message;
         if (message !== undefined) this.#copies.set(event.copy, message);
         return;
       }
@@ -187,7 +187,7 @@ export class GameChronicle {
   /** A driver records an input before the node gets it, so the node still has its old state. */
   #noteInput(event: TraceEvent): void {
     if (event.node === null) return;
-    const input = inputOf(event, (id) => this.#letters.get(id)?.message ?? this.#copies.get(id));
+    const input = inputOf(event, (id) => this.#envelopes.get(id)?.message ?? this.#copies.get(id));
     const before = input && this.#cluster.stateOf(event.node);
     if (!input || !before) return;
     const taken = { before, input, now: event.time };
@@ -203,7 +203,7 @@ export class GameChronicle {
       ? this.#unreplied.find((taken) => causes(taken, message))
       : undefined;
     this.#unreplied = this.#unreplied.filter((taken) => taken !== inReplyTo);
-    this.#letters.set(id, { message, number, fate: "waiting", inReplyTo });
+    this.#envelopes.set(id, { message, number, fate: "waiting", inReplyTo });
   }
 
   #noteCommitted({ node, index: last }: EventOf<"committed">): void {
@@ -215,9 +215,9 @@ export class GameChronicle {
     }
   }
 
-  #settle(id: MessageId, fate: Letter["fate"]): void {
-    const letter = this.#letters.get(id);
-    if (letter !== undefined) this.#letters.set(id, { ...letter, fate });
+  #settle(id: MessageId, fate: MessageEnvelope["fate"]): void {
+    const envelope = this.#envelopes.get(id);
+    if (envelope !== undefined) this.#envelopes.set(id, { ...envelope, fate });
   }
 
   #noteCommands({ node, requests }: EventOf<"requested">): void {

@@ -12,7 +12,7 @@ interface Word {
  * Reads one line from left to right. A method that cannot read what it needs returns undefined and
  * reports a problem. The line keeps only its first problem.
  */
-export class Line {
+export class LineScanner {
   readonly number: number;
   readonly #words: readonly Word[];
   readonly #end: number;
@@ -92,7 +92,7 @@ export class Line {
   }
 
   whole(what: string, { min, max }: TimeRange): number | undefined {
-    const value = wholeOf(this.peek() ?? "");
+    const value = parseWholeNumber(this.peek() ?? "");
     const named = `${what}, ${min} to ${max},`;
     if (value === undefined || value < min || value > max) return this.expected(named);
     this.#at++;
@@ -102,7 +102,7 @@ export class Line {
   /** Reads `5`, or `5..10` for any number from 5 to 10. */
   range(what: string, { min, max }: TimeRange): TimeRange | undefined {
     const [first = "", second = first, ...more] = (this.peek() ?? "").split("..");
-    const [from, to] = [wholeOf(first), wholeOf(second)];
+    const [from, to] = [parseWholeNumber(first), parseWholeNumber(second)];
     const fits = from !== undefined && to !== undefined && from >= min && from <= to && to <= max;
     if (!fits || more.length > 0) {
       return this.expected(`${what}, ${min} to ${max}, or two of them as FROM..TO,`);
@@ -123,7 +123,7 @@ export function alternativesText(words: readonly string[]): string {
   return words.length < 2 ? last : `${words.slice(0, -1).join(", ")} or ${last}`;
 }
 
-export function wholeOf(text: string): number | undefined {
+export function parseWholeNumber(text: string): number | undefined {
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
 }
 

@@ -1,10 +1,10 @@
 import { sceneLayers } from "../../run/index.ts";
-import type { Line } from "./line.ts";
+import type { LineScanner } from "./line-scanner.ts";
 import type { KnownNodeNames } from "./read-nodes.ts";
-import { readQuoted, readSome } from "./read-values.ts";
-import type { ScenarioProblem, ScenarioStep, TellingStep } from "./scenario.ts";
+import { readKeywords, readQuoted } from "./read-values.ts";
+import type { NarrationStep, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
-type Read = (line: Line, names: KnownNodeNames) => TellingStep | undefined;
+type Read = (line: LineScanner, names: KnownNodeNames) => NarrationStep | undefined;
 
 /** The greatest lengths in characters. These texts stand beside the picture, which needs the room. */
 const maxLengths = { caption: 200, chapter: 30, label: 16 };
@@ -12,17 +12,17 @@ const maxLengths = { caption: 200, chapter: 30, label: 16 };
 const maxDrawnNodes = 5;
 
 /** Read the lines that say what a reader sees. Each key is the first word of the line. */
-export const tellingReaders = {
+export const narrationStepReaders = {
   caption: withText("caption"),
   invite: withText("invite"),
   chapter(line) {
     const title = readQuoted(line, "a title", maxLengths.chapter);
     return title === undefined ? undefined : { kind: "chapter", title };
   },
-  draw: (line) => ({ kind: "draw", parts: readSome(line, sceneLayers) }),
+  draw: (line) => ({ kind: "draw", parts: readKeywords(line, sceneLayers) }),
   // A set such as `any followers` would draw from the seed, and so change the run.
   mark(line, names) {
-    const nodes = readSome(line, [...names].filter(isNodeId), () => line.peek() === undefined);
+    const nodes = readKeywords(line, [...names].filter(isNodeId), () => line.peek() === undefined);
     const label = line.isAtEnd ? "" : readQuoted(line, "a label", maxLengths.label);
     return label === undefined ? undefined : { kind: "mark", nodes, label };
   },
@@ -40,7 +40,7 @@ function isNodeId(name: string): boolean {
 }
 
 /** `nodes` counts the first members and those that a step adds. */
-export function drawProblems(
+export function findDrawStepProblems(
   steps: readonly ScenarioStep[],
   nodes: number,
 ): readonly ScenarioProblem[] {

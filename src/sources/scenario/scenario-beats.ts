@@ -11,7 +11,7 @@ const [slowness, maxPlayMillis] = [90, 4000];
  * says what the scenario shows. A scenario that fails asks nothing, because its answers may be wrong. It also stays on
  * the panel, which shows the failure.
  */
-export function beatsOf(
+export function scenarioBeats(
   starts: readonly StepStart[],
   { failures, findings, events, millis }: ScenarioOutcome,
   shows: string,
@@ -22,8 +22,8 @@ export function beatsOf(
   let coming: Pick<Beat, "chapter" | "marks"> = {};
   const add = (seq: number, time: Millis, content: Omit<Beat, "seq" | "time">): void => {
     const elapsed = time - (beats.at(-1)?.time ?? 0);
-    const pace = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
-    beats.push({ seq, time, ...drawn, ...pace, ...coming, ...content });
+    const slicer = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
+    beats.push({ seq, time, ...drawn, ...slicer, ...coming, ...content });
     coming = {};
   };
   for (const [at, { step, seq, time }] of starts.entries()) {

@@ -3,22 +3,22 @@ import { unreachable, type NodeId, type RaftState } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import {
   logHolds,
-  type GameChronicle,
   type ConfirmedCommand,
-  type Deletion,
-  type SecondApplication,
-} from "./game-chronicle.ts";
-import { claimOf } from "./expectation-check.ts";
+  type DuplicateApply,
+  type EntryDeletion,
+  type GameHistory,
+} from "./game-history.ts";
+import { createExpectationCheck } from "./expectation-check.ts";
 import type { WinCondition, WinExpectation } from "./scenario.ts";
 import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** The facts that make a winning condition true. */
-export type Feat =
+export type WinEvidence =
   | { readonly kind: "breaks"; readonly finding: Finding }
   /** The term of `one` is not newer than that of `other`. */
   | { readonly kind: "twoLeaders"; readonly one: RaftState; readonly other: RaftState }
   | ({ readonly kind: "confirmedLost"; readonly leader: RaftState } & ConfirmedCommand)
-  | ({ readonly kind: "confirmedOverwritten" | "majorityOverwritten" } & Deletion)
+  | ({ readonly kind: "confirmedOverwritten" | "majorityOverwritten" } & EntryDeletion)
   | {
       readonly kind: "staleRead";
       readonly node: NodeId;
@@ -27,7 +27,7 @@ export type Feat =
       readonly value: string | null;
       readonly missed: ConfirmedCommand;
     }
-  | ({ readonly kind: "appliedTwice" } & SecondApplication)
+  | ({ readonly kind: "appliedTwice" } & DuplicateApply)
   | { readonly kind: "voted"; readonly voter: RaftState; readonly candidate: NodeId }
   /** `nodes` are those that the expectation names; empty if it names none. */
   | {
@@ -37,11 +37,11 @@ export type Feat =
     };
 
 /** Undefined if the condition is not true now. */
-export function featOf(
+export function findWinEvidence(
   condition: WinCondition,
   cluster: ScenarioCluster,
-  chronicle: GameChronicle,
-): Feat | undefined {
+  history: GameHistory,
+): WinEvidence | undefined {
   switch (condition.kind) {
     case "breaks": {
       const finding = cluster.findings.find(({ rule }) => rule === condition.check);
@@ -50,15 +50,15 @@ export function featOf(
     case "twoLeaders":
       return twoLeaders(leadersOf(cluster), condition.terms === "one");
     case "confirmedLost":
-      return confirmedLost(leadersOf(cluster), chronicle.confirmed);
+      return confirmedLost(leadersOf(cluster), history.confirmed);
     case "confirmedOverwritten":
-      return chronicle.confirmedDeleted && { kind: condition.kind, ...chronicle.confirmedDeleted };
+      return history.confirmedDeleted && { kind: condition.kind, ...history.confirmedDeleted };
     case "majorityOverwritten":
-      return chronicle.majorityDeleted && { kind: condition.kind, ...chronicle.majorityDeleted };
+      return history.majorityDeleted && { kind: condition.kind, ...history.majorityDeleted };
     case "staleRead":
-      return staleRead(chronicle);
+      return staleRead(history);
     case "appliedTwice":
-      return chronicle.appliedTwice && { kind: condition.kind, ...chronicle.appliedTwice };
+      return history.appliedTwice && { kind: condition.kind, ...history.appliedTwice };
     case "voted": {
       const { node, candidate } = condition;
       const voter = cluster.stateOf(node);
@@ -66,7 +66,7 @@ export function featOf(
     }
     case "holds": {
       const { expectation } = condition;
-      if (!claimOf(expectation, cluster).holds()) return undefined;
+      if (!createExpectationCheck(expectation, cluster).holds()) return undefined;
       const isOfNodes = expectation.kind !== "committed" && expectation.kind !== "uncommitted";
       return { kind: "holds", expectation, nodes: isOfNodes ? cluster.choose(expectation.on) : [] };
     }
@@ -83,7 +83,7 @@ function leadersOf(cluster: ScenarioCluster): readonly RaftState[] {
     .toSorted((one, other) => one.currentTerm - other.currentTerm);
 }
 
-function twoLeaders(leaders: readonly RaftState[], isSameTerm: boolean): Feat | undefined {
+function twoLeaders(leaders: readonly RaftState[], isSameTerm: boolean): WinEvidence | undefined {
   for (const [at, one] of leaders.entries()) {
     const other = leaders
       .slice(at + 1)
@@ -97,7 +97,7 @@ function twoLeaders(leaders: readonly RaftState[], isSameTerm: boolean): Feat | 
 function confirmedLost(
   leaders: readonly RaftState[],
   all: readonly ConfirmedCommand[],
-): Feat | undefined {
+): WinEvidence | undefined {
   for (const confirmed of all) {
     const leader = leaders.findLast(
       ({ currentTerm, log }) => currentTerm >= confirmed.confirmedIn && !logHolds(log, confirmed),
@@ -107,7 +107,7 @@ function confirmedLost(
   return undefined;
 }
 
-function staleRead({ requests }: GameChronicle): Feat | undefined {
+function staleRead({ requests }: GameHistory): WinEvidence | undefined {
   for (const { node, operation, answer, mustSee: missed } of requests) {
     if (operation.kind !== "read" || answer?.kind !== "read" || missed === undefined) continue;
     const { name } = operation;

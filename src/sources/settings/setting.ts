@@ -134,7 +134,7 @@ export class Setting {
   }
 }
 
-export function wholeNumber(min: number, max: number): v.GenericSchema<unknown, number> {
+export function wholeNumberSchema(min: number, max: number): v.GenericSchema<unknown, number> {
   return v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 }
 

@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { textOfUserFile } from "../../cluster/index.ts";
 import {
   parseSettings,
-  wholeNumber,
+  wholeNumberSchema,
   type Setting,
   type SettingMistake,
 } from "../../sources/settings/index.ts";
@@ -70,7 +70,7 @@ function sidesOf(text: string): readonly string[] {
 
 const maxProblems = 5;
 
-const numberSchema = wholeNumber(1, 1_000_000_000);
+const numberSchema = wholeNumberSchema(1, 1_000_000_000);
 const nameSchema = v.pipe(v.string(), v.maxLength(answerLimits.name));
 const textsSchema = v.array(v.string());
 const picksSchema = v.array(textsSchema);

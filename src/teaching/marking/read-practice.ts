@@ -1,4 +1,4 @@
-import { wholeNumber, type Setting } from "../../sources/settings/index.ts";
+import { wholeNumberSchema, type Setting } from "../../sources/settings/index.ts";
 import { customPuzzleId, isCustomPuzzle, type PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, puzzleIds } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
@@ -22,7 +22,7 @@ export function practiceIn(setting: Setting): PracticeTask {
 /** The points for a puzzle or a requirement. */
 export function pointsIn(setting: Setting): number | undefined {
   const expected = `a whole number from 0 to ${maxPoints}`;
-  return setting.read(wholeNumber(0, maxPoints), expected, `The points for "${setting.key}"`);
+  return setting.read(wholeNumberSchema(0, maxPoints), expected, `The points for "${setting.key}"`);
 }
 
 export function quotedIds(ids: readonly string[]): string {
@@ -71,7 +71,7 @@ function questionsIn(setting: Setting): PracticeTask["questions"] {
     else {
       const expected = `a whole number from 1 to ${maxRightAnswers}`;
       const count = each.read(
-        wholeNumber(1, maxRightAnswers),
+        wholeNumberSchema(1, maxRightAnswers),
         expected,
         `The right answers for "${kind}"`,
       );

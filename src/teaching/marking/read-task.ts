@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { parseSettings, wholeNumber, type Setting } from "../../sources/settings/index.ts";
+import { parseSettings, wholeNumberSchema, type Setting } from "../../sources/settings/index.ts";
 import { customPuzzleId } from "../answers/index.ts";
 import { itemsOf } from "./evidence/practice.ts";
 import { pointsIn, practiceIn, quotedIds } from "./read-practice.ts";
@@ -80,7 +80,7 @@ function taskIn(root: Setting): Task {
 }
 
 function numberIn(setting: Setting, min: number, max: number): number | undefined {
-  return setting.read(wholeNumber(min, max), `a whole number from ${min} to ${max}`);
+  return setting.read(wholeNumberSchema(min, max), `a whole number from ${min} to ${max}`);
 }
 
 const maxQuestions = 50;

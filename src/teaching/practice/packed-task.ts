@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { wholeNumber } from "../../sources/settings/index.ts";
+import { wholeNumberSchema } from "../../sources/settings/index.ts";
 import type { PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, readLevel } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
@@ -16,11 +16,11 @@ const listName = "task.json";
 const listSchema = v.object({
   id: v.pipe(v.string(), v.maxLength(64)),
   puzzles: v.pipe(
-    v.array(v.object({ id: v.string(), points: wholeNumber(0, 1000) })),
+    v.array(v.object({ id: v.string(), points: wholeNumberSchema(0, 1000) })),
     v.maxLength(50),
   ),
   questions: v.pipe(
-    v.array(v.object({ kind: v.picklist(questionKinds), count: wholeNumber(1, 20) })),
+    v.array(v.object({ kind: v.picklist(questionKinds), count: wholeNumberSchema(1, 20) })),
     v.maxLength(questionKinds.length),
   ),
 });

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { wholeNumber, type Setting } from "../../settings/index.ts";
+import { wholeNumberSchema, type Setting } from "../../settings/index.ts";
 import { findShellSyntaxMistake, splitCommandLine } from "./command-words.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
 import { readPlainText, readTemplateText, readTemplateTexts } from "./read-texts.ts";
@@ -43,7 +43,7 @@ function listIn(top: Top): readonly Own[] {
   if (listed.length >= 1 && listed.length <= maxOwnNodes) return listed.map(ownIn);
   const expected = `a number from 1 to ${maxOwnNodes}, or a list of as many`;
   const count = nodes.isGiven
-    ? nodes.read(wholeNumber(1, maxOwnNodes), expected)
+    ? nodes.read(wholeNumberSchema(1, maxOwnNodes), expected)
     : defaultOwnNodeCount(top("wire").ifFits(v.string()));
   return Array.from({ length: count ?? 1 }, () => () => undefined);
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import * as v from "valibot";
 import {
   parseSettings,
-  wholeNumber,
+  wholeNumberSchema,
   type Setting,
 } from "../../../../src/sources/settings/index.ts";
 
@@ -16,7 +16,7 @@ function outcome(text: string, read: (root: Setting) => unknown): readonly unkno
 }
 
 const count = (root: Setting) =>
-  root.object(["count", "$schema"])("count").read(wholeNumber(1, 9), "a digit");
+  root.object(["count", "$schema"])("count").read(wholeNumberSchema(1, 9), "a digit");
 
 test("a file may have a byte order mark, comments and trailing commas", () => {
   assert.deepEqual(outcome('\ufeff// a\n{ "count": /* b */ 3, }', count), [3]);

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import type { Millis, NodeId, Term } from "../src/raft/index.ts";
 import { openCluster } from "../src/sources/live/index.ts";
 import type { Preset } from "../src/cluster/index.ts";
-import { Simulator, weatherOf } from "../src/sources/simulator/index.ts";
+import { Simulator, weatherForPreset } from "../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../src/trace/index.ts";
 
 /** One election of a cluster. */
@@ -49,7 +49,7 @@ export function simulateElections(size: number, seeds: number, preset: Preset): 
 
 function simulated(size: number, seed: number, preset: Preset): Elections {
   const { timing } = preset;
-  const simulator = new Simulator({ seed, size, timing, weather: weatherOf(preset) });
+  const simulator = new Simulator({ seed, size, timing, weather: weatherForPreset(preset) });
   const leaders: Leader[] = [];
   simulator.subscribe((event) => leaders.push(...leaderOf(event)));
   const next = (count: number): Leader | undefined => {

@@ -7,7 +7,7 @@ import {
   computeBranchPoint,
   fairWeather,
   RandomGenerator,
-  recipeFrom,
+  recipeFromBranchPoint,
   Simulator,
   type SimulatorOptions,
 } from "../../src/sources/simulator/index.ts";
@@ -87,7 +87,9 @@ class Branch {
       return event.kind === "nodeAdded" ? (history.newcomer(event.member) ?? []) : [];
     });
     const past = computeBranchPoint(history, at, { members, known: [...first, ...newcomers] });
-    this.#simulator = new Simulator(recipeFrom(past, { ...options, seed: random.seed() }).options);
+    this.#simulator = new Simulator(
+      recipeFromBranchPoint(past, { ...options, seed: random.seed() }).options,
+    );
     this.#next = at;
     for (const event of before) this.#check(event);
     this.#simulator.subscribe((event) => this.#take(event));

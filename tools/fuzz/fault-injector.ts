@@ -179,7 +179,7 @@ export class FaultInjector {
   #freeze(): void {
     const { random, simulator, storm, count } = this.#around;
     const millis = random.within(storm.freezeMillis);
-    simulator.befall(this.#victim(), { kind: "freeze", millis });
+    simulator.injectFault(this.#victim(), { kind: "freeze", millis });
     this.#awakeAt = Math.max(this.#awakeAt, simulator.now + millis);
     count("frozen");
   }
@@ -187,7 +187,7 @@ export class FaultInjector {
   #jump(): void {
     const { random, simulator, count } = this.#around;
     const by = random.within({ min: -farthestJump, max: farthestJump });
-    simulator.befall(this.anyone(), { kind: "clockJump", by });
+    simulator.injectFault(this.anyone(), { kind: "clockJump", by });
     count("clockJumps");
   }
 
@@ -195,7 +195,7 @@ export class FaultInjector {
     const { random, simulator, count } = this.#around;
     if (min === max) return;
     for (const { id } of simulator.members) {
-      simulator.befall(id, { kind: "clockRate", rate: random.within({ min, max }) });
+      simulator.injectFault(id, { kind: "clockRate", rate: random.within({ min, max }) });
       count("wrongClocks");
     }
   }
@@ -211,7 +211,7 @@ export class FaultInjector {
     const node = this.anyone();
     this.#lost.add(node);
     act({ kind: "crash", node });
-    simulator.befall(node, { kind: "damage" });
+    simulator.injectFault(node, { kind: "damage" });
     act({ kind: "restart", node });
   }
 

@@ -11,7 +11,7 @@ import {
   fairWeather,
   RandomGenerator,
   Simulator,
-  type Slowness,
+  type MessageDelayRule,
   type TimeRange,
   type Weather,
 } from "../../src/sources/simulator/index.ts";
@@ -51,7 +51,7 @@ const atOnce: Weather = {
  * The first leader gets no replies to its heartbeats, so it does not bring the other logs up to
  * date.
  */
-const unanswered: Slowness = {
+const unanswered: MessageDelayRule = {
   kinds: ["AppendEntriesReply"],
   from: others,
   to: [crashing],

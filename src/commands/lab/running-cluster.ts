@@ -11,7 +11,7 @@ import {
   type RunWatcher,
 } from "../../run/index.ts";
 import type { LiveCluster } from "../../sources/live/index.ts";
-import type { Recipe, RunPosition } from "../../sources/simulator/index.ts";
+import type { ReplayRecipe, RunPosition } from "../../sources/simulator/index.ts";
 import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
 
 /** A cluster that runs in step with real time until it is closed. */
@@ -21,7 +21,7 @@ export interface HostedCluster extends Cluster, RunControl {
   /** The cluster's time by which the sessions of clients expire (dissertation §6.3). */
   readonly logTime: Millis;
   /** The recipe with which a simulated run can be repeated. A real cluster has none. */
-  readonly recipe?: Recipe;
+  readonly recipe?: ReplayRecipe;
   /** The position in a simulated run at which an action would take effect now. */
   readPosition?(): RunPosition;
   /** Stops the time of a simulated cluster while the user does not look at it; `goOn` lets it run again. */

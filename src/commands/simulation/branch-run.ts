@@ -5,10 +5,10 @@ import { paperTiming } from "../../raft/index.ts";
 import {
   computeBranchPoint,
   fairWeather,
-  NodesSoFar,
-  recipeFrom,
+  NodeStateTracker,
+  recipeFromBranchPoint,
   recipeUntil,
-  type Recipe,
+  type ReplayRecipe,
   type Weather,
 } from "../../sources/simulator/index.ts";
 import type { Branched, Refused } from "../host/command-results.ts";
@@ -105,7 +105,7 @@ export async function recipeAt(
   shown: Pick<ShownRun, "origin" | "run" | "running">,
   seq: number,
   seed: number,
-): Promise<Recipe> {
+): Promise<ReplayRecipe> {
   const { running, run, origin } = shown;
   const recipe = running?.cluster.recipe;
   // The recipe of a branch cannot repeat what happened before its simulation began.
@@ -114,7 +114,7 @@ export async function recipeAt(
   }
   if (recipe !== undefined) return recipeUntil(recipe, seq);
   const { history, members } = run;
-  const tracker = new NodesSoFar();
+  const tracker = new NodeStateTracker();
   for (let at = history.start.seq; at < seq; at += atOnce) {
     tracker.take(history.events(at, Math.min(at + atOnce, seq)));
     await new Promise((goOn) => setTimeout(goOn, 0));
@@ -127,7 +127,7 @@ export async function recipeAt(
     tracker,
   );
   const timing = history.moment(seq).timing ?? paperTiming;
-  return recipeFrom(past, { seed, timing, weather: weatherAt(history, seq) });
+  return recipeFromBranchPoint(past, { seed, timing, weather: weatherAt(history, seq) });
 }
 
 /** This many messages are enough to see how long a message takes. */

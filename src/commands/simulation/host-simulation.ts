@@ -1,11 +1,11 @@
 import type { Action } from "../../cluster/index.ts";
 import { untilAborted, type RunOptions } from "../../run/index.ts";
-import { simulationSource, type Recipe } from "../../sources/simulator/index.ts";
+import { simulationSource, type ReplayRecipe } from "../../sources/simulator/index.ts";
 import type { CommandContext } from "../lab/command.ts";
 import { runningCluster, type RunningCluster } from "../lab/running-cluster.ts";
 
 export interface HostSimulationOptions extends Pick<RunOptions, "continues"> {
-  readonly recipe: Recipe;
+  readonly recipe: ReplayRecipe;
   /** These actions are carried out before anything else happens. */
   readonly first: readonly Action[];
   /** What the user should try in this simulation. */

@@ -1,6 +1,6 @@
 import { presets, speedRange, type PresetName } from "../../cluster/index.ts";
 import { paperOnly, rules, type RuleId } from "../../raft/index.ts";
-import { weatherOf, type SimulatorOptions } from "../../sources/simulator/index.ts";
+import { weatherForPreset, type SimulatorOptions } from "../../sources/simulator/index.ts";
 import { clusterSizes, pickSize, type SizeItem } from "../cluster/sizes.ts";
 import type { SimulationArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
@@ -61,7 +61,7 @@ function choiceOf(given: SimulationArgument & { readonly size: number }): Simula
   const { size, seed, speed, timing, isUnreliable, without } = given;
   const name: PresetName = isTiming(timing) ? timing : "watch";
   const preset = presets[name];
-  const weather = weatherOf(preset);
+  const weather = weatherForPreset(preset);
   return {
     options: {
       seed: seed ?? newRandomSeed(),

@@ -18,7 +18,7 @@ import {
   Simulator,
   type DiskState,
   type ManualScheduler,
-  type Slowness,
+  type MessageDelayRule,
 } from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { CutLinks } from "./links.ts";
@@ -56,7 +56,7 @@ export class ScenarioCluster {
   readonly #wakesAtOnce: boolean;
   readonly #names = new Map<string, readonly NodeId[]>();
   readonly #reads = new Map<NodeId, { readonly id: ActionId; readonly name: string }>();
-  #slowness: readonly Slowness[] = [];
+  #slowness: readonly MessageDelayRule[] = [];
   #actions = 0;
   #commands = 0;
 
@@ -251,7 +251,7 @@ export class ScenarioCluster {
     this.#simulator.slowness = slowness;
   }
 
-  slow(slowness: Slowness): void {
+  slow(slowness: MessageDelayRule): void {
     this.#slowness = [...this.#slowness, slowness];
     this.#simulator.slowness = this.#slowness;
   }

@@ -1,11 +1,11 @@
 import type { NodeId } from "../../raft/index.ts";
-import { fairWeather, type Slowness, type Weather } from "../simulator/index.ts";
+import { fairWeather, type MessageDelayRule, type Weather } from "../simulator/index.ts";
 import type { WeatherName } from "./scenario.ts";
 
 /** What one of the `weatherNames` means. */
 export interface NamedWeather {
   readonly weather: Weather;
-  readonly slowness: readonly Slowness[];
+  readonly slowness: readonly MessageDelayRule[];
 }
 
 /** Delays of 0 to 26 ms, a tenth of the requests lost, and a tenth of the replies. */
@@ -15,7 +15,7 @@ export function namedWeatherOf(name: WeatherName, members: readonly NodeId[]): N
   if (name === "calm") return { weather: fairWeather, slowness: [] };
   if (name === "unreliable") return { weather: unreliable, slowness: [] };
   // Two of three replies come so late that they are out of date.
-  const late: Slowness = {
+  const late: MessageDelayRule = {
     kinds: ["RequestVoteReply", "AppendEntriesReply"],
     from: members,
     to: members,

@@ -30,14 +30,16 @@ export interface BranchPoint {
   /** The first members of the cluster. */
   readonly founders: readonly NodeId[];
   /** The options of the nodes, as far as they are known. */
-  readonly settings: Settings;
+  readonly settings: NodeSettings;
   readonly nodes: ReadonlyMap<NodeId, NodeAtBranchPoint>;
 }
 
-export type Settings = Partial<Pick<NodeOptions, "timing" | "extensions" | "limits" | "ignoring">>;
+export type NodeSettings = Partial<
+  Pick<NodeOptions, "timing" | "extensions" | "limits" | "ignoring">
+>;
 
 export interface NodeAtBranchPoint {
-  readonly life: LifeBefore | { readonly kind: "down" | "unborn" };
+  readonly life: RunningNodeState | { readonly kind: "down" | "unborn" };
   readonly disk: Persistent;
   /** Why the node cannot start again, if it cannot. */
   readonly failure?: Failure;
@@ -46,7 +48,7 @@ export interface NodeAtBranchPoint {
 }
 
 /** A node that is running, and goes on running in the simulation. */
-export interface LifeBefore extends TakenOver {
+export interface RunningNodeState extends TakenOver {
   readonly kind: "up";
   /** The action after which the node must crash in the middle of its next write. */
   readonly plannedCrash?: ActionId;
@@ -78,6 +80,6 @@ export function emptyBranchPoint(
 }
 
 /** The name of a simulated node's wal. There is no such file, but failures name it. */
-export function walOf(id: NodeId): string {
+export function simulatedWalName(id: NodeId): string {
   return `${id}.wal`;
 }

@@ -19,7 +19,12 @@ import {
   type TraceEvent,
 } from "../../trace/index.ts";
 import { Disk } from "./disk.ts";
-import { walOf, type BranchPoint, type NodeAtBranchPoint, type Settings } from "./branch-point.ts";
+import {
+  simulatedWalName,
+  type BranchPoint,
+  type NodeAtBranchPoint,
+  type NodeSettings,
+} from "./branch-point.ts";
 
 /** A run whose moments and events can be read. A `History` is one. */
 export interface ReadableHistory {
@@ -30,7 +35,7 @@ export interface ReadableHistory {
 }
 
 /** The events that tell what a step has changed. They follow after the input of the step. */
-const observed: ReadonlySet<TraceEvent["kind"]> = new Set([
+const stateChangeKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
   "termChanged",
   "roleChanged",
   "voted",
@@ -43,7 +48,7 @@ const observed: ReadonlySet<TraceEvent["kind"]> = new Set([
 ] satisfies TraceEvent["kind"][]);
 
 /** A step has at most one event of each kind. */
-const maxStepEvents = observed.size;
+const maxStepEvents = stateChangeKinds.size;
 
 /**
  * Everything that a simulation needs to continue a run after `seq` events. `members` are the members at that
@@ -56,7 +61,7 @@ export function computeBranchPoint(
   run: ReadableHistory,
   seq: number,
   { members, known }: Pick<BranchPoint, "members" | "known">,
-  tracked: NodesSoFar = new NodesSoFar().take(run.events(run.start.seq, seq)),
+  tracked: NodeStateTracker = new NodeStateTracker().take(run.events(run.start.seq, seq)),
 ): BranchPoint {
   const rest = restOfStep(run.events(seq, seq + maxStepEvents));
   const moment = run.moment(seq + rest.length);
@@ -70,7 +75,7 @@ export function computeBranchPoint(
     // In a cluster that is older than the trace, a first member has something on its disk. Before the
     // node starts, we cannot know what.
     const isOld = founders.includes(id) && starts.some(({ saved }) => saved.currentTerm > 0);
-    const failure = { kind: "missingWal", file: walOf(id) } as const;
+    const failure = { kind: "missingWal", file: simulatedWalName(id) } as const;
     const unborn = { life: { kind: "unborn" }, disk: nothingSaved, clockError: 0 } as const;
     return [id, isOld ? { ...unborn, failure } : unborn];
   });
@@ -80,7 +85,7 @@ export function computeBranchPoint(
 }
 
 function restOfStep(next: readonly TraceEvent[]): readonly NodeEvent[] {
-  const end = next.findIndex(({ kind }) => !observed.has(kind));
+  const end = next.findIndex(({ kind }) => !stateChangeKinds.has(kind));
   return next.slice(0, end === -1 ? next.length : end).filter((event) => event.node !== null);
 }
 
@@ -102,7 +107,7 @@ interface KnownFromEvents {
 }
 
 /** What the events of a run tell about its nodes, up to the last event that was taken. */
-export class NodesSoFar {
+export class NodeStateTracker {
   readonly nodes = new Map<NodeId, KnownFromEvents>();
 
   /** Takes the next events of the run. */
@@ -213,14 +218,19 @@ function failureOf(
   known: { readonly isDiskKnown: boolean; readonly snapshot: Snapshot | undefined },
 ): Failure | undefined {
   const { isDiskKnown, snapshot } = known;
-  const isPassing = isDiskKnown && life.kind === "failed" && passing.has(life.failure.kind);
-  if (life.kind === "failed" && !isPassing) return life.failure;
+  const isTransient =
+    isDiskKnown && life.kind === "failed" && transientFailureKinds.has(life.failure.kind);
+  if (life.kind === "failed" && !isTransient) return life.failure;
   if (isDiskKnown || log.start === 0 || snapshot !== undefined) return undefined;
-  return { kind: "missingSnapshot", file: walOf(id), index: log.start };
+  return { kind: "missingSnapshot", file: simulatedWalName(id), index: log.start };
 }
 
 /** Failures after which a node can start again, if we know what is on its disk. */
-const passing: ReadonlySet<Failure["kind"]> = new Set(["invariant", "disk", "socket"]);
+const transientFailureKinds: ReadonlySet<Failure["kind"]> = new Set([
+  "invariant",
+  "disk",
+  "socket",
+]);
 
 function foundersIn(
   starts: readonly Started[],
@@ -232,7 +242,7 @@ function foundersIn(
   return named?.members ?? first?.configurations[0]?.configuration.voters;
 }
 
-function settingsOf({ timing, extensions, limits, ignoring }: Settings): Settings {
+function settingsOf({ timing, extensions, limits, ignoring }: NodeSettings): NodeSettings {
   return {
     ...(timing === undefined ? {} : { timing }),
     ...(extensions === undefined ? {} : { extensions }),

@@ -1,12 +1,12 @@
 export { RandomGenerator, type TimeRange } from "./random-generator.ts";
 export type { DiskState } from "./disk.ts";
 export type { ManualScheduler } from "./manual-scheduler.ts";
-export type { Slowness } from "./network.ts";
-export { computeBranchPoint, NodesSoFar } from "./compute-branch-point.ts";
-export { newRecipe, recipeFrom, recipeUntil, type Recipe } from "./recipe.ts";
+export type { MessageDelayRule } from "./network.ts";
+export { computeBranchPoint, NodeStateTracker } from "./compute-branch-point.ts";
+export { newRecipe, recipeFromBranchPoint, recipeUntil, type ReplayRecipe } from "./recipe.ts";
 export { recipeOfScript, type Script, type ScriptLimits, type TimedAction } from "./script.ts";
 export { SimulatedCluster, type RealTime } from "./simulated-cluster.ts";
-export { asFastAsItGoes, Simulator, type RunPosition, type SimulatorOptions } from "./simulator.ts";
+export { Simulator, unlimitedSpeed, type RunPosition, type SimulatorOptions } from "./simulator.ts";
 export type { DriverSettings } from "./simulated-node.ts";
-export { fairWeather, weatherOf, type Weather } from "./weather.ts";
+export { fairWeather, weatherForPreset, type Weather } from "./weather.ts";
 export { simulationSource } from "./simulation-source.ts";

@@ -1,14 +1,14 @@
 import type { Appointment } from "../../driver/index.ts";
 import type { Message, Millis, NodeId } from "../../raft/index.ts";
 import type { MessageId, Recorder } from "../../trace/index.ts";
-import type { Agenda, Due } from "./agenda.ts";
+import type { ScheduledEvent, Scheduler } from "./scheduler.ts";
 
 interface Item extends Appointment {
-  readonly due: Due;
+  readonly due: ScheduledEvent;
 }
 
 /** A message that was sent. It stays in the list even after it has arrived or was lost. */
-interface Letter {
+interface Envelope {
   readonly id: MessageId;
   readonly message: Message;
   readonly appointment: Appointment;
@@ -29,23 +29,23 @@ export interface ManualSchedulerContext {
  *
  * Each of these steps takes at least its normal time, so that users can watch it.
  */
-export class ManualScheduler implements Agenda {
+export class ManualScheduler implements Scheduler {
   readonly #context: ManualSchedulerContext;
   /** The unfinished work of each node's disk and state machine, oldest first. */
   readonly #work = new Map<NodeId, Item[]>();
   readonly #alarms = new Map<NodeId, Item>();
   /** All messages that were ever sent over each link, in order. */
-  readonly #letters = new Map<string, Letter[]>();
+  readonly #envelopes = new Map<string, Envelope[]>();
   /** Everything that happens without a command, such as the start of a node. */
   #others: Item[] = [];
-  #made = 0;
+  #nextOrder = 0;
 
   constructor(context: ManualSchedulerContext) {
     this.#context = context;
   }
 
-  add(time: Millis, due: Due, act: () => void): Appointment {
-    const item: Item = { time, order: this.#made++, act, due, cancelled: false };
+  add(time: Millis, due: ScheduledEvent, act: () => void): Appointment {
+    const item: Item = { time, order: this.#nextOrder++, act, due, cancelled: false };
     switch (due.kind) {
       case "alarm":
         this.#alarms.set(due.node, item);
@@ -55,8 +55,8 @@ export class ManualScheduler implements Agenda {
         break;
       case "message": {
         const { id, message } = due;
-        const letters = this.#lettersOf(message.from, message.to);
-        letters.push({ id, message, appointment: item });
+        const envelopes = this.#envelopesOf(message.from, message.to);
+        envelopes.push({ id, message, appointment: item });
         break;
       }
       case "other":
@@ -106,7 +106,9 @@ export class ManualScheduler implements Agenda {
    * Returns how many messages arrived.
    */
   deliver(from: NodeId, to: NodeId): number {
-    const inFlight = this.#lettersOf(from, to).filter(({ appointment }) => !appointment.cancelled);
+    const inFlight = this.#envelopesOf(from, to).filter(
+      ({ appointment }) => !appointment.cancelled,
+    );
     for (const { appointment } of inFlight) this.#arrive(appointment);
     return inFlight.length;
   }
@@ -116,42 +118,42 @@ export class ManualScheduler implements Agenda {
    * arrived before, a copy arrives. False if there is no such message.
    */
   deliverNumber(from: NodeId, to: NodeId, number: number): boolean {
-    const letters = this.#lettersOf(from, to);
-    const letter = letters[number - 1];
-    if (letter === undefined) return false;
-    if (letter.appointment.cancelled) {
-      this.#context.repeat(letter.id, letter.message);
+    const envelopes = this.#envelopesOf(from, to);
+    const envelope = envelopes[number - 1];
+    if (envelope === undefined) return false;
+    if (envelope.appointment.cancelled) {
+      this.#context.repeat(envelope.id, envelope.message);
       // The copy must not stay in the list, because it would change the numbers of later messages.
-      const copy = letters.pop();
+      const copy = envelopes.pop();
       if (copy !== undefined) this.#arrive(copy.appointment);
-    } else this.#arrive(letter.appointment);
+    } else this.#arrive(envelope.appointment);
     return true;
   }
 
   /** All messages that are under way over this link are lost. */
   lose(from: NodeId, to: NodeId): void {
-    for (const letter of this.#lettersOf(from, to)) this.#lose(letter);
+    for (const envelope of this.#envelopesOf(from, to)) this.#lose(envelope);
   }
 
   /** The message with this number is lost. False if it is not under way. */
   loseNumber(from: NodeId, to: NodeId, number: number): boolean {
-    const letter = this.#lettersOf(from, to)[number - 1];
-    return letter !== undefined && this.#lose(letter);
+    const envelope = this.#envelopesOf(from, to)[number - 1];
+    return envelope !== undefined && this.#lose(envelope);
   }
 
   /** True if a message is under way over this link. */
   hasInFlight(from: NodeId, to: NodeId): boolean {
-    return this.#lettersOf(from, to).some(({ appointment }) => !appointment.cancelled);
+    return this.#envelopesOf(from, to).some(({ appointment }) => !appointment.cancelled);
   }
 
-  #lettersOf(from: NodeId, to: NodeId): Letter[] {
+  #envelopesOf(from: NodeId, to: NodeId): Envelope[] {
     const link = `${from} ${to}`;
-    let letters = this.#letters.get(link);
-    if (letters === undefined) this.#letters.set(link, (letters = []));
-    return letters;
+    let envelopes = this.#envelopes.get(link);
+    if (envelopes === undefined) this.#envelopes.set(link, (envelopes = []));
+    return envelopes;
   }
 
-  #lose({ id, appointment }: Letter): boolean {
+  #lose({ id, appointment }: Envelope): boolean {
     if (appointment.cancelled) return false;
     appointment.cancelled = true;
     this.#context.recorder.cluster({ kind: "dropped", id, reason: "lost" });

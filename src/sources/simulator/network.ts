@@ -1,6 +1,6 @@
 import type { Appointment } from "../../driver/index.ts";
 import type { Message, Millis, NodeId } from "../../raft/index.ts";
-import type { Agenda } from "./agenda.ts";
+import type { Scheduler } from "./scheduler.ts";
 import {
   findLinkFault,
   healthyLinks,
@@ -19,7 +19,7 @@ import { messageDelay, sampleDelay, type Weather } from "./weather.ts";
 export interface SimulatedNetworkOptions {
   readonly weather: Weather;
   readonly random: RandomGenerator;
-  readonly agenda: Agenda;
+  readonly scheduler: Scheduler;
   readonly recorder: Recorder;
   readonly now: () => Millis;
   /** When the node can receive messages again. If it is not frozen, that is now. */
@@ -29,7 +29,7 @@ export interface SimulatedNetworkOptions {
 }
 
 /** Makes messages of these kinds, between these nodes, take longer than others. */
-export interface Slowness {
+export interface MessageDelayRule {
   readonly kinds: readonly Message["kind"][];
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
@@ -39,24 +39,24 @@ export interface Slowness {
 }
 
 /** A message that is under way. */
-interface Flight {
+interface InFlightMessage {
   readonly message: Message;
   readonly arrival: Millis;
   appointment?: Appointment;
 }
 
 /** The network remembers this many messages, so that it can send a copy of an old one. */
-const remembered = 60;
+const replayBufferSize = 60;
 
 /** The network between the nodes. It delays, loses and copies messages, as the weather says. */
 export class SimulatedNetwork {
   weather: Weather;
-  slowness: readonly Slowness[] = [];
+  slowness: readonly MessageDelayRule[] = [];
   readonly #options: SimulatedNetworkOptions;
-  readonly #flights = new Map<MessageId, Flight>();
+  readonly #inFlight = new Map<MessageId, InFlightMessage>();
   #links: Links = healthyLinks;
   readonly #replayBuffer: { readonly id: MessageId; readonly message: Message }[] = [];
-  #made = 0;
+  #nextMessageId = 0;
 
   constructor(options: SimulatedNetworkOptions) {
     this.#options = options;
@@ -68,23 +68,23 @@ export class SimulatedNetwork {
     const { now, recorder } = this.#options;
     this.#links = { cutLinks: view.cutLinks, disturbances: view.disturbances };
     // Each message had an event of its own. So a number above the count of events is free.
-    this.#made = seq === 0 ? 0 : Math.max(seq, ...inFlight.keys()) + 1;
+    this.#nextMessageId = seq === 0 ? 0 : Math.max(seq, ...inFlight.keys()) + 1;
     for (const [id, { message, arrival }] of inFlight) {
       if (arrival === null) recorder.cluster({ kind: "dropped", id, reason: "lost" });
-      else this.#carry(id, message, Math.max(arrival, now()));
+      else this.#scheduleDelivery(id, message, Math.max(arrival, now()));
     }
   }
 
   send(message: Message): void {
     const { random, recorder } = this.#options;
     const { loss, duplication, replay, replayDelay } = this.weather;
-    const id = this.#made++;
+    const id = this.#nextMessageId++;
     const linkFault = findLinkFault(this.#links, message.from, message.to);
     const lost = random.happens(loss) || random.happens(linkFault?.loss ?? 0);
     const arrival = lost ? null : this.#arrival(message);
     recorder.node(message.from, { kind: "sent", id, message, arrival });
     if (arrival === null) recorder.cluster({ kind: "dropped", id, reason: "lost" });
-    else this.#carry(id, message, arrival);
+    else this.#scheduleDelivery(id, message, arrival);
 
     if (random.happens(duplication)) {
       this.#copy(id, message, this.#arrival(message), { replay: false });
@@ -94,7 +94,7 @@ export class SimulatedNetwork {
       const late = this.#options.now() + random.within(replayDelay);
       if (old !== undefined) this.#copy(old.id, old.message, late, { replay: true });
     }
-    this.#replayBuffer[id % remembered] = { id, message };
+    this.#replayBuffer[id % replayBufferSize] = { id, message };
   }
 
   /** Sends a copy of an earlier message. */
@@ -108,11 +108,11 @@ export class SimulatedNetwork {
   }
 
   get flightCount(): number {
-    return this.#flights.size;
+    return this.#inFlight.size;
   }
 
   isInFlight(id: MessageId): boolean {
-    return this.#flights.has(id);
+    return this.#inFlight.has(id);
   }
 
   /** Updates the links, if the event changes them. */
@@ -128,7 +128,7 @@ export class SimulatedNetwork {
 
   /** A user makes a message that is under way arrive twice. */
   duplicate(id: MessageId, action: ActionId): void {
-    const flight = this.#flights.get(id);
+    const flight = this.#inFlight.get(id);
     if (flight === undefined) return;
     const { message } = flight;
     this.#copy(id, message, this.#arrival(message), { replay: false, action });
@@ -141,13 +141,13 @@ export class SimulatedNetwork {
     // If the receiver is frozen, the message may have arrived already and still be waiting.
     const arrival = Math.max(flight.arrival, this.#options.now()) + millis;
     this.#options.recorder.cluster({ kind: "delayed", id, arrival, action });
-    this.#carry(id, flight.message, arrival);
+    this.#scheduleDelivery(id, flight.message, arrival);
   }
 
-  #cancelDelivery(id: MessageId): Flight | undefined {
-    const flight = this.#flights.get(id);
+  #cancelDelivery(id: MessageId): InFlightMessage | undefined {
+    const flight = this.#inFlight.get(id);
     if (flight?.appointment !== undefined) flight.appointment.cancelled = true;
-    this.#flights.delete(id);
+    this.#inFlight.delete(id);
     return flight;
   }
 
@@ -157,34 +157,34 @@ export class SimulatedNetwork {
     arrival: Millis,
     how: { readonly replay: boolean; readonly action?: ActionId },
   ): void {
-    const copy = this.#made++;
+    const copy = this.#nextMessageId++;
     this.#options.recorder.cluster({ kind: "duplicated", id, copy, arrival, ...how });
-    this.#replayBuffer[copy % remembered] = { id: copy, message };
-    this.#carry(copy, message, arrival);
+    this.#replayBuffer[copy % replayBufferSize] = { id: copy, message };
+    this.#scheduleDelivery(copy, message, arrival);
   }
 
-  #carry(id: MessageId, message: Message, arrival: Millis): void {
-    const { agenda, recorder } = this.#options;
-    const flight: Flight = { message, arrival };
-    this.#flights.set(id, flight);
-    flight.appointment = agenda.add(arrival, { kind: "message", id, message }, () => {
+  #scheduleDelivery(id: MessageId, message: Message, arrival: Millis): void {
+    const { scheduler, recorder } = this.#options;
+    const flight: InFlightMessage = { message, arrival };
+    this.#inFlight.set(id, flight);
+    flight.appointment = scheduler.add(arrival, { kind: "message", id, message }, () => {
       if (!this.isCut(message.from, message.to)) return this.#deliverWhenAwake(id, flight);
-      this.#flights.delete(id);
+      this.#inFlight.delete(id);
       recorder.cluster({ kind: "dropped", id, reason: "cut" });
     });
   }
 
-  #deliverWhenAwake(id: MessageId, flight: Flight): void {
+  #deliverWhenAwake(id: MessageId, flight: InFlightMessage): void {
     // While the receiver was frozen, a user may have dropped or delayed the message.
-    if (this.#flights.get(id) !== flight) return;
-    const { agenda, recorder, deliver, awakeAt, now } = this.#options;
+    if (this.#inFlight.get(id) !== flight) return;
+    const { scheduler, recorder, deliver, awakeAt, now } = this.#options;
     const { message } = flight;
     const time = awakeAt(message.to);
     if (time > now()) {
-      agenda.add(time, { kind: "other" }, () => this.#deliverWhenAwake(id, flight));
+      scheduler.add(time, { kind: "other" }, () => this.#deliverWhenAwake(id, flight));
       return;
     }
-    this.#flights.delete(id);
+    this.#inFlight.delete(id);
     if (!deliver(id, message)) recorder.cluster({ kind: "dropped", id, reason: "down" });
   }
 
@@ -200,6 +200,6 @@ export class SimulatedNetwork {
   }
 }
 
-function isSlow({ kinds, from, to }: Slowness, message: Message): boolean {
+function isSlow({ kinds, from, to }: MessageDelayRule, message: Message): boolean {
   return kinds.includes(message.kind) && from.includes(message.from) && to.includes(message.to);
 }

@@ -30,13 +30,13 @@ export class NodeClock {
   }
 
   /** The true time at which this clock will show `time`, if nobody changes the clock before. */
-  whenItShows(time: Millis): Millis {
+  toTrueTime(time: Millis): Millis {
     if (this.#rate === trueRate) return time - (this.#baseTime - this.#since);
     return this.#since + Math.ceil(((time - this.#baseTime) * trueRate) / this.#rate);
   }
 
   /** From now on, the clock counts `rate` milliseconds during one true second. */
-  goAt(rate: number): void {
+  setRate(rate: number): void {
     this.#set(this.now());
     this.#rate = rate;
   }

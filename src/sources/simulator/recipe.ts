@@ -13,7 +13,7 @@ export interface PositionedAction extends RunPosition {
  * Everything that is needed to repeat a simulated run up to a moment. The same recipe always gives the
  * same trace.
  */
-export interface Recipe {
+export interface ReplayRecipe {
   readonly options: SimulatorOptions;
   readonly actions: readonly PositionedAction[];
   /** The number of events up to that moment. */
@@ -21,20 +21,20 @@ export interface Recipe {
 }
 
 /** The recipe of a run that has not begun. */
-export function newRecipe(options: SimulatorOptions): Recipe {
+export function newRecipe(options: SimulatorOptions): ReplayRecipe {
   return { options, actions: [], events: options.past?.seq ?? 0 };
 }
 
 /** The recipe of a simulation that continues another run, of any kind. */
-export function recipeFrom(
+export function recipeFromBranchPoint(
   past: BranchPoint,
   options: Omit<SimulatorOptions, "size" | "past">,
-): Recipe {
+): ReplayRecipe {
   return newRecipe({ ...options, ...past.settings, size: past.members.length, past });
 }
 
 /** The recipe of the same run, but only up to its first `events` events. */
-export function recipeUntil(recipe: Recipe, events: number): Recipe {
+export function recipeUntil(recipe: ReplayRecipe, events: number): ReplayRecipe {
   return {
     options: recipe.options,
     actions: recipe.actions.filter((action) => action.events < events),
@@ -46,12 +46,12 @@ export function recipeUntil(recipe: Recipe, events: number): Recipe {
  * Repeats a recipe in a new simulator. It stops after the step that made the last event of the recipe.
  * That step may have made a few more events.
  */
-export class Rerun {
+export class RecipeReplayer {
   readonly #simulator: Simulator;
-  readonly #recipe: Recipe;
-  #done = 0;
+  readonly #recipe: ReplayRecipe;
+  #nextActionIndex = 0;
 
-  constructor(simulator: Simulator, recipe: Recipe) {
+  constructor(simulator: Simulator, recipe: ReplayRecipe) {
     this.#simulator = simulator;
     this.#recipe = recipe;
   }
@@ -60,20 +60,20 @@ export class Rerun {
    * Continues until the whole recipe was repeated, or until `enough` is true. Returns whether the whole
    * recipe was repeated.
    */
-  goOn(enough: () => boolean): boolean {
+  advance(shouldStop: () => boolean): boolean {
     const simulator = this.#simulator;
-    if (!simulator.takeOver(enough)) return false;
+    if (!simulator.takeOver(shouldStop)) return false;
     for (;;) {
-      const next = this.#recipe.actions[this.#done];
-      const isThere = (): boolean =>
+      const next = this.#recipe.actions[this.#nextActionIndex];
+      const hasReachedTarget = (): boolean =>
         next === undefined
           ? simulator.eventCount >= this.#recipe.events
           : simulator.steps >= next.steps;
-      simulator.runUntil(Number.POSITIVE_INFINITY, () => isThere() || enough());
-      if (!isThere()) return false;
+      simulator.runUntil(Number.POSITIVE_INFINITY, () => hasReachedTarget() || shouldStop());
+      if (!hasReachedTarget()) return false;
       if (next === undefined) return true;
       simulator.actAt(next.time, next.id, next.action);
-      this.#done++;
+      this.#nextActionIndex++;
     }
   }
 }

@@ -1,6 +1,6 @@
 import type { Action } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
-import type { PositionedAction, Recipe } from "./recipe.ts";
+import type { PositionedAction, ReplayRecipe } from "./recipe.ts";
 import { Simulator, type RunPosition, type SimulatorOptions } from "./simulator.ts";
 
 /** An action at a time. This position keeps its meaning if a release needs other steps for the same run. */
@@ -33,7 +33,7 @@ export function* recipeOfScript(
   options: SimulatorOptions,
   script: Script,
   limits: ScriptLimits,
-): Generator<Millis, { readonly recipe: Recipe; readonly isPaused: boolean } | undefined> {
+): Generator<Millis, { readonly recipe: ReplayRecipe; readonly isPaused: boolean } | undefined> {
   const simulator = new Simulator(options);
   simulator.takeOver();
   const isTooLarge = () =>

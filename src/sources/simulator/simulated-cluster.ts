@@ -1,7 +1,7 @@
 import type { Action, Cluster, Listener, Member, Unsubscribe } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
 import type { ActionId } from "../../trace/index.ts";
-import { Rerun, type PositionedAction, type Recipe } from "./recipe.ts";
+import { RecipeReplayer, type PositionedAction, type ReplayRecipe } from "./recipe.ts";
 import { Simulator, type RunPosition } from "./simulator.ts";
 
 /** The real time. A simulated cluster needs it to run at the chosen speed. */
@@ -14,7 +14,7 @@ export interface RealTime {
 
 export interface SimulatedClusterOptions {
   /** The recipe of the run that the cluster continues, or of a new run. */
-  readonly recipe: Recipe;
+  readonly recipe: ReplayRecipe;
   readonly realTime: RealTime;
   /** Gets every event from `firstEvent` on. */
   readonly listener: Listener;
@@ -43,27 +43,27 @@ export class SimulatedCluster implements Cluster {
   readonly #simulator: Simulator;
   readonly #realTime: RealTime;
   /** The recipe at the start of the cluster. After `close`, the recipe of the whole run. */
-  #recipe: Recipe;
+  #recipe: ReplayRecipe;
   /** The cluster may continue another run. Listeners know the events before this one from there. */
   readonly #firstEvent: number;
-  readonly #rerun: Rerun;
+  readonly #replayer: RecipeReplayer;
   /** All actions that took effect, beginning with those of the recipe. */
   readonly #actions: PositionedAction[];
   #pendingActions: { readonly id: ActionId; readonly action: Action }[] = [];
   #phase: "repeating" | "playing" | "closed" = "repeating";
-  #standsStill = false;
+  #isTimeFrozen = false;
   /** The cluster's time at the real time `#realNow`. */
   #time: Millis = 0;
   #realNow = 0;
   #reportedTime: Millis = 0;
-  #callOff = (): void => {};
-  #begun = (): void => {};
+  #cancelTimer = (): void => {};
+  #onStarted = (): void => {};
 
   constructor({ recipe, realTime, listener, firstEvent = recipe.events }: SimulatedClusterOptions) {
     this.#simulator = new Simulator(recipe.options);
     this.#recipe = recipe;
     this.#firstEvent = firstEvent;
-    this.#rerun = new Rerun(this.#simulator, recipe);
+    this.#replayer = new RecipeReplayer(this.#simulator, recipe);
     this.#actions = [...recipe.actions];
     this.#realTime = realTime;
     this.subscribe(listener);
@@ -74,8 +74,8 @@ export class SimulatedCluster implements Cluster {
    * there.
    */
   start(begun: () => void = () => {}): void {
-    this.#begun = begun;
-    this.#goOnIn(0);
+    this.#onStarted = begun;
+    this.#scheduleTurn(0);
   }
 
   get members(): readonly Member[] {
@@ -88,7 +88,7 @@ export class SimulatedCluster implements Cluster {
   }
 
   /** The recipe that repeats this run up to now. */
-  get recipe(): Recipe {
+  get recipe(): ReplayRecipe {
     if (this.#phase !== "playing") return this.#recipe;
     const { options } = this.#recipe;
     return { options, actions: [...this.#actions], events: this.#simulator.eventCount };
@@ -119,7 +119,7 @@ export class SimulatedCluster implements Cluster {
   act(id: ActionId, action: Action): void {
     if (this.#isClosed) return this.#simulator.refuse(id, { kind: "stopped" });
     this.#pendingActions.push({ id, action });
-    if (this.#phase === "playing") this.#goOnIn(0);
+    if (this.#phase === "playing") this.#scheduleTurn(0);
   }
 
   subscribe(listener: Listener): Unsubscribe {
@@ -140,19 +140,19 @@ export class SimulatedCluster implements Cluster {
   /** Stops the time until `goOn`. The trace does not show this, but actions still take effect. */
   standStill(): void {
     if (this.#phase === "playing") this.#advanceTime();
-    this.#standsStill = true;
+    this.#isTimeFrozen = true;
   }
 
   goOn(): void {
-    if (!this.#standsStill) return;
+    if (!this.#isTimeFrozen) return;
     if (this.#phase === "playing") this.#advanceTime();
-    this.#standsStill = false;
-    if (this.#phase === "playing") this.#goOnIn(0);
+    this.#isTimeFrozen = false;
+    if (this.#phase === "playing") this.#scheduleTurn(0);
   }
 
   /** Ends the cluster. If it was still repeating its recipe, `begun` is never called. */
   close(): void {
-    this.#callOff();
+    this.#cancelTimer();
     this.#recipe = this.recipe;
     this.#phase = "closed";
     for (const { id } of this.#pendingActions.splice(0))
@@ -166,10 +166,10 @@ export class SimulatedCluster implements Cluster {
   #turn(): void {
     const end = this.#realTime.now() + sliceMillis;
     // A listener may close the cluster at any event.
-    const isLate = (): boolean => this.#isClosed || this.#realTime.now() >= end;
+    const shouldYield = (): boolean => this.#isClosed || this.#realTime.now() >= end;
     const isFirst = this.#phase === "repeating";
     if (isFirst) {
-      if (!this.#rerun.goOn(isLate)) return this.#goOnIn(0);
+      if (!this.#replayer.advance(shouldYield)) return this.#scheduleTurn(0);
       this.#phase = "playing";
       this.#time = this.#simulator.now;
       this.#realNow = this.#realTime.now();
@@ -179,9 +179,9 @@ export class SimulatedCluster implements Cluster {
     for (const { id, action } of this.#pendingActions.splice(0)) this.#perform(id, action);
     this.#advanceTime();
     // We stop as soon as there is a new action. So a listener can pause the run exactly at an event.
-    this.#simulator.runUntil(this.#time, () => this.#pendingActions.length > 0 || isLate());
+    this.#simulator.runUntil(this.#time, () => this.#pendingActions.length > 0 || shouldYield());
     this.#setAlarm();
-    if (isFirst && !this.#isClosed) this.#begun();
+    if (isFirst && !this.#isClosed) this.#onStarted();
   }
 
   #perform(id: ActionId, action: Action): void {
@@ -193,25 +193,25 @@ export class SimulatedCluster implements Cluster {
   #advanceTime(): void {
     const { isPaused, speed } = this.#simulator;
     const real = this.#realTime.now();
-    if (!isPaused && !this.#standsStill)
+    if (!isPaused && !this.#isTimeFrozen)
       this.#time += Math.min(real - this.#realNow, maxElapsedMillis) * speed;
     this.#realNow = real;
   }
 
   #setAlarm(): void {
     const { isPaused, speed, now, nextTime = Number.POSITIVE_INFINITY } = this.#simulator;
-    if (this.#pendingActions.length > 0) return this.#goOnIn(0);
-    if (isPaused || this.#standsStill) return;
+    if (this.#pendingActions.length > 0) return this.#scheduleTurn(0);
+    if (isPaused || this.#isTimeFrozen) return;
     // If the slice was too short for everything that was due, the cluster gets slower and does not catch
     // up later.
     if (nextTime <= this.#time) this.#time = Math.max(now, this.#reportedTime);
     const wait = Math.ceil((nextTime - this.#time) / speed);
-    this.#goOnIn(Math.min(Math.max(wait, 0), maxWaitMillis));
+    this.#scheduleTurn(Math.min(Math.max(wait, 0), maxWaitMillis));
   }
 
-  #goOnIn(millis: number): void {
-    this.#callOff();
+  #scheduleTurn(millis: number): void {
+    this.#cancelTimer();
     if (this.#isClosed) return;
-    this.#callOff = this.#realTime.after(millis, () => this.#turn());
+    this.#cancelTimer = this.#realTime.after(millis, () => this.#turn());
   }
 }

@@ -18,11 +18,11 @@ import {
   type Timing,
 } from "../../raft/index.ts";
 import type { ActionId, ClientRead, Failure, MessageId, Recorder } from "../../trace/index.ts";
-import type { Agenda } from "./agenda.ts";
+import type { Scheduler } from "./scheduler.ts";
 import type { RandomGenerator } from "./random-generator.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import { NodeClock } from "./node-clock.ts";
-import { walOf, type LifeBefore, type NodeAtBranchPoint } from "./branch-point.ts";
+import { simulatedWalName, type NodeAtBranchPoint, type RunningNodeState } from "./branch-point.ts";
 import { diskDelay, sampleDelay, type Weather } from "./weather.ts";
 
 /** What each node gets from its simulator. */
@@ -33,7 +33,7 @@ export interface SimulatedNodeEnvironment {
   readonly extensions: Extensions;
   readonly settings: DriverSettings;
   readonly random: RandomGenerator;
-  readonly agenda: Agenda;
+  readonly scheduler: Scheduler;
   /** Of `pieces` writes that were not synced, how many survive a crash. */
   readonly keeps: (pieces: number) => number;
   readonly recorder: Recorder;
@@ -49,8 +49,8 @@ export type DriverSettings = Pick<
 >;
 
 /** Something bad that happens to a node without a user's action. */
-export type Mishap =
-  /** The node does nothing for this time, like a program that gets no processor time. */
+export type NodeFault =
+  /** The node does nothing for this time, like a program that gets no CPU time. */
   | { readonly kind: "freeze"; readonly millis: Millis }
   /** From now on, the node's clock counts `rate` milliseconds during one true second. */
   | { readonly kind: "clockRate"; readonly rate: number }
@@ -65,7 +65,7 @@ export type Mishap =
  */
 export class SimulatedNode {
   readonly #id: NodeId;
-  readonly #around: SimulatedNodeEnvironment;
+  readonly #environment: SimulatedNodeEnvironment;
   readonly #disk: Disk;
   readonly #clock: NodeClock;
   #life: Life | undefined;
@@ -82,13 +82,13 @@ export class SimulatedNode {
    */
   constructor(
     id: NodeId,
-    around: SimulatedNodeEnvironment,
+    environment: SimulatedNodeEnvironment,
     past?: Omit<NodeAtBranchPoint, "life">,
   ) {
     this.#id = id;
-    this.#around = around;
+    this.#environment = environment;
     this.#disk = new Disk(past?.disk);
-    this.#clock = new NodeClock(around.now, past?.clockError);
+    this.#clock = new NodeClock(environment.now, past?.clockError);
     this.#failure = past?.failure;
   }
 
@@ -114,16 +114,17 @@ export class SimulatedNode {
 
   start(action: ActionId | null): void {
     if (this.#failure === undefined) this.#begin(action);
-    else this.#around.recorder.node(this.#id, { kind: "failed", failure: this.#failure, action });
+    else
+      this.#environment.recorder.node(this.#id, { kind: "failed", failure: this.#failure, action });
   }
 
   /** Continues what the node was doing in the run that the simulation continues. */
-  takeOver(life: LifeBefore): void {
+  takeOver(life: RunningNodeState): void {
     this.#begin(null, life);
   }
 
-  #begin(action: ActionId | null, takenOver?: LifeBefore): void {
-    const { founders, timing, extensions, random, settings } = this.#around;
+  #begin(action: ActionId | null, takenOver?: RunningNodeState): void {
+    const { founders, timing, extensions, random, settings } = this.#environment;
     const id = this.#id;
     // A node that was added later learns the members from its log.
     const members = founders.includes(id) ? founders : [];
@@ -131,7 +132,7 @@ export class SimulatedNode {
       id,
       disk: this.#disk,
       clock: this.#clock,
-      around: this.#around,
+      environment: this.#environment,
       whenAwake: (act) => this.#whenAwake(act),
       crashMidWrite: (by) => this.crash(by, true),
       ended: () => (this.#driver = undefined),
@@ -155,35 +156,35 @@ export class SimulatedNode {
     this.#driver = driver.isRunning ? driver : undefined;
   }
 
-  befall(mishap: Mishap): void {
-    switch (mishap.kind) {
+  injectFault(fault: NodeFault): void {
+    switch (fault.kind) {
       case "freeze":
-        this.#frozenUntil = Math.max(this.#frozenUntil, this.#around.now() + mishap.millis);
+        this.#frozenUntil = Math.max(this.#frozenUntil, this.#environment.now() + fault.millis);
         return;
       case "clockRate":
-        this.#clock.goAt(mishap.rate);
+        this.#clock.setRate(fault.rate);
         return this.#life?.clockChanged();
       case "clockJump":
-        this.#clock.jump(mishap.by);
+        this.#clock.jump(fault.by);
         return this.#life?.clockChanged();
       case "damage":
-        this.#failure = { kind: "damagedWal", file: walOf(this.#id), line: 1 };
+        this.#failure = { kind: "damagedWal", file: simulatedWalName(this.#id), line: 1 };
         return;
       default:
-        return unreachable(mishap);
+        return unreachable(fault);
     }
   }
 
   /** Calls `act` now, or after the node has been frozen. The order of the calls stays the same. */
   #whenAwake(act: () => void): void {
-    if (this.#around.now() >= this.#frozenUntil && this.#delayed.length === 0) return act();
+    if (this.#environment.now() >= this.#frozenUntil && this.#delayed.length === 0) return act();
     this.#delayed.push(act);
     this.#proceedWhenAwake();
   }
 
   #proceedWhenAwake(): void {
-    const { now, agenda } = this.#around;
-    agenda.add(this.awakeAt, { kind: "other" }, () => {
+    const { now, scheduler } = this.#environment;
+    scheduler.add(this.awakeAt, { kind: "other" }, () => {
       if (now() < this.#frozenUntil) return this.#proceedWhenAwake();
       for (const act of this.#delayed.splice(0)) act();
     });
@@ -198,7 +199,7 @@ export class SimulatedNode {
     this.#frozenUntil = 0;
     this.#driver?.crash(action, midWrite);
     this.#driver = undefined;
-    this.#disk.crash(midWrite ? (pieces) => Math.floor(pieces / 2) : this.#around.keeps);
+    this.#disk.crash(midWrite ? (pieces) => Math.floor(pieces / 2) : this.#environment.keeps);
   }
 
   /** The node crashes in the middle of its current write, or of the next one. */
@@ -215,7 +216,7 @@ export class SimulatedNode {
 
   /** When the node can receive messages again. If it is not frozen, that is now. */
   get awakeAt(): Millis {
-    return Math.max(this.#frozenUntil, this.#around.now());
+    return Math.max(this.#frozenUntil, this.#environment.now());
   }
 
   request(asked: readonly Asked[]): void {
@@ -252,11 +253,11 @@ export class SimulatedNode {
 const diskFull = { kind: "disk", file: "wal", error: "ENOSPC" } as const;
 
 /** What a `Life` gets from its node. */
-interface Body {
+interface LifeContext {
   readonly id: NodeId;
   readonly disk: Disk;
   readonly clock: NodeClock;
-  readonly around: SimulatedNodeEnvironment;
+  readonly environment: SimulatedNodeEnvironment;
   readonly whenAwake: (act: () => void) => void;
   readonly crashMidWrite: (action: ActionId) => void;
   readonly ended: () => void;
@@ -265,8 +266,8 @@ interface Body {
 
 /** The world of a node from one start to the next stop. Work that is not finished by then has no effect. */
 class Life implements World {
-  readonly #body: Body;
-  readonly #around: SimulatedNodeEnvironment;
+  readonly #context: LifeContext;
+  readonly #environment: SimulatedNodeEnvironment;
   #driver: Driver | undefined;
   #alarm: Appointment | undefined;
   /** The time of the alarm, on the node's own clock. */
@@ -274,10 +275,10 @@ class Life implements World {
   /** The action after which the node must crash in the middle of its next write. */
   #plannedCrash: ActionId | undefined;
 
-  constructor(body: Body) {
-    this.#body = body;
-    this.#around = body.around;
-    this.#plannedCrash = body.plannedCrash;
+  constructor(context: LifeContext) {
+    this.#context = context;
+    this.#environment = context.environment;
+    this.#plannedCrash = context.plannedCrash;
   }
 
   begin(options: Omit<ConstructorParameters<typeof Driver>[0], "world">): Driver {
@@ -286,15 +287,15 @@ class Life implements World {
   }
 
   now(): Millis {
-    return this.#body.clock.now();
+    return this.#context.clock.now();
   }
 
   wakeAt(time: Millis): void {
-    const { id, clock, whenAwake } = this.#body;
+    const { id, clock, whenAwake } = this.#context;
     if (this.#alarm !== undefined) this.#alarm.cancelled = true;
     this.#wakeTime = time;
-    const due = Math.max(clock.whenItShows(time), this.#around.now());
-    this.#alarm = this.#around.agenda.add(due, { kind: "alarm", node: id }, () => {
+    const due = Math.max(clock.toTrueTime(time), this.#environment.now());
+    this.#alarm = this.#environment.scheduler.add(due, { kind: "alarm", node: id }, () => {
       this.#alarm = undefined;
       whenAwake(() => this.#driver?.wake());
     });
@@ -311,12 +312,12 @@ class Life implements World {
   }
 
   send(message: Message): void {
-    this.#around.send(message);
+    this.#environment.send(message);
   }
 
   save(changes: readonly Change[], saved: () => void): void {
-    const { random, weather } = this.#around;
-    const { disk, whenAwake, crashMidWrite } = this.#body;
+    const { random, weather } = this.#environment;
+    const { disk, whenAwake, crashMidWrite } = this.#context;
     disk.write(changes);
     const isRefused = random.happens(weather().refusedWrites);
     this.#begin(() => {
@@ -332,16 +333,16 @@ class Life implements World {
     const finish = beginWork(steps, done);
     // The work takes as long as a write to the disk. The node may stop in the meantime.
     this.#begin(() =>
-      this.#body.whenAwake(() => {
+      this.#context.whenAwake(() => {
         if (this.#driver?.isRunning === true) finish();
       }),
     );
   }
 
   #begin(end: () => void): void {
-    const { random, agenda, weather, now } = this.#around;
-    const due = { kind: "work", node: this.#body.id } as const;
-    agenda.add(now() + sampleDelay(diskDelay(weather()), random), due, end);
+    const { random, scheduler, weather, now } = this.#environment;
+    const due = { kind: "work", node: this.#context.id } as const;
+    scheduler.add(now() + sampleDelay(diskDelay(weather()), random), due, end);
   }
 
   apply(): void {
@@ -353,11 +354,11 @@ class Life implements World {
   }
 
   record(happening: Parameters<World["record"]>[0]): void {
-    this.#around.recorder.node(this.#body.id, happening, this.now());
+    this.#environment.recorder.node(this.#context.id, happening, this.now());
   }
 
   stopped(): void {
-    this.#body.disk.crash(this.#around.keeps);
-    this.#body.ended();
+    this.#context.disk.crash(this.#environment.keeps);
+    this.#context.ended();
   }
 }

@@ -1,6 +1,6 @@
 import type { Action, Listener } from "../../cluster/index.ts";
 import { untilAborted, type RunSource } from "../../run/index.ts";
-import type { Recipe } from "./recipe.ts";
+import type { ReplayRecipe } from "./recipe.ts";
 import { SimulatedCluster, type RealTime } from "./simulated-cluster.ts";
 
 export interface SimulationSource extends RunSource {
@@ -14,7 +14,7 @@ export interface SimulationSource extends RunSource {
  * has the events before `firstEvent` already.
  */
 export function simulationSource(
-  recipe: Recipe,
+  recipe: ReplayRecipe,
   first: readonly Action[],
   advice?: string,
   firstEvent = recipe.events,

@@ -22,16 +22,16 @@ import {
   type Timing,
 } from "../../raft/index.ts";
 import { Recorder, type ActionId, type Refusal } from "../../trace/index.ts";
-import { TimedAgenda, type Agenda } from "./agenda.ts";
+import { TimedScheduler, type Scheduler } from "./scheduler.ts";
 import { RandomGenerator } from "./random-generator.ts";
 import type { DiskState } from "./disk.ts";
 import { ManualScheduler } from "./manual-scheduler.ts";
-import { SimulatedNetwork, type Slowness } from "./network.ts";
+import { SimulatedNetwork, type MessageDelayRule } from "./network.ts";
 import { emptyBranchPoint, type BranchPoint } from "./branch-point.ts";
 import {
   SimulatedNode,
   type DriverSettings,
-  type Mishap,
+  type NodeFault,
   type SimulatedNodeEnvironment,
 } from "./simulated-node.ts";
 import type { Weather } from "./weather.ts";
@@ -66,10 +66,10 @@ export interface RunPosition {
 }
 
 /** A speed that no computer can reach, so a simulation with this speed never waits. */
-export const asFastAsItGoes = 1_000_000;
+export const unlimitedSpeed = 1_000_000;
 
-function isAsFastAsItGoes(action: Action): boolean {
-  return action.kind === "setSpeed" && action.speed === asFastAsItGoes;
+function isUnlimitedSpeed(action: Action): boolean {
+  return action.kind === "setSpeed" && action.speed === unlimitedSpeed;
 }
 
 /**
@@ -78,10 +78,10 @@ function isAsFastAsItGoes(action: Action): boolean {
  */
 export class Simulator implements Cluster {
   /** Everything that will happen, in the order of time. It stays empty if the cluster is moved by hand. */
-  readonly #agenda = new TimedAgenda();
+  readonly #scheduler = new TimedScheduler();
   readonly #recorder: Recorder;
   readonly #nodes: Map<NodeId, SimulatedNode>;
-  readonly #around: SimulatedNodeEnvironment;
+  readonly #environment: SimulatedNodeEnvironment;
   /** All nodes that were ever members. */
   readonly #known: Member[];
   readonly #network: SimulatedNetwork;
@@ -101,11 +101,11 @@ export class Simulator implements Cluster {
   };
   #pendingActions: { readonly id: ActionId; readonly action: Action }[] = [];
   /**
-   * The run that this one continues, until `takeOver` has finished with it. `#lives` starts the nodes
+   * The run that this one continues, until `takeOver` has finished with it. `#pendingTakeOvers` starts the nodes
    * that were up.
    */
   #branchPoint: BranchPoint | undefined;
-  readonly #lives: (() => void)[] = [];
+  readonly #pendingTakeOvers: (() => void)[] = [];
   #now: Millis;
   #paused: boolean;
   #speed: number;
@@ -134,17 +134,17 @@ export class Simulator implements Cluster {
     const recorder = new Recorder(now, past.seq);
     this.#recorder = recorder;
     this.manualScheduler = options.isByHand === true ? this.#newManualScheduler() : null;
-    const agenda: Agenda = this.manualScheduler ?? this.#agenda;
+    const scheduler: Scheduler = this.manualScheduler ?? this.#scheduler;
     this.#network = new SimulatedNetwork({
       weather,
       random,
-      agenda,
+      scheduler,
       recorder,
       now,
       awakeAt: (node) => this.#nodes.get(node)?.awakeAt ?? this.#now,
       deliver: (id, message) => this.#nodes.get(message.to)?.receive(id, message) ?? false,
     });
-    this.#around = {
+    this.#environment = {
       founders,
       timing,
       extensions,
@@ -155,7 +155,7 @@ export class Simulator implements Cluster {
         ...(ignoring === undefined ? {} : { ignoring }),
       },
       random,
-      agenda,
+      scheduler,
       keeps: (pieces: number) => (this.manualScheduler === null ? random.below(pieces + 1) : 0),
       recorder,
       now,
@@ -164,15 +164,15 @@ export class Simulator implements Cluster {
     };
     this.#nodes = new Map(
       members.map(({ id }) => {
-        const own = { ...this.#around, timing: timings?.get(id) ?? timing };
+        const own = { ...this.#environment, timing: timings?.get(id) ?? timing };
         return [id, new SimulatedNode(id, own, past.nodes.get(id))];
       }),
     );
     for (const [id, node] of this.#nodes) {
       const life = past.nodes.get(id)?.life;
-      if (life?.kind === "up") this.#lives.push(() => node.takeOver(life));
+      if (life?.kind === "up") this.#pendingTakeOvers.push(() => node.takeOver(life));
       if (life?.kind === "unborn") {
-        agenda.add(this.#now, { kind: "other" }, () => node.start(null));
+        scheduler.add(this.#now, { kind: "other" }, () => node.start(null));
       }
     }
   }
@@ -231,9 +231,9 @@ export class Simulator implements Cluster {
     return { time, steps: this.#steps, stepsAtTime, events: this.eventCount };
   }
 
-  /** The time of the next thing on the agenda; undefined if there is none. */
+  /** The time of the next scheduled event; undefined if there is none. */
   get nextTime(): Millis | undefined {
-    return this.#agenda.nextTime;
+    return this.#scheduler.nextTime;
   }
 
   /** The time that decides whether a client's session has expired (dissertation §6.3). */
@@ -257,13 +257,13 @@ export class Simulator implements Cluster {
   }
 
   /** From now on, these messages take longer than the weather says. */
-  set slowness(slowness: readonly Slowness[]) {
+  set slowness(slowness: readonly MessageDelayRule[]) {
     this.#network.slowness = slowness;
   }
 
   /** Something bad happens to a node without a user's action. */
-  befall(node: NodeId, mishap: Mishap): void {
-    this.#nodes.get(node)?.befall(mishap);
+  injectFault(node: NodeId, fault: NodeFault): void {
+    this.#nodes.get(node)?.injectFault(fault);
   }
 
   subscribe(listener: Listener): Unsubscribe {
@@ -278,10 +278,10 @@ export class Simulator implements Cluster {
   /**
    * Continues everything that was under way in the run before this one. This comes before anything else.
    *
-   * The nodes are continued one by one, because it can take long to rebuild a state machine. If `enough`
+   * The nodes are continued one by one, because it can take long to rebuild a state machine. If `shouldStop`
    * is true before the last node, this stops and returns false. The next call goes on.
    */
-  takeOver(enough: () => boolean = () => false): boolean {
+  takeOver(shouldStop: () => boolean = () => false): boolean {
     const past = this.#branchPoint;
     if (past !== undefined) {
       this.#branchPoint = undefined;
@@ -290,9 +290,13 @@ export class Simulator implements Cluster {
       }
       this.#network.takeOver(past.moment);
     }
-    for (let next = this.#lives.shift(); next !== undefined; next = this.#lives.shift()) {
+    for (
+      let next = this.#pendingTakeOvers.shift();
+      next !== undefined;
+      next = this.#pendingTakeOvers.shift()
+    ) {
       next();
-      if (enough()) return this.#lives.length === 0;
+      if (shouldStop()) return this.#pendingTakeOvers.length === 0;
     }
     return true;
   }
@@ -310,13 +314,13 @@ export class Simulator implements Cluster {
     this.#recorder.cluster({ kind: "refused", action, reason });
   }
 
-  /** Lets everything happen that is due until `time`, but stops as soon as `enough` is true. */
-  runUntil(time: Millis, enough: () => boolean = () => false): void {
+  /** Lets everything happen that is due until `time`, but stops as soon as `shouldStop` is true. */
+  runUntil(time: Millis, shouldStop: () => boolean = () => false): void {
     this.takeOver();
     this.manualScheduler?.settle();
     this.#processPendingActions();
-    while (!this.#paused && !enough()) {
-      const due = this.#agenda.take(time);
+    while (!this.#paused && !shouldStop()) {
+      const due = this.#scheduler.take(time);
       if (due === undefined) {
         this.#now = Math.max(this.#now, time);
         return;
@@ -335,14 +339,14 @@ export class Simulator implements Cluster {
       const asked = this.#pendingActions;
       this.#pendingActions = [];
       for (const { id, action } of asked) {
-        const reason = isAsFastAsItGoes(action) ? null : refusalOf(action, this.#situation);
-        if (reason === null) this.#do(id, action);
+        const reason = isUnlimitedSpeed(action) ? null : refusalOf(action, this.#situation);
+        if (reason === null) this.#applyAction(id, action);
         else this.refuse(id, reason);
       }
     }
   }
 
-  #do(id: ActionId, action: Action): void {
+  #applyAction(id: ActionId, action: Action): void {
     switch (action.kind) {
       case "submit": {
         const receiver = action.node ?? this.#situation.leader() ?? "";
@@ -400,7 +404,7 @@ export class Simulator implements Cluster {
     const member = nextMember(this.#known);
     const { id, name, address } = member;
     this.#known.push(member);
-    const node = new SimulatedNode(id, this.#around);
+    const node = new SimulatedNode(id, this.#environment);
     this.#nodes.set(id, node);
     this.#recorder.cluster({ kind: "nodeAdded", member: id, name, address, action });
     node.start(null);
@@ -415,15 +419,15 @@ export class Simulator implements Cluster {
       unsubscribe();
       if (event.kind !== "membershipEnded" || event.outcome.kind !== "done") return;
       // We do not stop the node within this event, because the event may belong to a step of that node.
-      (this.manualScheduler ?? this.#agenda).add(this.#now, { kind: "other" }, () =>
-        this.#close(action, member),
+      (this.manualScheduler ?? this.#scheduler).add(this.#now, { kind: "other" }, () =>
+        this.#decommission(action, member),
       );
     });
     const request = { add: [], remove: [member], as: "voters" } as const;
     this.#nodes.get(this.#situation.leader() ?? "")?.changeMembership(action, request);
   }
 
-  #close(action: ActionId, member: NodeId): void {
+  #decommission(action: ActionId, member: NodeId): void {
     this.#nodes.get(member)?.close();
     this.#nodes.delete(member);
     this.#recorder.cluster({ kind: "nodeRemoved", member, action });

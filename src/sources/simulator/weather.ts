@@ -41,27 +41,27 @@ export const fairWeather: Weather = {
 };
 
 /** Fair weather, in which messages take as long as in a live cluster with this preset. */
-export function weatherOf({ delayMillis }: Preset): Weather {
+export function weatherForPreset({ delayMillis }: Preset): Weather {
   return { ...fairWeather, delay: delayMillis ?? fairWeather.delay };
 }
 
 /** How long a message or a write takes: `base`, and with the probability `rare` also `more`. */
-export interface Delay {
+export interface DelayDistribution {
   readonly base: TimeRange;
   readonly rare: number;
   readonly more: TimeRange;
 }
 
-export function messageDelay({ delay, spike, spikeDelay }: Weather): Delay {
+export function messageDelay({ delay, spike, spikeDelay }: Weather): DelayDistribution {
   return { base: delay, rare: spike, more: spikeDelay };
 }
 
-export function diskDelay({ disk, stall, stallDelay }: Weather): Delay {
+export function diskDelay({ disk, stall, stallDelay }: Weather): DelayDistribution {
   return { base: disk, rare: stall, more: stallDelay };
 }
 
 export function sampleDelay(
-  { base, rare, more }: Delay,
+  { base, rare, more }: DelayDistribution,
   random: { within(range: TimeRange): Millis; happens(probability: number): boolean },
 ): Millis {
   return random.within(base) + (random.happens(rare) ? random.within(more) : 0);

@@ -6,7 +6,7 @@ import { leaveOutRule } from "../../../../src/commands/simulation/leave-out-rule
 import { rules, slice, type NodeId, type RuleId } from "../../../../src/raft/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { RunWatcher } from "../../../../src/run/index.ts";
-import { Simulator, weatherOf } from "../../../../src/sources/simulator/index.ts";
+import { Simulator, weatherForPreset } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../src/views/presenter/index.ts";
 import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
@@ -21,7 +21,7 @@ class Student {
 
   constructor(rule: RuleId, seed: number) {
     const { timing } = presets.watch;
-    const weather = weatherOf(presets.watch);
+    const weather = weatherForPreset(presets.watch);
     this.#simulator = new Simulator({ seed, size: 5, timing, weather, ignoring: [rule] });
     this.#simulator.subscribe((event) => {
       this.history.take(event);

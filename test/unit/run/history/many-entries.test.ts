@@ -6,7 +6,7 @@ import { lastIndex, paperTiming } from "../../../../src/raft/index.ts";
 import {
   computeBranchPoint,
   fairWeather,
-  recipeFrom,
+  recipeFromBranchPoint,
   Simulator,
 } from "../../../../src/sources/simulator/index.ts";
 import { TraceDecoder, TraceEncoder, type TraceEvent } from "../../../../src/trace/index.ts";
@@ -35,7 +35,7 @@ longTest("a run of many entries keeps the newest ones, but the values of all", (
   // The crash is no longer known, so the view and the snapshot tell what is on the disk.
   assert(!history.events(0, history.count).some(({ kind }) => kind === "crashed"));
   const past = computeBranchPoint(history, history.count, { members, known: members });
-  const branch = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);
+  const branch = new Simulator(recipeFromBranchPoint(past, { ...options, seed: 2 }).options);
   const events: TraceEvent[] = [];
   const checker = new Checker(checks, undefined, "everything", end);
   branch.subscribe((event) => {

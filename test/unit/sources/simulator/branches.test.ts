@@ -5,7 +5,7 @@ import { paperTiming } from "../../../../src/raft/index.ts";
 import {
   computeBranchPoint,
   fairWeather,
-  recipeFrom,
+  recipeFromBranchPoint,
   Simulator,
 } from "../../../../src/sources/simulator/index.ts";
 import { clockOf, type TraceEvent } from "../../../../src/trace/index.ts";
@@ -69,7 +69,7 @@ function goneOn(fault: (simulator: Simulator) => void): {
   fault(first);
   first.runUntil(1500);
   const past = computeBranchPoint(history, history.count, first);
-  const simulator = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);
+  const simulator = new Simulator(recipeFromBranchPoint(past, { ...options, seed: 2 }).options);
   const events: TraceEvent[] = [];
   simulator.subscribe((event) => events.push(event));
   simulator.runUntil(simulator.now);
@@ -78,7 +78,7 @@ function goneOn(fault: (simulator: Simulator) => void): {
 
 test("in a branch, a clock is as wrong as it was", () => {
   const { simulator, events } = goneOn((first) => {
-    first.befall("n2", { kind: "clockJump", by: 5000 });
+    first.injectFault("n2", { kind: "clockJump", by: 5000 });
   });
   simulator.runUntil(2500);
   const errors = events.flatMap((event) => {
@@ -89,7 +89,7 @@ test("in a branch, a clock is as wrong as it was", () => {
 
 test("in a branch, a node whose disk was damaged does not start, and another does", () => {
   const { simulator, events } = goneOn((first) => {
-    first.befall("n2", { kind: "damage" });
+    first.injectFault("n2", { kind: "damage" });
     for (const node of ["n2", "n3"]) first.act(`crash ${node}`, { kind: "crash", node });
     first.act("restart", { kind: "restart", node: "n2" });
   });

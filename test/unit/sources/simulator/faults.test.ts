@@ -148,7 +148,7 @@ test("a message waits for a node that stands still, and can be dropped or held b
   const run = new Run();
   run.message();
   for (const { id } of run.simulator.members) {
-    run.simulator.befall(id, { kind: "freeze", millis: 200 });
+    run.simulator.injectFault(id, { kind: "freeze", millis: 200 });
   }
   run.go(100);
   const flights = new Flights();

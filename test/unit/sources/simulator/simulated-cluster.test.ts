@@ -3,34 +3,34 @@ import { test } from "node:test";
 import { presets, type Action } from "../../../../src/cluster/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import {
-  asFastAsItGoes,
   computeBranchPoint,
   newRecipe,
-  recipeFrom,
+  recipeFromBranchPoint,
   recipeUntil,
   SimulatedCluster,
-  weatherOf,
-  type Recipe,
+  unlimitedSpeed,
+  weatherForPreset,
+  type ReplayRecipe,
 } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { Stopwatch } from "./stopwatch.ts";
+import { FakeClock } from "./fake-clock.ts";
 
 const watch = newRecipe({
   seed: 7,
   size: 3,
   timing: presets.watch.timing,
-  weather: weatherOf(presets.watch),
+  weather: weatherForPreset(presets.watch),
 });
 
 class Played {
   readonly events: TraceEvent[] = [];
-  readonly time: Stopwatch;
+  readonly time: FakeClock;
   readonly cluster: SimulatedCluster;
   #actions = 0;
 
-  constructor(recipe: Recipe = watch, costOfLook = 0) {
-    this.time = new Stopwatch(costOfLook);
+  constructor(recipe: ReplayRecipe = watch, costOfLook = 0) {
+    this.time = new FakeClock(costOfLook);
     this.cluster = new SimulatedCluster({
       recipe,
       realTime: this.time,
@@ -99,7 +99,7 @@ test("however fast a simulation is, it holds nobody for more than 8 ms", () => {
   // Each look at the clock takes a hundredth of a millisecond. This stands for the work of the
   // simulation.
   const played = new Played(watch, 0.01);
-  played.act({ kind: "setSpeed", speed: asFastAsItGoes });
+  played.act({ kind: "setSpeed", speed: unlimitedSpeed });
   played.time.pass(100);
   assert(played.time.longestTurn < 9, `a turn took ${played.time.longestTurn} ms`);
   assert(played.end > 20_000, `it has come to ${played.end} ms only`);
@@ -173,7 +173,7 @@ test("a cluster that is asked to pause before it starts stands still at the mome
   const first = busy(1);
   const { actions } = first.cluster.recipe;
   const recipe = recipeUntil(first.cluster.recipe, actions[20]?.events ?? 0);
-  const time = new Stopwatch();
+  const time = new FakeClock();
   const events: TraceEvent[] = [];
   let begun = 0;
   const listener = (event: TraceEvent) => events.push(event);
@@ -254,7 +254,7 @@ longTest("a simulation goes on with another run, and remembers that in its recip
   const { weather, timing } = watch.options;
   for (let at = history.count - 200; at < history.count; at += 40) {
     const past = computeBranchPoint(history, at, { members, known });
-    const branch = new Played(recipeFrom(past, { seed: 9, timing, weather }));
+    const branch = new Played(recipeFromBranchPoint(past, { seed: 9, timing, weather }));
     branch.act({ kind: "resume" });
     branch.act({ kind: "submit", node: null, command: '{"y": 1}' });
     branch.time.pass(5000);

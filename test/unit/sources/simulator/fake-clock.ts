@@ -6,7 +6,7 @@ interface Alarm {
 }
 
 /** Real time that passes only when a test says so, and a little with each look at it. */
-export class Stopwatch implements RealTime {
+export class FakeClock implements RealTime {
   readonly #alarms = new Set<Alarm>();
   readonly #costOfLook: number;
   #now = 1000;

@@ -38,10 +38,10 @@ test("a clock shows a time exactly when it says that it will, however fast it go
     fc.property(rates, times, times, times, (rate, start, wait, ahead) => {
       let now = start;
       const clock = new NodeClock(() => now);
-      clock.goAt(rate);
+      clock.setRate(rate);
       now += wait;
       const wanted = clock.now() + ahead;
-      now = clock.whenItShows(wanted);
+      now = clock.toTrueTime(wanted);
       assert(clock.now() >= wanted);
       now--;
       assert(clock.now() < wanted || ahead === 0);
@@ -59,7 +59,7 @@ test("a clock that is put back never shows a time before it began", () => {
 
 test("a node with a slow clock waits longer before it stands, and tells what it took the time to be", () => {
   const run = started(1);
-  run.simulator.befall("n1", { kind: "clockRate", rate: 500 });
+  run.simulator.injectFault("n1", { kind: "clockRate", rate: 500 });
   run.simulator.runUntil(290);
   assert.equal(leaderOf(run), undefined);
   run.simulator.runUntil(700);
@@ -72,7 +72,7 @@ test("a node with a slow clock waits longer before it stands, and tells what it 
 test("a clock that is put forward over a deadline rings at once", () => {
   const run = started(1);
   run.simulator.runUntil(10);
-  run.simulator.befall("n1", { kind: "clockJump", by: 1000 });
+  run.simulator.injectFault("n1", { kind: "clockJump", by: 1000 });
   run.simulator.runUntil(20);
   assert.equal(leaderOf(run), "n1");
 });
@@ -81,7 +81,7 @@ test("a node that stands still does nothing, and then all that has come meanwhil
   const run = started(3);
   run.simulator.runUntil(1000);
   const first = leaderOf(run) ?? assert.fail();
-  run.simulator.befall(first, { kind: "freeze", millis: 1000 });
+  run.simulator.injectFault(first, { kind: "freeze", millis: 1000 });
   run.simulator.act("a", { kind: "submit", node: first, command: '{"x": 1}' });
   run.simulator.runUntil(1999);
   assert.deepEqual(
@@ -104,7 +104,7 @@ test("what comes to a node that stands still is done in order, however often tha
   const { simulator } = run;
   simulator.runUntil(1000);
   for (const [at, command] of ['{"x": 1}', '{"x": 2}', '{"x": 3}'].entries()) {
-    simulator.befall("n1", { kind: "freeze", millis: 100 });
+    simulator.injectFault("n1", { kind: "freeze", millis: 100 });
     simulator.act(`a${at}`, { kind: "submit", node: "n1", command });
     simulator.runUntil(simulator.now + 50);
   }
@@ -118,7 +118,7 @@ test("what comes to a node that stands still is done in order, however often tha
 test("a crash ends a standstill", () => {
   const run = started(1);
   run.simulator.runUntil(10);
-  run.simulator.befall("n1", { kind: "freeze", millis: 5000 });
+  run.simulator.injectFault("n1", { kind: "freeze", millis: 5000 });
   run.simulator.act("a", { kind: "crash", node: "n1" });
   run.simulator.act("b", { kind: "restart", node: "n1" });
   run.simulator.runUntil(1000);
@@ -139,7 +139,7 @@ test("where the disk refuses a write the node stops, and can be started again", 
 
 test("a node whose disk is damaged does not start any more, and says so", () => {
   const run = started(3);
-  run.simulator.befall("n2", { kind: "damage" });
+  run.simulator.injectFault("n2", { kind: "damage" });
   run.simulator.act("a", { kind: "crash", node: "n2" });
   run.simulator.act("b", { kind: "restart", node: "n2" });
   run.simulator.runUntil(1000);

@@ -3,7 +3,7 @@ import type { Message, Millis, NodeId } from "../../raft/index.ts";
 import type { MessageId } from "../../trace/index.ts";
 
 /** Something that will happen in a simulated world. */
-export type Due =
+export type ScheduledEvent =
   /** A deadline of the node has passed. */
   | { readonly kind: "alarm"; readonly node: NodeId }
   /** The node's disk or its state machine has finished some work. */
@@ -12,15 +12,15 @@ export type Due =
   | { readonly kind: "other" };
 
 /** The list of everything that will happen in a simulated world, and when. */
-export interface Agenda {
-  add(time: Millis, due: Due, act: () => void): Appointment;
+export interface Scheduler {
+  add(time: Millis, due: ScheduledEvent, act: () => void): Appointment;
 }
 
-/** An agenda on which everything happens at its own time. */
-export class TimedAgenda implements Agenda {
+/** A scheduler in which everything happens at its own time. */
+export class TimedScheduler implements Scheduler {
   readonly #schedule = new Schedule();
 
-  add(time: Millis, _due: Due, act: () => void): Appointment {
+  add(time: Millis, _due: ScheduledEvent, act: () => void): Appointment {
     return this.#schedule.add(time, act);
   }
 

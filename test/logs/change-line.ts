@@ -1,5 +1,5 @@
 import type { RandomGenerator } from "../../src/sources/simulator/index.ts";
-import { kindOf } from "../../src/sources/text/index.ts";
+import { fileKindOfName } from "../../src/sources/text/index.ts";
 import type { Files } from "./written-cluster.ts";
 
 export const changeKinds = ["value", "dropped", "doubled", "swapped"] as const;
@@ -68,8 +68,8 @@ function otherThan(value: string, random: RandomGenerator): string {
  * folder has at least three nodes.
  */
 export function hasTwoWitnesses({ file, line, kind }: Change, files: Files): boolean {
-  const logs = [...files.keys()].filter((name) => kindOf(name) === "log");
-  if (kindOf(file) !== "log") return logs.length >= 3;
+  const logs = [...files.keys()].filter((name) => fileKindOfName(name) === "log");
+  if (fileKindOfName(file) !== "log") return logs.length >= 3;
   const end = line + (kind === "swapped" ? 2 : 1);
   const startOf = (name: string) => files.get(name)?.split("\n").slice(0, end).join("\n");
   return logs.filter((name) => startOf(name) === startOf(file)).length >= 3;

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isErrorOrWarning, unknownEditHint } from "../../src/sources/files/causes/cause.ts";
 import { condensedProblems, isMembersFile, LabFolder } from "../../src/sources/files/index.ts";
-import { kindOf, type Problem } from "../../src/sources/text/index.ts";
+import { fileKindOfName, type Problem } from "../../src/sources/text/index.ts";
 import type { Change } from "./change-line.ts";
 import type { Files } from "./written-cluster.ts";
 
@@ -56,7 +56,7 @@ export function correctFoldersIn(...tops: readonly string[]): readonly Files[] {
 
 function filesIn(folder: string): Files {
   const names = readdirSync(folder).filter(
-    (name) => isMembersFile(name) || (kindOf(name) ?? "wire") !== "wire",
+    (name) => isMembersFile(name) || (fileKindOfName(name) ?? "wire") !== "wire",
   );
   return new Map(names.toSorted().map((name) => [name, readFileSync(join(folder, name), "utf8")]));
 }

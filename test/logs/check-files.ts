@@ -1,4 +1,8 @@
-import { kindOf, type Problem, type TokenKind } from "../../src/sources/text/index.ts";
+import {
+  fileKindOfName,
+  type Problem,
+  type SemanticTokenKind,
+} from "../../src/sources/text/index.ts";
 import { LabFolder } from "../../src/sources/files/index.ts";
 import type { Files } from "./written-cluster.ts";
 
@@ -22,7 +26,7 @@ export function checkFiles(files: Files): readonly ReportedProblem[] {
 export interface ShownEntryStatus {
   readonly file: string;
   readonly line: number;
-  readonly kind: TokenKind;
+  readonly kind: SemanticTokenKind;
   readonly stayed: boolean;
 }
 
@@ -32,7 +36,7 @@ export interface ShownEntryStatus {
  */
 export function entryStatusesIn(files: Files, end: Files): readonly ShownEntryStatus[] {
   const folder = read(files);
-  const isLog = (file: string): boolean => kindOf(file) === "log";
+  const isLog = (file: string): boolean => fileKindOfName(file) === "log";
   const final = [...end].find(([file]) => isLog(file))?.[1].split("\n") ?? [];
   return [...files].flatMap(([file, text]) => {
     if (!isLog(file)) return [];

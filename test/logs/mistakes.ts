@@ -9,7 +9,7 @@
 import { parseArgs } from "node:util";
 import { isError } from "../../src/sources/files/causes/cause.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
-import { kindOf, type Problem } from "../../src/sources/text/index.ts";
+import { fileKindOfName, type Problem } from "../../src/sources/text/index.ts";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { hasTwoWitnesses, randomLineChange, type Change } from "./change-line.ts";
 import { firstLocationsIn } from "./first-locations.ts";
@@ -78,7 +78,7 @@ for (let seed = first; seed < first + seeds; seed++) {
     ? [
         "all with two witnesses",
         `change: ${change.kind}`,
-        `file: ${kindOf(change.file) ?? change.file}`,
+        `file: ${fileKindOfName(change.file) ?? change.file}`,
         `folder: ${source}`,
       ]
     : ["without two witnesses"];

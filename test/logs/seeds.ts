@@ -9,7 +9,7 @@
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
-import type { TokenKind } from "../../src/sources/text/index.ts";
+import type { SemanticTokenKind } from "../../src/sources/text/index.ts";
 import {
   checkFiles,
   codeOf,
@@ -32,7 +32,7 @@ const codes = { end: new Map(), middle: new Map(), torn: new Map() } satisfies R
 /**
  * For each status: how many entries had it in the middle of a run, and how many of these entries stayed.
  */
-const statuses = new Map<TokenKind, { entries: number; stayed: number }>();
+const statuses = new Map<SemanticTokenKind, { entries: number; stayed: number }>();
 const folders = { end: 0, middle: 0, torn: 0 };
 let characters = 0;
 let checking = 0;

@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { listFolder } from "../../platform/node/index.ts";
 import { errorName } from "../../cluster/index.ts";
-import { isNamedAsLog, isPassedOver, nodeOf } from "../../sources/text/index.ts";
+import { isIgnoredFolder, isNamedAsLog, nodeOfFileName } from "../../sources/text/index.ts";
 
 /** A folder that could not be read, and the system's name for the error, such as `EACCES`. */
 export interface UnreadableFolder {
@@ -38,7 +38,7 @@ export async function listFoldersRecursively(
       unreadable.push({ folder, error: errorName(error) });
       return;
     }
-    for (const name of below.filter((each) => !isPassedOver(each)).toSorted()) {
+    for (const name of below.filter((each) => !isIgnoredFolder(each)).toSorted()) {
       await visit(folder === "" ? name : `${folder}/${name}`, depth + 1);
     }
   };
@@ -59,7 +59,7 @@ export async function labFoldersBelow(folder: string): Promise<readonly string[]
   const withLogs: string[] = [];
   for (const below of folders.slice(1)) {
     const names = await readdir(join(folder, below)).catch(() => []);
-    if (names.some((name) => nodeOf(name) !== null)) found.push(below);
+    if (names.some((name) => nodeOfFileName(name) !== null)) found.push(below);
     else if (names.some(isNamedAsLog)) withLogs.push(below);
   }
   return found.length > 0 ? found : withLogs;

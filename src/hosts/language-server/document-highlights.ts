@@ -7,7 +7,7 @@ import {
   type LabFolder,
   type LineInterval,
 } from "../../sources/files/index.ts";
-import { kindOf, type FileKind } from "../../sources/text/index.ts";
+import { fileKindOfName, type FileKind } from "../../sources/text/index.ts";
 import type { DocumentInLab } from "./lab-registry.ts";
 
 /** No screen shows more lines in a row. */
@@ -27,7 +27,7 @@ export async function documentHighlights(
   const analysis = lab.folder.analysisOf(file);
   const highlights = intervals.flatMap(({ from, to }) => {
     const lines = linesOf(document, from, Math.min(to, from + maxLines));
-    return highlightsIn({ file, kind: kind ?? kindOf(file), from, lines }, analysis);
+    return highlightsIn({ file, kind: kind ?? fileKindOfName(file), from, lines }, analysis);
   });
   const footer = logFooterOf(file, analysis);
   // The status is that of the file on disk, and would be read as that of the edited text.

@@ -6,7 +6,7 @@ import {
   type ScenarioParseResult,
   type ScenarioProblem,
 } from "../../sources/scenario/index.ts";
-import { problemLimit } from "../../sources/text/index.ts";
+import { maxProblemsPerFile } from "../../sources/text/index.ts";
 import { EventLoopYielder, oneLine } from "../../sources/files/node/index.ts";
 
 /**
@@ -62,7 +62,7 @@ function problemsOf(
 function diagnosticsOf(parsed: ScenarioParseResult, text: string): Diagnostic[] {
   const lines = text.split("\n");
   const problems = problemsOf(parsed, lines);
-  return problems.slice(0, problemLimit).map(({ line, column, text: message }) => {
+  return problems.slice(0, maxProblemsPerFile).map(({ line, column, text: message }) => {
     const start = { line: line - 1, character: column - 1 };
     const [word = ""] =
       /^(?:"[^"]*"?|[^\s"]+)/.exec(lines[line - 1]?.slice(column - 1) ?? "") ?? [];

@@ -1,6 +1,6 @@
 import {
-  hasOnlyNodeName,
-  problemLimit,
+  isNodeLogInNameOnly,
+  maxProblemsPerFile,
   type Problem,
   type RelatedLocation,
 } from "../../sources/text/index.ts";
@@ -26,7 +26,7 @@ export function shownProblems(
   const shown = new Map<string, readonly Problem[]>();
   const add = (file: string, problem: Problem) => {
     const others = shown.get(file) ?? [];
-    if (others.length < problemLimit) shown.set(file, [...others, problem]);
+    if (others.length < maxProblemsPerFile) shown.set(file, [...others, problem]);
   };
   for (const [file, problems] of all) if (!isClosedLog(file)) shown.set(file, problems);
   for (const [file, problems] of all) {
@@ -42,7 +42,7 @@ export function shownProblems(
   }
   for (const { file, node, text } of view.logs) {
     const isOfNode = isOpen(file) || view.storageOf.has(node) || view.stateOf.has(node);
-    if (!isOfNode && hasOnlyNodeName(file, text)) shown.delete(file);
+    if (!isOfNode && isNodeLogInNameOnly(file, text)) shown.delete(file);
   }
   return shown;
 }

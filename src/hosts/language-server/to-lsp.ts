@@ -15,11 +15,11 @@ import type {
   Hover,
   OutlineItem,
   Problem,
+  SemanticToken,
+  SemanticTokenKind,
   Severity,
   TextLocation,
   TextRange,
-  Token,
-  TokenKind,
 } from "../../sources/text/index.ts";
 import type { LogCaption } from "../../sources/files/index.ts";
 import { renderHoverMarkdown, renderHoverPlainText } from "./markdown.ts";
@@ -124,7 +124,7 @@ export class SemanticTokenEncoder {
   #line = 0;
   #character = 0;
 
-  add(tokens: readonly Token[]): void {
+  add(tokens: readonly SemanticToken[]): void {
     for (const { start, length, kind } of tokens) {
       const line = start.line - this.#line;
       const character = line === 0 ? start.character - this.#character : start.character;
@@ -141,7 +141,7 @@ export class SemanticTokenEncoder {
 }
 
 /** For each kind of token, the index of its type in `semanticTokensLegend`, and its modifiers as bits. */
-const meanings: Readonly<Record<TokenKind, readonly [number, number]>> = {
+const meanings: Readonly<Record<SemanticTokenKind, readonly [number, number]>> = {
   committed: [0, 1],
   uncommitted: [0, 2],
   conflict: [0, 4],

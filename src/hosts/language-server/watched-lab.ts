@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { setTimeout as startTimer } from "node:timers";
 import { setTimeout } from "node:timers/promises";
 import {
-  copiesAmong,
+  findDuplicateCopies,
   isSameOriginal,
   type FileKind,
   type Problem,
@@ -477,9 +477,11 @@ export class WatchedLab {
 
   /** Checks if another copy of this file is read instead. If so, this one is forgotten and gets a notice. */
   #skipIfCopy(file: string): boolean {
-    const instead = copiesAmong([file, ...this.#onDisk.keys(), ...this.#documents.keys()]).get(
+    const instead = findDuplicateCopies([
       file,
-    );
+      ...this.#onDisk.keys(),
+      ...this.#documents.keys(),
+    ]).get(file);
     if (instead === undefined) return false;
     this.#untrackFile(file);
     this.#notices.set(file, { kind: "copy", instead });

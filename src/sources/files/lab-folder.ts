@@ -2,10 +2,10 @@ import { resultOf } from "../../cluster/index.ts";
 import { unreachable, type Log, type LogIndex } from "../../raft/index.ts";
 import { isUnrecognisedOutput } from "./rules/node-output-rule.ts";
 import {
-  copiesAmong,
-  kindOf,
-  mayBePrinted,
-  nodeOf,
+  fileKindOfName,
+  findDuplicateCopies,
+  mayBeProgramOutput,
+  nodeOfFileName,
   originalName,
   type FileKind,
   type Fold,
@@ -13,8 +13,8 @@ import {
   type OutlineItem,
   type Position,
   type Problem,
+  type SemanticToken,
   type TextLocation,
-  type Token,
 } from "../text/index.ts";
 import { findLogStartIndexes, withLogStartAfter } from "./documents/log-start-indexes.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
@@ -255,7 +255,7 @@ export class LabFolder {
   }
 
   /** The tokens of the lines from `from` up to `to`, without line `to` itself. */
-  tokens(file: string, from: number, to: number): readonly Token[] {
+  tokens(file: string, from: number, to: number): readonly SemanticToken[] {
     const document = this.#documents.get(file);
     return document === undefined
       ? []
@@ -287,7 +287,7 @@ export class LabFolder {
   #nameCopies(): void {
     if (!this.#hasOtherFiles) return;
     this.#hasOtherFiles = false;
-    const copies = copiesAmong(this.#documents.keys());
+    const copies = findDuplicateCopies(this.#documents.keys());
     for (const document of this.#documents.values()) {
       const { file } = document;
       if (!("node" in document) || originalName(file) === file) continue;
@@ -314,8 +314,8 @@ export class LabFolder {
  * Other programs may use the same names for their logs, for example `node1.log`. So the text decides, too.
  */
 function kindIn(file: string, text: string, forms: readonly LineForm[]): FileKind | null {
-  const kind = kindOf(file);
-  const isOurs = kind !== null && !mayBePrinted(file, text);
+  const kind = fileKindOfName(file);
+  const isOurs = kind !== null && !mayBeProgramOutput(file, text);
   return !isOurs && looksLikeRaftLog(text, forms) ? "labLog" : kind;
 }
 
@@ -341,7 +341,7 @@ function isCheckable(document: Document): boolean {
 }
 
 function nodeNameOf(file: string): string {
-  return nodeOf(file) ?? stemOf(file);
+  return nodeOfFileName(file) ?? stemOf(file);
 }
 
 function stemOf(file: string): string {

@@ -9,7 +9,7 @@ import {
   writeAtomically,
   listFolder,
 } from "../../platform/node/index.ts";
-import { kindOf } from "../text/index.ts";
+import { fileKindOfName } from "../text/index.ts";
 import { toolFolderNames } from "./is-unchanged-since.ts";
 import type { SavedNodeFiles } from "./own-nodes-run.ts";
 import { holdsPackages, type Setup } from "./setup/index.ts";
@@ -152,7 +152,7 @@ export class NodeFileStorage {
     for (const root of roots) {
       for await (const name of this.#namesIn(root)) {
         // Another program may write its own format under the same names.
-        const isOfLab = wire === "raftos" && kindOf(posix.basename(name)) !== null;
+        const isOfLab = wire === "raftos" && fileKindOfName(posix.basename(name)) !== null;
         const path = join(root, name);
         const stats = copy || isOfLab ? await lstat(path).catch(() => undefined) : undefined;
         const ownPath = copy ? `${basename(root)}/${name}` : name;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { sleep } from "../../platform/index.ts";
 import { readRegular } from "../../platform/node/index.ts";
 import { addedLinePrefix } from "../../trace/index.ts";
-import { kindOf, nodeOf } from "../text/index.ts";
+import { fileKindOfName, nodeOfFileName } from "../text/index.ts";
 import type { RunningNode } from "./router/index.ts";
 
 const restMillis = 100;
@@ -71,8 +71,9 @@ export class OutputFileFollower {
   }
 
   #isOutputFile(name: string): boolean {
-    const kind = kindOf(name);
-    if (this.#owner !== undefined) return kind === "nodeOutput" && nodeOf(name) === this.#owner;
+    const kind = fileKindOfName(name);
+    if (this.#owner !== undefined)
+      return kind === "nodeOutput" && nodeOfFileName(name) === this.#owner;
     return kind === "nodeOutput" || (kind === null && name.endsWith(".txt"));
   }
 

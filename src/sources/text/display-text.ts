@@ -16,7 +16,7 @@ export function sanitizeForDisplay(text: string, limit = 80): string {
  * Lists names as `a`, `a and b`, or `a, b and c`. If there are more than `limit`, it ends with the number of
  * the others.
  */
-export function listed(names: readonly string[], limit = 6): string {
+export function formatLimitedList(names: readonly string[], limit = 6): string {
   const shown = names.length > limit ? names.slice(0, limit - 1) : names;
   const rest = names.length - shown.length;
   const all = rest === 0 ? shown : [...shown, `${rest} more`];

@@ -36,11 +36,17 @@ export interface Fold {
   readonly endLine: number;
 }
 
-export type TokenKind = "committed" | "uncommitted" | "conflict" | "stale" | "term" | "node";
+export type SemanticTokenKind =
+  | "committed"
+  | "uncommitted"
+  | "conflict"
+  | "stale"
+  | "term"
+  | "node";
 
 /** Tokens come in order, and do not overlap. */
-export interface Token {
+export interface SemanticToken {
   readonly start: Position;
   readonly length: number;
-  readonly kind: TokenKind;
+  readonly kind: SemanticTokenKind;
 }

@@ -7,14 +7,14 @@ import { isHidden, originalName } from "./original-name.ts";
 export type FileKind = "log" | "storage" | "stateMachine" | "nodeOutput" | "wire" | "labLog";
 
 /** What a file holds, going by its base name; null if Raft Lab does not know names of this form. */
-export function kindOf(fileName: string): FileKind | null {
+export function fileKindOfName(fileName: string): FileKind | null {
   if (isHidden(fileName)) return null;
   const name = originalName(fileName);
   return namePatterns.find(({ pattern }) => pattern.test(name))?.kind ?? null;
 }
 
 /** The file names that Raft Lab looks for, in the form that a user is shown. */
-export const exampleNames: readonly string[] = [
+export const exampleFileNames: readonly string[] = [
   "127.0.0.1_8000.log",
   "NAME.raft.log",
   "NAME.storage",
@@ -26,8 +26,8 @@ export const exampleNames: readonly string[] = [
  * The node that wrote the file, taken from the file's name: `127.0.0.1_8000` for a file of raftos, `node1`
  * for a node's output. Both can be the same node, but names of files do not show that.
  */
-export function nodeOf(fileName: string): string | null {
-  const kind = kindOf(fileName);
+export function nodeOfFileName(fileName: string): string | null {
+  const kind = fileKindOfName(fileName);
   if (kind === null || kind === "wire") return null;
   const name = originalName(fileName);
   if (kind === "nodeOutput") {
@@ -47,7 +47,7 @@ export function taskNumberOfOutputFile(fileName: string): number | undefined {
  * Turns `127.0.0.1_8000` into `127.0.0.1:8000`. Raftos writes `_`, because names of files may not contain
  * `:`.
  */
-export function addressOf(node: string): string {
+export function addressFromFileStem(node: string): string {
   return node.replace(/_(?=\d{1,5}$)/, ":");
 }
 
@@ -64,7 +64,7 @@ export function guessFileKindFromText(text: string): "log" | "nodeOutput" | null
     if (newline === -1 && line > 0) break;
     const end = newline === -1 ? text.length : newline;
     const start = text.slice(at, Math.min(end, at + charactersLookedAt)).trim();
-    if (start !== "") counts[likeness(start)]++;
+    if (start !== "") counts[classifyLine(start)]++;
     at = end + 1;
   }
   if (counts.log > counts.other + counts.nodeOutput) return "log";
@@ -75,8 +75,8 @@ export function guessFileKindFromText(text: string): "log" | "nodeOutput" | null
  * True if a file has the name of one of our logs, but does not begin like one. Other programs use such names,
  * too, for example `node1.log`.
  */
-export function mayBePrinted(fileName: string, start: string): boolean {
-  const kind = kindOf(fileName);
+export function mayBeProgramOutput(fileName: string, start: string): boolean {
+  const kind = fileKindOfName(fileName);
   if (kind === "nodeOutput") return guessFileKindFromText(start) === null;
   return kind === "log" && !/"command"\s{0,9}:/.test(start.slice(0, charactersLookedAt * 10));
 }
@@ -85,8 +85,8 @@ export function mayBePrinted(fileName: string, start: string): boolean {
  * True if a log is named after an address, as a web server's may be, but its text has no trace of Raft. A log that is
  * empty, torn or in MessagePack may still be a node's.
  */
-export function hasOnlyNodeName(fileName: string, text: string): boolean {
-  if (kindOf(fileName) !== "log" || /\.raft\.log/i.test(fileName)) return false;
+export function isNodeLogInNameOnly(fileName: string, text: string): boolean {
+  if (fileKindOfName(fileName) !== "log" || /\.raft\.log/i.test(fileName)) return false;
   const start = text.slice(0, linesLookedAt * charactersLookedAt).trimStart();
   const hasWholeLine = start.includes("\n");
   return hasWholeLine && !/["'\u0080-\u00ff\ufffd](?:term|command)\b/.test(start);
@@ -94,7 +94,7 @@ export function hasOnlyNodeName(fileName: string, text: string): boolean {
 
 /**
  * True for the lines of the lab's scripts, or for node files that `cat` has printed, among any other text. Such lines
- * accuse no node, so a wrong guess does no harm. Lines with a term could: a copy would look like a second leader.
+ * cause no finding, so a wrong guess does no harm. Lines with a term could: a copy would look like a second leader.
  */
 export function isLabTerminalText(start: string): boolean {
   if (start.includes(" | term ")) return false;
@@ -103,13 +103,13 @@ export function isLabTerminalText(start: string): boolean {
   const printsFile = lines.some(
     (line) => !line.startsWith("{") && /\b(?:cat|type|tail|head) /.test(line),
   );
-  return namesLeader || (printsFile && lines.some((line) => likeness(line) === "log"));
+  return namesLeader || (printsFile && lines.some((line) => classifyLine(line) === "log"));
 }
 
 const linesLookedAt = 100;
 const charactersLookedAt = 200;
 
-function likeness(line: string): "log" | "nodeOutput" | "other" {
+function classifyLine(line: string): "log" | "nodeOutput" | "other" {
   if (/^\{\s{0,9}"term"\s{0,9}:\s{0,9}\d{1,16}\s{0,9},\s{0,9}"command"\s{0,9}:/.test(line)) {
     return "log";
   }

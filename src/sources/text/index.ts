@@ -1,18 +1,25 @@
-export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./editor-results.ts";
+export type {
+  Fold,
+  Hover,
+  HoverPart,
+  OutlineItem,
+  SemanticToken,
+  SemanticTokenKind,
+} from "./editor-results.ts";
 export {
-  addressOf,
-  exampleNames,
+  addressFromFileStem,
+  exampleFileNames,
+  fileKindOfName,
   guessFileKindFromText,
-  hasOnlyNodeName,
   isLabTerminalText,
-  kindOf,
-  mayBePrinted,
-  nodeOf,
+  isNodeLogInNameOnly,
+  mayBeProgramOutput,
+  nodeOfFileName,
   taskNumberOfOutputFile,
   type FileKind,
 } from "./file-kind.ts";
-export { Findings, type Details, type ProblemKind } from "./findings.ts";
-export { boundsOf, firstColumn, noLines, readLines, type Lines } from "./lines.ts";
+export { ProblemCollector, type ProblemDetails, type ProblemKind } from "./problem-collector.ts";
+export { firstColumn, lineBoundsOf, noLines, readLines, type ParsedLines } from "./lines.ts";
 export {
   beginsAsLog,
   isArchive,
@@ -22,12 +29,12 @@ export {
   parseRotatedLogName,
 } from "./log-names.ts";
 export {
-  copiesAmong,
+  conflictCopiesAmong,
+  findDuplicateCopies,
   isHidden,
-  isPassedOver,
+  isIgnoredFolder,
   isSameOriginal,
   originalName,
-  conflictCopiesAmong,
 } from "./original-name.ts";
 export {
   byStart,
@@ -38,7 +45,7 @@ export {
 } from "./location.ts";
 export {
   explainedFact,
-  problemLimit,
+  maxProblemsPerFile,
   type Problem,
   type RelatedLocation,
   type Severity,
@@ -51,7 +58,7 @@ export {
 } from "./report-format.ts";
 export {
   escapeJsonForTerminal,
-  listed,
+  formatLimitedList,
   sanitizeForDisplay,
   toTerminalSafeJson,
 } from "./display-text.ts";

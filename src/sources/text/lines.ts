@@ -2,7 +2,7 @@
  * The lines of a text. After an edit only the changed lines are read again. A line ends with \n; a \r before
  * the \n belongs to the line's end.
  */
-export interface Lines<Line> {
+export interface ParsedLines<Line> {
   readonly text: string;
   /** The start of each line, and then the end of the text. */
   readonly starts: readonly number[];
@@ -12,9 +12,9 @@ export interface Lines<Line> {
 }
 
 /** Reads the line between two offsets of the text. The newline is not part of it. */
-export type ReadLine<Line> = (text: string, from: number, to: number) => Line;
+export type LineParser<Line> = (text: string, from: number, to: number) => Line;
 
-export function noLines<Line>(): Lines<Line> {
+export function noLines<Line>(): ParsedLines<Line> {
   return { text: "", starts: [0], lines: [], isEnded: true };
 }
 
@@ -23,11 +23,11 @@ export function noLines<Line>(): Lines<Line> {
  * milliseconds. If `read` also looks at the lines around a line, `reach` says at how many on each side.
  */
 export function* readLines<Line>(
-  before: Lines<Line>,
+  before: ParsedLines<Line>,
   text: string,
-  read: ReadLine<Line>,
+  read: LineParser<Line>,
   reach = 0,
-): Generator<void, Lines<Line>> {
+): Generator<void, ParsedLines<Line>> {
   const starts = startsOfLines(text);
   const count = starts.length - 1;
   const same = countUnchangedLines(before, text, starts);
@@ -35,7 +35,7 @@ export function* readLines<Line>(
   const changed: Line[] = [];
   let done = starts[kept.first] ?? 0;
   for (let line = kept.first; line < count - kept.last; line++) {
-    const [from, to] = boundsOf(text, starts, line);
+    const [from, to] = lineBoundsOf(text, starts, line);
     changed.push(read(text, from, to));
     if (to - done > charactersInStep) {
       done = to;
@@ -54,7 +54,7 @@ const charactersInStep = 64 * 1024;
  * Where the content of a line begins and ends. The newline and the UTF-8 mark (BOM) of the file do not belong
  * to it.
  */
-export function boundsOf(
+export function lineBoundsOf(
   text: string,
   starts: readonly number[],
   line: number,
@@ -84,7 +84,7 @@ function startsOfLines(text: string): number[] {
 
 /** How many lines at the start and at the end of the text have not changed. */
 function countUnchangedLines<Line>(
-  before: Lines<Line>,
+  before: ParsedLines<Line>,
   text: string,
   starts: readonly number[],
 ): { readonly first: number; readonly last: number } {

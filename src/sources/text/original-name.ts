@@ -29,7 +29,7 @@ export function originalName(fileName: string): string {
  * Chooses one of several copies of a file: the one whose name was never changed, otherwise the first by name.
  * Returns the other copies, each with the chosen one.
  */
-export function copiesAmong(files: Iterable<string>): ReadonlyMap<string, string> {
+export function findDuplicateCopies(files: Iterable<string>): ReadonlyMap<string, string> {
   const names = [...files].map((file) => ({ file, original: originalName(file) }));
   const read = new Map<string, string>();
   for (const { file, original } of names) {
@@ -77,7 +77,7 @@ export function isHidden(fileName: string): boolean {
 }
 
 /** True for hidden folders, packages, and the folder that macOS adds to a zip. They hold no node files. */
-export function isPassedOver(name: string): boolean {
+export function isIgnoredFolder(name: string): boolean {
   return isHidden(name) || name === "node_modules" || name === "__MACOSX";
 }
 

@@ -27,4 +27,4 @@ export interface RelatedLocation extends TextLocation {
 }
 
 /** The most problems that are shown for one file. Editors show no more. */
-export const problemLimit = 1_000;
+export const maxProblemsPerFile = 1_000;

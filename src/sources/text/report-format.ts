@@ -13,7 +13,7 @@ export const formatDetectionBytes = 4096;
 export function detectReportFormat(content: Uint8Array | string): SavedReportFormat | null {
   const start = startText(content);
   if (start.includes("multipart/related")) {
-    return hasAny(unquoted(start), pageSigns) ? "mhtml" : null;
+    return hasAny(decodeQuotedPrintable(start), pageSigns) ? "mhtml" : null;
   }
   if (hasAny(start, pageSigns)) return "html";
   // A browser that saves a page as text may break its lines anywhere.
@@ -28,7 +28,7 @@ export function detectReportFormat(content: Uint8Array | string): SavedReportFor
 export function pageInMhtml(mhtml: string): Uint8Array {
   const start = Math.max(0, mhtml.indexOf("<html"));
   const end = mhtml.indexOf("</html>", start);
-  const page = unquoted(mhtml.slice(start, end === -1 ? undefined : end));
+  const page = decodeQuotedPrintable(mhtml.slice(start, end === -1 ? undefined : end));
   const bytes = new Uint8Array(page.length);
   for (let at = 0; at < page.length; at++) bytes[at] = page.charCodeAt(at);
   return bytes;
@@ -57,7 +57,7 @@ function startText(content: Uint8Array | string): string {
 }
 
 /** Decodes quoted-printable (RFC 2045) to one character for each byte. */
-function unquoted(text: string): string {
+function decodeQuotedPrintable(text: string): string {
   return text.replace(/=(?:\r?\n|([\dA-F]{2}))/g, (_, hex: string | undefined) => {
     return hex === undefined ? "" : String.fromCharCode(Number.parseInt(hex, 16));
   });

@@ -1,5 +1,5 @@
 import { isMembersFile } from "../../sources/files/index.ts";
-import { nodeOf } from "../../sources/text/index.ts";
+import { nodeOfFileName } from "../../sources/text/index.ts";
 import { addToGroup } from "../../platform/index.ts";
 import { isDocument, isOtherArchive, isPage, isRun, isZip, stemOf } from "./file-types.ts";
 import type { Upload } from "./marked.ts";
@@ -132,5 +132,5 @@ function rankOf(part: Part): number {
 /** Canvas calls a file `node1-2.log` if the student has uploaded a `node1.log` before. */
 function withoutCounter(name: string): string {
   const original = name.replace(/-\d{1,3}(?=\.\w{1,20}$)/, "");
-  return nodeOf(original) !== null || isMembersFile(original) ? original : name;
+  return nodeOfFileName(original) !== null || isMembersFile(original) ? original : name;
 }

@@ -12,7 +12,7 @@ import {
   standardInput,
 } from "../../../sources/files/node/index.ts";
 import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
-import { exampleNames } from "../../../sources/text/index.ts";
+import { exampleFileNames } from "../../../sources/text/index.ts";
 import {
   fail,
   formatReadError,
@@ -50,7 +50,7 @@ One changed line can break several rules in several files. The text then begins
 with that line, marked "cause". It is not counted as a finding.
 
 Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
-  ${exampleNames.join(", ")}
+  ${exampleFileNames.join(", ")}
 
 The exit code is 0 if no finding is an error, and 1 if one is. It is 2 if the
 command is wrong, a path does not exist, a folder cannot be read, or the input
@@ -245,7 +245,7 @@ function nothingChecked(outcome: CheckReport, below: readonly string[]): string 
   const sentences = [
     hasReadSummary || findings.length > 0
       ? "nothing was checked, for the reasons above."
-      : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleNames.join(", ")}.`,
+      : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleFileNames.join(", ")}.`,
   ];
   if (
     !hasReadSummary &&

@@ -7,7 +7,7 @@ import {
   type TesterLines,
   type UnrecognisedForm,
 } from "../../../sources/logs/index.ts";
-import { listed, sanitizeForDisplay } from "../../../sources/text/index.ts";
+import { formatLimitedList, sanitizeForDisplay } from "../../../sources/text/index.ts";
 import { oneLine, type SkippedFile } from "../../../sources/files/node/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
@@ -99,7 +99,7 @@ function noLeaderText(mayBeMisread: boolean): string {
 }
 
 function namesOf(files: readonly SkippedFile[], max: number): string {
-  return listed(
+  return formatLimitedList(
     files.map(({ file }) => oneLine(file)),
     max,
   );

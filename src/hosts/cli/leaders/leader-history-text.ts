@@ -16,7 +16,7 @@ import {
   type ReplacedLeaderOutcome,
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
-import { listed } from "../../../sources/text/index.ts";
+import { formatLimitedList } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
 type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "notableFact">;
@@ -148,7 +148,7 @@ function foldText(
     ...(gaps === 0 ? [] : [counted(gaps, "gap")]),
     ...(hidden === 0 ? [] : [`${counted(hidden, "time")} without a leader`]),
   ];
-  return `… ${rows.length} more of ${listed(counts, 5)}${terms}${among.length === 0 ? "" : `, with ${listed(among)}`}`;
+  return `… ${rows.length} more of ${formatLimitedList(counts, 5)}${terms}${among.length === 0 ? "" : `, with ${formatLimitedList(among)}`}`;
 }
 
 /** Says that some leaders are guessed, and names one line so that the user can check the guess. */

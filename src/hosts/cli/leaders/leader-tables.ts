@@ -6,7 +6,7 @@ import {
   formatLeadershipCount,
   type LeaderAnalysis,
 } from "../../../sources/logs/index.ts";
-import { listed } from "../../../sources/text/index.ts";
+import { formatLimitedList } from "../../../sources/text/index.ts";
 import { formatGuessedLeaders } from "./guessed-run-text.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
 
@@ -38,7 +38,7 @@ export function formatLeaderTables(groups: readonly LogGroupAnalyses[], isAll: b
     const heading =
       files.length === 0
         ? ""
-        : `${listed(
+        : `${formatLimitedList(
             files.map((file) => oneLine(file)),
             3,
           )}:\n`;
@@ -86,7 +86,7 @@ function othersText(others: readonly LeaderAnalysis[], all: readonly LeaderAnaly
     .filter((each) => briefs.has(each))
     .map((each) => {
       const leaders = new Set(each.history.leaderships.map(({ leader }) => oneLine(leader)));
-      const names = leaders.size === 0 ? "" : ` (${listed([...leaders], 5)})`;
+      const names = leaders.size === 0 ? "" : ` (${formatLimitedList([...leaders], 5)})`;
       return `${oneLine(each.title)}: ${formatLeadershipCount([each])}${names}${doubtsText([each])}\n`;
     });
   const rest = others.slice(briefs.size);
@@ -107,5 +107,5 @@ function doubtsText(analyses: readonly LeaderAnalysis[]): string {
       ? []
       : [counted(unsure, "uncertain run boundary", "uncertain run boundaries")]),
   ];
-  return doubts.length === 0 ? "" : `, with ${listed(doubts)}`;
+  return doubts.length === 0 ? "" : `, with ${formatLimitedList(doubts)}`;
 }

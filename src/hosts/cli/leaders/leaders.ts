@@ -26,7 +26,7 @@ import {
   type FoundFiles,
   type SkippedFile,
 } from "../../../sources/files/node/index.ts";
-import { isArchive, listed } from "../../../sources/text/index.ts";
+import { formatLimitedList, isArchive } from "../../../sources/text/index.ts";
 import { readErrorFindings } from "../check/check-folder.ts";
 import { listFoldersRecursively } from "../folders.ts";
 import { formatLeaderTables, type LogGroupAnalyses } from "./leader-tables.ts";
@@ -145,7 +145,7 @@ async function leaders(
   const advice =
     documents.length === 0
       ? ""
-      : ` A Markdown file is read only if you name it. Not read: ${listed(documents, 4)}.`;
+      : ` A Markdown file is read only if you name it. Not read: ${formatLimitedList(documents, 4)}.`;
   const result = gathered.notices.some((notice) => !isHarmlessNotice(notice))
     ? `no election was found in ${location}, but lines may be missing, for the reasons above.`
     : `no log in ${location} mentions an election that Raft Lab understands.`;

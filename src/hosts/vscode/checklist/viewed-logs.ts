@@ -1,5 +1,5 @@
 import { TabInputText, Uri, window, type Disposable, type Memento } from "vscode";
-import { nodeOf } from "../../../sources/text/index.ts";
+import { nodeOfFileName } from "../../../sources/text/index.ts";
 import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 
 const key = "raftLab.seenLogs";
@@ -41,7 +41,9 @@ export class ViewedLogs implements Disposable {
   #look(): boolean {
     const added = window.tabGroups.all
       .flatMap(({ activeTab: tab }) => (tab?.input instanceof TabInputText ? tab.input.uri : []))
-      .filter((uri) => nodeOf(fileNameOf(uri)) !== null && !this.#seen.includes(uri.fsPath));
+      .filter(
+        (uri) => nodeOfFileName(fileNameOf(uri)) !== null && !this.#seen.includes(uri.fsPath),
+      );
     if (added.length > 0) this.#keep([...this.#seen, ...added.map(({ fsPath }) => fsPath)]);
     return added.length > 0;
   }

@@ -14,7 +14,7 @@ import {
   type TextEditor,
   type Uri,
 } from "vscode";
-import { kindOf } from "../../../sources/text/index.ts";
+import { fileKindOfName } from "../../../sources/text/index.ts";
 import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import {
@@ -298,12 +298,12 @@ function stemOf(file: Uri | undefined): string | undefined {
 }
 
 function isLog(file: Uri): boolean {
-  return kindOf(fileNameOf(file)) === "log";
+  return fileKindOfName(fileNameOf(file)) === "log";
 }
 
 function isNodeTab(tab: Tab): boolean {
   const uri = uriIn(tab);
-  return uri !== undefined && kindOf(fileNameOf(uri)) !== null;
+  return uri !== undefined && fileKindOfName(fileNameOf(uri)) !== null;
 }
 
 function isPage({ input }: Tab): boolean {

@@ -8,7 +8,7 @@ import {
 import type { LogIndex } from "../../../raft/index.ts";
 import { labFilesIn } from "../../../sources/files/node/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
-import { kindOf } from "../../../sources/text/index.ts";
+import { fileKindOfName } from "../../../sources/text/index.ts";
 import type { NodeView } from "../../../trace/index.ts";
 import type { Opened } from "../ui/api.ts";
 import { pickSome } from "../ui/ask.ts";
@@ -99,7 +99,7 @@ async function logsIn(
 ): Promise<readonly LogItem[]> {
   const { names } = await labFilesIn(folder);
   const all = names
-    .filter((name) => kindOf(name) === "log")
+    .filter((name) => fileKindOfName(name) === "log")
     .map((label) => {
       const path = Uri.joinPath(Uri.file(folder), label).fsPath;
       return { label, path, node: undefined, beginsAfter: 0 };

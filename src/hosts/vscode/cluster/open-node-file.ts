@@ -10,7 +10,7 @@ import {
   type RunningCluster,
 } from "../../../commands/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
-import { kindOf } from "../../../sources/text/index.ts";
+import { fileKindOfName } from "../../../sources/text/index.ts";
 import type { Opened } from "../ui/api.ts";
 import { pickOne } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -103,7 +103,7 @@ export async function openLinkedFile(
   context: WindowContext,
 ): Promise<Opened | Refused> {
   const uri = Uri.parse(given);
-  const kind = kindOf(uri.path.slice(uri.path.lastIndexOf("/") + 1));
+  const kind = fileKindOfName(uri.path.slice(uri.path.lastIndexOf("/") + 1));
   const isFile = uri.scheme === "file" || uri.scheme === "vscode-vfs";
   if (!isFile || kind === null) return refuse(l10n.t("{0} is not the file of a node.", given));
   await show(uri, kind, kind === "nodeOutput" ? null : 1, context);
@@ -113,7 +113,7 @@ export async function openLinkedFile(
 /** `line` is counted from 1; null stands for the end of the file. */
 async function show(
   uri: Uri,
-  kind: ReturnType<typeof kindOf>,
+  kind: ReturnType<typeof fileKindOfName>,
   line: number | null,
   { panel }: WindowContext,
 ): Promise<void> {

@@ -1,6 +1,6 @@
 import { commands, FileType, l10n, Location, Uri, window, workspace } from "vscode";
 import type { LogReadStatistics } from "../../../sources/logs/index.ts";
-import { isArchive, listed } from "../../../sources/text/index.ts";
+import { formatLimitedList, isArchive } from "../../../sources/text/index.ts";
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
@@ -65,7 +65,7 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
   return [
     l10n.t(
       'Not checked, because they are archives: {0}. Unpack them, choose "Play These Logs", or run raft-lab check on them in a terminal.',
-      listed(names, 4),
+      formatLimitedList(names, 4),
     ),
   ];
 }

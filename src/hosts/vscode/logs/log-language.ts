@@ -1,8 +1,8 @@
 import type { TextDocument } from "vscode";
 import {
+  fileKindOfName,
   guessFileKindFromText,
   isLabTerminalText,
-  kindOf,
   originalName,
 } from "../../../sources/text/index.ts";
 import { electionLinesOf, startOfDocument } from "../ui/document-start.ts";
@@ -36,7 +36,7 @@ export function isLanguageCertain(document: TextDocument): boolean {
   if (isLabTerminalText(start)) return true;
   const { path } = document.uri;
   const name = path.slice(path.lastIndexOf("/") + 1);
-  const kind = kindOf(name);
+  const kind = fileKindOfName(name);
   return kind !== null && kind === guessFileKindFromText(start) && originalName(name) === name;
 }
 

@@ -10,7 +10,7 @@ import {
   type FileDecorationProvider,
 } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import { addressOf } from "../../../sources/text/index.ts";
+import { addressFromFileStem } from "../../../sources/text/index.ts";
 import {
   membersFileName,
   membersLengthLimit,
@@ -49,7 +49,7 @@ export class NodeDecorations implements FileDecorationProvider, Disposable {
     if (stem === undefined || extension === undefined) return undefined;
     this.#watch();
     const names = await this.#namesIn(Uri.joinPath(uri, "..", membersFileName));
-    const name = names.get(addressOf(stem));
+    const name = names.get(addressFromFileStem(stem));
     return name === undefined
       ? undefined
       : { ...badgeOf(name), tooltip: tooltipOf(name, extension) };

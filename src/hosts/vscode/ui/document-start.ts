@@ -1,5 +1,5 @@
 import { Range, type TextDocument } from "vscode";
-import { hasOnlyNodeName } from "../../../sources/text/index.ts";
+import { isNodeLogInNameOnly } from "../../../sources/text/index.ts";
 
 const maxSampleLines = 100;
 const maxSampleCharacters = 20_000;
@@ -30,5 +30,8 @@ export function electionLinesOf(document: Pick<TextDocument, "lineAt" | "lineCou
 export function isMistakenForLog(document: TextDocument): boolean {
   const { languageId, uri } = document;
   if (languageId !== "raft-log") return false;
-  return hasOnlyNodeName(uri.path.slice(uri.path.lastIndexOf("/") + 1), startOfDocument(document));
+  return isNodeLogInNameOnly(
+    uri.path.slice(uri.path.lastIndexOf("/") + 1),
+    startOfDocument(document),
+  );
 }

@@ -1,6 +1,6 @@
 import { FileType, Uri, workspace } from "vscode";
 import { membersFileName } from "../../../sources/files/index.ts";
-import { kindOf } from "../../../sources/text/index.ts";
+import { fileKindOfName } from "../../../sources/text/index.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 const maxFolders = 20;
@@ -24,7 +24,7 @@ export async function findRaftosOutputFolder(): Promise<Uri | undefined> {
 /** 0 for the folder of a cluster of ours, and for files that only happen to have such a name. */
 async function countRaftosFiles(folder: Uri): Promise<number> {
   const names = (await entriesOf(folder)).map(([name]) => name);
-  const kinds = names.flatMap((name) => kindOf(name) ?? []);
+  const kinds = names.flatMap((name) => fileKindOfName(name) ?? []);
   const isOfRaftos =
     kinds.includes("log") && kinds.includes("storage") && !names.includes(membersFileName);
   return isOfRaftos ? kinds.length : 0;

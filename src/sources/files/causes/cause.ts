@@ -32,7 +32,7 @@ export function problemKey({ rule, at }: Problem): string {
   return `${rule} ${startLineOf(at)} ${at.file}`;
 }
 
-/** Begins a text with the name of the node, as `Findings` does in files that are named after an address. */
+/** Begins a text with the name of the node, as `ProblemCollector` does in files that are named after an address. */
 export function withNodeNamePrefix(
   text: string,
   file: { readonly node: string },

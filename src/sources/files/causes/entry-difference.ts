@@ -1,6 +1,6 @@
 import {
-  boundsOf,
-  listed,
+  formatLimitedList,
+  lineBoundsOf,
   sanitizeForDisplay,
   type RelatedLocation,
   type TextRange,
@@ -44,7 +44,7 @@ export function indexOfLine({ log, line }: LineOfLog): number {
 }
 
 export function formatEntryHolders(lines: readonly LineOfLog[], view: FolderView): string {
-  return listed(lines.map(({ log }) => formatNodeOfFile(view, log)).toSorted());
+  return formatLimitedList(lines.map(({ log }) => formatNodeOfFile(view, log)).toSorted());
 }
 
 export function relatedEntryLocation(location: LineOfLog, view: FolderView): RelatedLocation {
@@ -55,7 +55,7 @@ export function relatedEntryLocation(location: LineOfLog, view: FolderView): Rel
 
 function commandAt(location: LineOfLog): string {
   const { text, lines } = location.log;
-  const [from] = boundsOf(text, lines.starts, location.line);
+  const [from] = lineBoundsOf(text, lines.starts, location.line);
   const { commandStart = 0, commandEnd = 0 } = entryAfter(location, 0) ?? {};
   return sanitizeForDisplay(text.slice(from + commandStart, from + commandEnd));
 }

@@ -1,4 +1,9 @@
-import { explainedFact, Findings, type Problem, type TextLocation } from "../../text/index.ts";
+import {
+  explainedFact,
+  ProblemCollector,
+  type Problem,
+  type TextLocation,
+} from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import { addressText, type FolderView } from "../documents/folder-view.ts";
 import { collectOutputFacts } from "../node-output/output-facts.ts";
@@ -94,7 +99,7 @@ function errorsWithout({ output, line }: OutputLine, view: FolderView): Readonly
     parsed?.said.kind === "started" ? { ...parsed, term: 0 } : readOutputLine("", 0, 0);
   const facts = collectOutputFacts(lines.with(line, neutral).slice(0, isEnded ? undefined : -1));
   const nodeOutputs = view.nodeOutputs.map((each) => (each === output ? { ...each, facts } : each));
-  const found = new Findings();
+  const found = new ProblemCollector();
   checkNodeOutput({ ...view, nodeOutputs }, found);
   checkCommittedEntries({ ...view, nodeOutputs }, { witnesses: [], known: new Map() }, found);
   return new Set(nodeOutputs.flatMap(({ file }) => found.of(file).filter(isError).map(problemKey)));

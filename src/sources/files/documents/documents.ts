@@ -15,7 +15,7 @@ import {
   noLines,
   readLines,
   type FileKind,
-  type Lines,
+  type ParsedLines,
 } from "../../text/index.ts";
 import { computeLogShape, type LogShape } from "./log-shape.ts";
 import { LogLineReader, type StoredLogLine } from "./log-line.ts";
@@ -44,7 +44,7 @@ export interface LogDocument {
   /** The node that wrote the file, as a user sees it: `127.0.0.1_8000`. */
   readonly node: string;
   readonly text: string;
-  readonly lines: Lines<StoredLogLine>;
+  readonly lines: ParsedLines<StoredLogLine>;
   readonly shape: LogShape;
   /** Missing unless the node's wal was read after this text. */
   readonly walEnd?: WalEnd | undefined;
@@ -61,7 +61,7 @@ export interface NodeOutputDocument {
   readonly file: string;
   readonly node: string;
   readonly text: string;
-  readonly lines: Lines<ParsedOutputLine>;
+  readonly lines: ParsedLines<ParsedOutputLine>;
   readonly facts: OutputFacts;
 }
 

@@ -7,7 +7,7 @@ import type {
   StateDocument,
   StorageDocument,
 } from "./documents.ts";
-import { addressOf, sanitizeForDisplay } from "../../text/index.ts";
+import { addressFromFileStem, sanitizeForDisplay } from "../../text/index.ts";
 import { namesByAddress } from "./members-file.ts";
 
 /** The files of a folder, sorted by kind. The maps find a file by the name of its node. */
@@ -67,7 +67,7 @@ export function createFolderView(documents: readonly Document[]): FolderView {
 
 /** The address of the node that wrote the file. */
 export function addressOfFile({ node }: { readonly node: string }): string {
-  return addressOf(node);
+  return addressFromFileStem(node);
 }
 
 /** The name of the node that wrote the file; undefined if `cluster.json` does not give it. */

@@ -1,6 +1,6 @@
 import { append, emptyLog, logAfter, type Entry, type Log } from "../../../raft/index.ts";
 import type { LogDocument } from "./documents.ts";
-import { boundsOf } from "../../text/index.ts";
+import { lineBoundsOf } from "../../text/index.ts";
 
 /** The entries of a `.log` file as a Raft log. */
 export function toRaftLog(document: LogDocument): Log {
@@ -15,7 +15,7 @@ export function toRaftLog(document: LogDocument): Log {
 
 function entriesOf({ text, lines, shape }: LogDocument): readonly Entry[] {
   return shape.entries.map(({ term, commandStart, commandEnd }, line) => {
-    const [from] = boundsOf(text, lines.starts, line);
+    const [from] = lineBoundsOf(text, lines.starts, line);
     return { kind: "command", term, command: text.slice(from + commandStart, from + commandEnd) };
   });
 }

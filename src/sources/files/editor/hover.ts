@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
-  listed,
+  formatLimitedList,
   sanitizeForDisplay,
   type Hover,
   type HoverPart,
@@ -108,9 +108,9 @@ function whereElse(
     else different.push(`${node} (term ${theirs.term})`);
   }
   return [
-    same.length > 0 ? `Same entry on ${listed(same)}.` : "",
-    different.length > 0 ? `Different entry on ${listed(different)}.` : "",
-    missing.length > 0 ? `Not on ${listed(missing)}.` : "",
+    same.length > 0 ? `Same entry on ${formatLimitedList(same)}.` : "",
+    different.length > 0 ? `Different entry on ${formatLimitedList(different)}.` : "",
+    missing.length > 0 ? `Not on ${formatLimitedList(missing)}.` : "",
   ].filter((each) => each !== "");
 }
 

@@ -2,7 +2,7 @@ import { outputLineRange } from "../rules/node-output-rule.ts";
 import { valueText } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
-  boundsOf,
+  lineBoundsOf,
   sanitizeForDisplay,
   type OutlineItem,
   type TextRange,
@@ -84,7 +84,7 @@ function entryItem(document: LogDocument, line: number): OutlineItem {
 export function commandInLine({ text, lines }: LogDocument, line: number, limit = 400): string {
   const entry = lines.lines[line];
   if (entry?.kind !== "entry") return "";
-  const [from] = boundsOf(text, lines.starts, line);
+  const [from] = lineBoundsOf(text, lines.starts, line);
   // An escape has six characters.
   const end = Math.min(entry.commandEnd, entry.commandStart + 6 * (limit + 1));
   return valueText(text.slice(from + entry.commandStart, from + end), limit);
@@ -105,7 +105,7 @@ function nodeOutputOutline(document: NodeOutputDocument): readonly OutlineItem[]
 /** The time of day in the line, to the second; empty if the line has no time. */
 function timeOf({ text, lines }: NodeOutputDocument, line: number): string {
   if (lines.lines[line]?.term === null) return "";
-  const [from] = boundsOf(text, lines.starts, line);
+  const [from] = lineBoundsOf(text, lines.starts, line);
   return text.slice(from + "2026-11-25 ".length, from + "2026-11-25 12:20:31".length);
 }
 

@@ -1,5 +1,10 @@
 import { unreachable } from "../../../raft/index.ts";
-import { byStart, firstColumn, type Token, type TokenKind } from "../../text/index.ts";
+import {
+  byStart,
+  firstColumn,
+  type SemanticToken,
+  type SemanticTokenKind,
+} from "../../text/index.ts";
 import type {
   ParsedOutputLine,
   OutputLineContent,
@@ -23,7 +28,7 @@ export function computeSemanticTokens(
   from: number,
   to: number,
   analysis: FolderAnalysis,
-): readonly Token[] {
+): readonly SemanticToken[] {
   switch (document.kind) {
     case "log":
       return linesIn(document.lines.lines.length, from, to).flatMap((line) =>
@@ -55,7 +60,7 @@ function entryTokens(
   document: LogDocument,
   line: number,
   analysis: FolderAnalysis,
-): readonly Token[] {
+): readonly SemanticToken[] {
   const entry = document.lines.lines[line];
   if (entry?.kind !== "entry") return [];
   const column = firstColumn(document.text, line);
@@ -70,11 +75,11 @@ function entryTokens(
   return tokens.toSorted(byStart);
 }
 
-function kindOfStatus(status: StoredEntryStatus): TokenKind | undefined {
+function kindOfStatus(status: StoredEntryStatus): SemanticTokenKind | undefined {
   return status === "unknown" ? undefined : status;
 }
 
-function nodeOutputTokens(document: NodeOutputDocument, line: number): readonly Token[] {
+function nodeOutputTokens(document: NodeOutputDocument, line: number): readonly SemanticToken[] {
   const parsed = document.lines.lines[line];
   if (parsed === undefined) return [];
   // Roles need no token: the grammar gives each of the three roles its own colour.
@@ -94,7 +99,7 @@ function namesNode(
   return said.kind === "leads" || said.kind === "votes";
 }
 
-function storageTokens({ storage }: StorageDocument): readonly Token[] {
+function storageTokens({ storage }: StorageDocument): readonly SemanticToken[] {
   if (storage === undefined) return [];
   const { termAt, votedFor, votedForAt } = storage;
   const parts = [
@@ -109,6 +114,6 @@ function storageTokens({ storage }: StorageDocument): readonly Token[] {
     .toSorted(byStart);
 }
 
-function token(line: number, { start, end }: ColumnSpan, kind: TokenKind): Token {
+function token(line: number, { start, end }: ColumnSpan, kind: SemanticTokenKind): SemanticToken {
   return { start: { line, character: start }, length: end - start, kind };
 }

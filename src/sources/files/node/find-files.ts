@@ -19,9 +19,9 @@ import {
   detectReportFormat,
   formatDetectionBytes,
   isArchive,
+  isIgnoredFolder,
   isNamedAsLog,
-  isPassedOver,
-  mayBePrinted,
+  mayBeProgramOutput,
 } from "../../text/index.ts";
 import { readArchiveLogs } from "./archive-logs.ts";
 import { readFilesConsistently } from "./consistent-read.ts";
@@ -220,7 +220,7 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
 async function foldersIn(root: string, below: string): Promise<readonly string[]> {
   const entries = await listFolder(join(root, below));
   return entries
-    .filter((each) => each.isDirectory() && !isPassedOver(each.name))
+    .filter((each) => each.isDirectory() && !isIgnoredFolder(each.name))
     .map(({ name }) => posix.join(below, name))
     .toSorted();
 }
@@ -433,7 +433,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
     const { name } = entry;
     if (entry.isDirectory() || leftOut.has(name)) continue;
     if (mayBeOtherProgramLog(name)) await readLog(found, name, join(folder, name), false, options);
-    else if (isArchive(name) && entry.isFile() && !isPassedOver(name)) found.archives.push(name);
+    else if (isArchive(name) && entry.isFile() && !isIgnoredFolder(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
   return withoutEarlierRuns(finished(found, options));
@@ -460,7 +460,7 @@ async function readNodeFile(
     found.notices.push({ name: shown, notice: { kind: "report" } });
     return;
   }
-  if (start !== null && mayBePrinted(name, textOfBytes(start))) {
+  if (start !== null && mayBeProgramOutput(name, textOfBytes(start))) {
     const log = await readLabLog(path, options.forms ?? found.lines?.forms, options);
     if (options.budget.isExceeded) return take(found, shown, log, true);
     const ofNodes =

@@ -2,7 +2,12 @@ import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
 import { listFolder, retryRead } from "../../../platform/node/index.ts";
 import { encodingOf, type Encoding } from "../../../cluster/index.ts";
-import { copiesAmong, kindOf, mayBeLog, conflictCopiesAmong } from "../../text/index.ts";
+import {
+  conflictCopiesAmong,
+  fileKindOfName,
+  findDuplicateCopies,
+  mayBeLog,
+} from "../../text/index.ts";
 import { isMembersFile } from "../index.ts";
 import type { FileNotice } from "./notice.ts";
 
@@ -50,7 +55,7 @@ export async function labFilesIn(folder: string): Promise<LabFileListing> {
     throw error;
   }
   const ours = all.filter(isLabFileName).toSorted();
-  const insteadOf = copiesAmong(ours);
+  const insteadOf = findDuplicateCopies(ours);
   const copies = [...insteadOf, ...conflictCopiesAmong(all)].map(([name, instead]) => {
     return { name, notice: { kind: "copy", instead } as const };
   });
@@ -78,7 +83,7 @@ export function mayBeOtherProgramLog(name: string): boolean {
 
 /** True for the files of nodes, and for the file that lists the members of the cluster. */
 export function isLabFileName(name: string): boolean {
-  return kindOf(name) !== null || isMembersFile(name);
+  return fileKindOfName(name) !== null || isMembersFile(name);
 }
 
 /**

@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabLog } from "../../logs/index.ts";
-import { listed, sanitizeForDisplay } from "../../text/index.ts";
+import { formatLimitedList, sanitizeForDisplay } from "../../text/index.ts";
 import { byteLimitText, inputLimits } from "./input-limits.ts";
 import { oneLine } from "./message-text.ts";
 
@@ -169,7 +169,7 @@ export function fileNoticeText(notice: FileNotice): string {
       return `${oneLine(notice.member)} was not read, because its path leads out of the archive.`;
     case "otherFiles": {
       const names = notice.members.map((each) => oneLine(each));
-      return `Files that are hidden or do not seem to be logs were not read: ${listed(names, 20)}.`;
+      return `Files that are hidden or do not seem to be logs were not read: ${formatLimitedList(names, 20)}.`;
     }
     case "export":
       return aboutExports[notice.why];
@@ -222,7 +222,7 @@ export function fileNoticeText(notice: FileNotice): string {
     case "notCompared": {
       const { logs, unseen } = notice;
       const others = unseen === 0 ? [] : [counted(unseen, "file", "files")];
-      const names = listed([...logs.map((each) => oneLine(each)), ...others]);
+      const names = formatLimitedList([...logs.map((each) => oneLine(each)), ...others]);
       return `This log is not compared with ${names}. The editor reads up to 400 files of a folder, each up to 50 MB, and together up to 200 MB or 500,000 lines about Raft. In a terminal, "raft-lab check FOLDER" compares all.`;
     }
     default:
@@ -235,7 +235,7 @@ function withCommas(count: number): string {
 }
 
 function columnList(names: readonly string[]): string {
-  return listed(names.map((name) => `"${oneLine(sanitizeForDisplay(name, 30))}"`));
+  return formatLimitedList(names.map((name) => `"${oneLine(sanitizeForDisplay(name, 30))}"`));
 }
 
 const raiseLimit = "Raise the limit, or export a shorter time range.";

@@ -5,8 +5,8 @@ import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
 import {
   detectReportFormat,
-  isPassedOver,
-  mayBePrinted,
+  isIgnoredFolder,
+  mayBeProgramOutput,
   parseRotatedLogName,
 } from "../../text/index.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
@@ -35,7 +35,7 @@ export async function logsToLearnFrom(folder: string): Promise<readonly string[]
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       if (areEnough(logs)) break;
       const path = join(here, entry.name);
-      if (entry.isDirectory() && !isPassedOver(entry.name)) folders.push(path);
+      if (entry.isDirectory() && !isIgnoredFolder(entry.name)) folders.push(path);
       else if (entry.isFile() && (await isPrinted(path, entry.name))) logs.push(path);
     }
   }
@@ -48,7 +48,7 @@ async function isPrinted(path: string, name: string): Promise<boolean> {
   const start = await readFileStart(path).catch(() => null);
   if (start === null || start.length === 0) return false;
   return isLabFileName(name)
-    ? mayBePrinted(name, textOfBytes(start))
+    ? mayBeProgramOutput(name, textOfBytes(start))
     : await mayHoldLogs(name, start);
 }
 

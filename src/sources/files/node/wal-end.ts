@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { openRegular, readAt } from "../../../platform/node/index.ts";
-import { kindOf } from "../../text/index.ts";
+import { fileKindOfName } from "../../text/index.ts";
 import type { WalEnd } from "../documents/documents.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
 import type { LabFolder } from "../lab-folder.ts";
@@ -14,7 +14,7 @@ const tailBytes = 64 * 1024;
  * after reading the log, because the node may be running.
  */
 export async function readWalEnd(folder: string, log: string): Promise<WalEnd | undefined> {
-  if (kindOf(log) !== "log" || !log.endsWith(".log")) return undefined;
+  if (fileKindOfName(log) !== "log" || !log.endsWith(".log")) return undefined;
   try {
     const tail = await readTail(join(folder, `${log.slice(0, -".log".length)}.wal`));
     // A command cannot imitate this, because its quotes are escaped.

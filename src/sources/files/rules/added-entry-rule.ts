@@ -1,4 +1,4 @@
-import type { Findings, ProblemKind } from "../../text/index.ts";
+import type { ProblemCollector, ProblemKind } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
@@ -12,7 +12,7 @@ const entryNotInWal: ProblemKind = { rule: "entry-not-in-wal", severity: "warnin
  *
  * The logs and the output alone prove nothing: a leader sends an entry before it has saved it, and output lags.
  */
-export function checkAddedEntries(view: FolderView, collector: Findings): void {
+export function checkAddedEntries(view: FolderView, collector: ProblemCollector): void {
   for (const log of view.logs) {
     const { walEnd, shape } = log;
     if (walEnd === undefined) continue;

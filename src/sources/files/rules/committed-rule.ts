@@ -1,7 +1,7 @@
 import type { CommitAnalysis, CommitEvidence } from "./commitment.ts";
 import { commonPrefixEnd } from "./log-comparison.ts";
 import type { NodeOutputDocument, LogDocument } from "../documents/documents.ts";
-import { type Findings, type ProblemKind, rangeInLine } from "../../text/index.ts";
+import { rangeInLine, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
 import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLineRange } from "./log-lines-rule.ts";
@@ -18,7 +18,7 @@ const commitIndexDecreased: ProblemKind = { rule: "commit-never-goes-back", seve
 export function checkCommittedEntries(
   view: FolderView,
   commitment: CommitAnalysis,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   for (const nodeOutput of view.nodeOutputs) {
     checkTruncations(nodeOutput, collector);
@@ -31,7 +31,10 @@ export function checkCommittedEntries(
   }
 }
 
-function checkTruncations({ file, lines, facts }: NodeOutputDocument, collector: Findings): void {
+function checkTruncations(
+  { file, lines, facts }: NodeOutputDocument,
+  collector: ProblemCollector,
+): void {
   for (const { line, committedLine } of facts.droppedCommitted) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     collector.add(file, committedEntryLost, () => ({
@@ -49,7 +52,7 @@ function checkTruncations({ file, lines, facts }: NodeOutputDocument, collector:
 /** Figure 2: the commit index never decreases while a node runs. */
 function checkCommitMonotonic(
   { file, lines, facts }: NodeOutputDocument,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   for (const { line, before } of facts.commitFalls) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
@@ -73,7 +76,7 @@ function checkLog(
   witness: CommitEvidence,
   log: LogDocument,
   { view, commitment }: { readonly view: FolderView; readonly commitment: CommitAnalysis },
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const index = commonPrefixEnd(log, witness.log);
   if (index > witness.index) return;

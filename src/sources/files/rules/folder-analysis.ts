@@ -4,7 +4,7 @@ import { checkCommittedEntries } from "./committed-rule.ts";
 import { compareLogs, type LogDifference, type LogFilesComparison } from "./log-comparison.ts";
 import { checkLabLogs, clustersInSteps, type LabLogs } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
-import { Findings, type Problem } from "../../text/index.ts";
+import { ProblemCollector, type Problem } from "../../text/index.ts";
 import { createFolderView, nodeNameOfFile, type FolderView } from "../documents/folder-view.ts";
 import { checkLogLines } from "./log-lines-rule.ts";
 import { checkLogsAgree } from "./logs-rule.ts";
@@ -49,7 +49,7 @@ function* checkRun(
   before: FolderAnalysis | undefined,
 ): Generator<void, FolderAnalysis> {
   const view = createFolderView(documents);
-  const collector = new Findings(ownersIn(view));
+  const collector = new ProblemCollector(ownersIn(view));
   for (const log of view.logs) {
     checkLogLines(log, view, collector);
     yield;

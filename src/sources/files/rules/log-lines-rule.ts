@@ -1,9 +1,9 @@
 import type { LogDocument } from "../documents/documents.ts";
 import {
-  type Findings,
-  type ProblemKind,
   firstColumn,
   rangeInLine,
+  type ProblemCollector,
+  type ProblemKind,
   type TextRange,
 } from "../../text/index.ts";
 import type { StoredEntryLine, StoredLogLine } from "../documents/log-line.ts";
@@ -23,7 +23,11 @@ const kinds = {
 } as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.log` by itself. A log may skip terms, because elections may fail. */
-export function checkLogLines(document: LogDocument, view: FolderView, collector: Findings): void {
+export function checkLogLines(
+  document: LogDocument,
+  view: FolderView,
+  collector: ProblemCollector,
+): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
     collector.add(file, kinds.packed, () => ({
@@ -106,7 +110,7 @@ interface AdjacentEntries {
 function checkAdjacentEntries(
   document: LogDocument,
   { line, entry, before }: AdjacentEntries,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const { file } = document;
   const termFell = entry.term < before.entry.term;
@@ -148,7 +152,7 @@ interface UnreadLine {
 function reportBrokenLine(
   document: LogDocument,
   { line, read, isOfRaftos }: UnreadLine,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const { file, lines } = document;
   const isLast = line === lines.lines.length - 1 && !lines.isEnded;

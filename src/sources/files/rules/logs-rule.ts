@@ -7,8 +7,8 @@ import type {
 } from "./log-comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import {
-  listed,
-  type Findings,
+  formatLimitedList,
+  type ProblemCollector,
   type ProblemKind,
   type RelatedLocation,
   type TextRange,
@@ -31,7 +31,7 @@ interface RuleContext {
 export function* checkLogsAgree(
   comparison: LogFilesComparison,
   known: RuleContext,
-  collector: Findings,
+  collector: ProblemCollector,
 ): Generator<void, void> {
   for (const [at, difference] of comparison.differences.entries()) {
     if (at % differencesPerStep === differencesPerStep - 1) yield;
@@ -56,7 +56,7 @@ interface ConflictingEntry {
 function checkEntry(
   conflict: ConflictingEntry,
   { view, commitment }: RuleContext,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const { difference, version, log } = conflict;
   const { index, versions } = difference;
@@ -83,7 +83,7 @@ function checkEntry(
 function checkReconvergence(
   { index, term, logs, differAt }: LogReconvergence,
   view: FolderView,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   for (const [at, log] of logs.entries()) {
     const other = logs[1 - at];
@@ -132,7 +132,9 @@ function alsoOn({ version, log }: ConflictingEntry, view: FolderView): string {
 }
 
 function versionsText(versions: readonly EntryVariant[], view: FolderView): string {
-  return listed(versions.map(({ term, logs }) => `term ${term} on ${namesOf(logs, view)}`));
+  return formatLimitedList(
+    versions.map(({ term, logs }) => `term ${term} on ${namesOf(logs, view)}`),
+  );
 }
 
 function nodesOf(versions: readonly EntryVariant[], view: FolderView): string {
@@ -143,7 +145,7 @@ function nodesOf(versions: readonly EntryVariant[], view: FolderView): string {
 }
 
 function namesOf(logs: readonly LogDocument[], view: FolderView): string {
-  return listed(logs.map((log) => formatNodeOfFile(view, log)));
+  return formatLimitedList(logs.map((log) => formatNodeOfFile(view, log)));
 }
 
 const relatedLimit = 9;

@@ -1,5 +1,5 @@
 import type { MembersDocument } from "../documents/documents.ts";
-import type { Findings, ProblemKind } from "../../text/index.ts";
+import type { ProblemCollector, ProblemKind } from "../../text/index.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { rangeOfOffsets } from "../documents/json-object-file.ts";
 
@@ -9,7 +9,7 @@ const unreadable: ProblemKind = { rule: "malformed-file", severity: "warning" };
  * Reports a `cluster.json` that is not JSON: without it, node outputs cannot be matched with logs and storages.
  * If the folder has nothing to match, the file may belong to another program and is not reported.
  */
-export function checkMembersFile(view: FolderView, collector: Findings): void {
+export function checkMembersFile(view: FolderView, collector: ProblemCollector): void {
   const { members, nodeOutputs, logs, storages } = view;
   if (members === undefined || nodeOutputs.length === 0 || logs.length + storages.length === 0)
     return;

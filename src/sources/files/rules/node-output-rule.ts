@@ -4,7 +4,7 @@ import type { NodeOutputDocument, StorageDocument } from "../documents/documents
 import {
   rangeInLine,
   sanitizeForDisplay,
-  type Findings,
+  type ProblemCollector,
   type ProblemKind,
   type TextRange,
 } from "../../text/index.ts";
@@ -25,7 +25,7 @@ const kinds = {
  * A node's output proves more than the log of another program (`sources/logs`): every line has the node's true term,
  * and every restart is told. So a falling term is an error here, unless a restart explains it.
  */
-export function checkNodeOutput(view: FolderView, collector: Findings): void {
+export function checkNodeOutput(view: FolderView, collector: ProblemCollector): void {
   checkElectionSafety(view, collector);
   checkFollowedLeaders(view, collector);
   for (const nodeOutput of view.nodeOutputs) {
@@ -42,7 +42,7 @@ export function isUnrecognisedOutput({ text, lines }: NodeOutputDocument): boole
   );
 }
 
-function reportUnknown(nodeOutput: NodeOutputDocument, collector: Findings): void {
+function reportUnknown(nodeOutput: NodeOutputDocument, collector: ProblemCollector): void {
   const count = nodeOutput.lines.lines.length;
   const lines =
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
@@ -54,7 +54,7 @@ function reportUnknown(nodeOutput: NodeOutputDocument, collector: Findings): voi
 }
 
 /** §5.2: at most one node leads in a term. Reports two nodes that both say that they led in the same term. */
-function checkElectionSafety({ nodeOutputs }: FolderView, collector: Findings): void {
+function checkElectionSafety({ nodeOutputs }: FolderView, collector: ProblemCollector): void {
   const leaders = new TermLeaders<readonly [nodeOutput: NodeOutputDocument, line: number]>();
   for (const nodeOutput of nodeOutputs) {
     for (const [term, line] of nodeOutput.facts.ledAt) {
@@ -72,7 +72,7 @@ function reportTwoLeaders(
   nodeOutput: NodeOutputDocument,
   line: number,
   [other, otherLine]: readonly [NodeOutputDocument, number],
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const term = nodeOutput.lines.lines[line]?.term ?? 0;
   collector.add(nodeOutput.file, kinds.twoLeaders, () => ({
@@ -94,7 +94,7 @@ function reportTwoLeaders(
  * A follower names the node that sent it AppendEntries in this term. If followers name two leaders in one
  * term, that term had two leaders (§5.2).
  */
-function checkFollowedLeaders(view: FolderView, collector: Findings): void {
+function checkFollowedLeaders(view: FolderView, collector: ProblemCollector): void {
   interface Believed {
     readonly nodeOutput: NodeOutputDocument;
     readonly address: string;
@@ -122,7 +122,7 @@ function checkFollowedLeaders(view: FolderView, collector: Findings): void {
   }
 }
 
-function checkTerms(nodeOutput: NodeOutputDocument, collector: Findings): void {
+function checkTerms(nodeOutput: NodeOutputDocument, collector: ProblemCollector): void {
   for (const { line, from } of nodeOutput.facts.termFalls) {
     const parsed = nodeOutput.lines.lines[line];
     collector.add(nodeOutput.file, kinds.falling, () => ({
@@ -136,7 +136,11 @@ function checkTerms(nodeOutput: NodeOutputDocument, collector: Findings): void {
 }
 
 /** §5.2: a node votes for at most one candidate in a term. */
-function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, collector: Findings): void {
+function checkVotes(
+  nodeOutput: NodeOutputDocument,
+  view: FolderView,
+  collector: ProblemCollector,
+): void {
   const votes = new TermVotes<Vote>();
   const lastVoteByTerm = new Map<number, Vote>();
   for (const vote of nodeOutput.facts.votes) {
@@ -159,7 +163,7 @@ function reportDoubleVote(
   nodeOutput: NodeOutputDocument,
   first: Vote,
   second: Vote,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const { node, file } = nodeOutput;
   // A correct node saves its vote before it sends it. So a vote that a crash lost was never sent, and the
@@ -182,7 +186,7 @@ function reportSavedVoteMismatch(
   vote: Vote,
   { file, storage }: StorageDocument,
   view: FolderView,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   if (storage === undefined) return;
   collector.add(file, kinds.twoVotes, () => ({

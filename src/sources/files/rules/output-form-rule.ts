@@ -1,4 +1,4 @@
-import { boundsOf, type Findings, type ProblemKind } from "../../text/index.ts";
+import { lineBoundsOf, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { readOutputLine } from "../node-output/output-line.ts";
@@ -13,7 +13,7 @@ const unknownLine: ProblemKind = { rule: "unknown-lines", severity: "warning" };
 export function checkOutputForm(
   output: NodeOutputDocument,
   view: FolderView,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const { lines } = output.lines;
   const first = lines.findIndex(({ role }) => role !== null);
@@ -40,7 +40,7 @@ export function checkOutputForm(
 }
 
 function lineText({ text, lines }: NodeOutputDocument, line: number): string {
-  return text.slice(...boundsOf(text, lines.starts, line));
+  return text.slice(...lineBoundsOf(text, lines.starts, line));
 }
 
 const sampleStart = "2026-11-25 12:20:31.250 | term ";

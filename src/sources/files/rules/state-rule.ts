@@ -8,9 +8,9 @@ import {
 import type { AppliedCountsByFile, CommitAnalysis } from "./commitment.ts";
 import type { LogDocument, StateDocument, StorageDocument } from "../documents/documents.ts";
 import {
-  listed,
+  formatLimitedList,
   rangeInLine,
-  type Findings,
+  type ProblemCollector,
   type ProblemKind,
   type RelatedLocation,
   type TextRange,
@@ -41,7 +41,7 @@ const kinds = {
 export function checkStorageFile(
   document: StorageDocument,
   view: FolderView,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const { file, text, object, storage } = document;
   if (object.kind === "empty") {
@@ -122,7 +122,7 @@ export function* checkStateMachineFile(
   document: StateDocument,
   view: FolderView,
   { appliedCounts, commitment }: RuleContext,
-  collector: Findings,
+  collector: ProblemCollector,
 ): Generator<void, void> {
   const { file, node, text, object } = document;
   const log = view.logOf.get(node);
@@ -169,14 +169,14 @@ export function* checkStateMachineFile(
 function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
   if (logs.length === 0) return "";
   const [those, verb] = logs.length === 1 ? ["The log", "does"] : ["The logs", "do"];
-  return ` ${those} of ${listed(logs.map((log) => formatNodeOfFile(view, log)))} ${verb} produce this state, so this node seems to have applied entries that are now missing from its log.`;
+  return ` ${those} of ${formatLimitedList(logs.map((log) => formatNodeOfFile(view, log)))} ${verb} produce this state, so this node seems to have applied entries that are now missing from its log.`;
 }
 
 function checkEmptyState(
   { file, node, text }: StateDocument,
   view: FolderView,
   commitment: CommitAnalysis,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   const log = view.logOf.get(node);
   // An empty file is not always an error: a leader of raftos also leaves one if it is asked for a value
@@ -204,7 +204,7 @@ interface ObjectDocument {
 function checkObject(
   { file, text, object }: ObjectDocument,
   form: string,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   switch (object.kind) {
     case "object":
@@ -269,7 +269,7 @@ function reportMalformed(
   range: TextRange,
   fact: string,
   explanation: string,
-  collector: Findings,
+  collector: ProblemCollector,
 ): void {
   collector.add(file, kinds.malformed, () => ({ range, fact, explanation }));
 }

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
-import { listed, sanitizeForDisplay, type OutlineItem } from "../../text/index.ts";
+import { formatLimitedList, sanitizeForDisplay, type OutlineItem } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/lab-log.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
@@ -130,5 +130,5 @@ function leadersText(leaderships: readonly Leadership[]): string {
   const leaders = [...new Set(leaderships.map(({ leader }) => sanitizeForDisplay(leader)))];
   if (leaders.length === 0) return "no leader seen";
   const guessed = leaderships.some(({ isGuess }) => isGuess) ? " (guessed)" : "";
-  return `${listed(leaders)} ${leaders.length === 1 ? "leads" : "lead"}${guessed}`;
+  return `${formatLimitedList(leaders)} ${leaders.length === 1 ? "leads" : "lead"}${guessed}`;
 }

@@ -1,4 +1,4 @@
-import { boundsOf, type Lines } from "../../text/index.ts";
+import { lineBoundsOf, type ParsedLines } from "../../text/index.ts";
 import { isAboutProcess, type Statement } from "./statement.ts";
 import {
   looksLikeElectionWin,
@@ -51,10 +51,10 @@ const dateOrTime = /\b\d{4}[-/]\d\d[-/]\d\d|\b\d\d:\d\d:\d\d\b/;
 
 const harmless: ReadonlySet<string> = new Set(["counts", "names", "starts", "commits", "appends"]);
 
-export function lineCountsIn({ text, starts, lines }: Lines<Statement | null>): CountedLines {
+export function lineCountsIn({ text, starts, lines }: ParsedLines<Statement | null>): CountedLines {
   const counts = emptyLineCounts();
   for (const [line, statement] of lines.entries()) {
-    countLine(counts, text.slice(...boundsOf(text, starts, line)), line, statement);
+    countLine(counts, text.slice(...lineBoundsOf(text, starts, line)), line, statement);
   }
   return counts;
 }

@@ -1,4 +1,4 @@
-import { listed, sanitizeForDisplay } from "../../text/index.ts";
+import { formatLimitedList, sanitizeForDisplay } from "../../text/index.ts";
 import type { NodeHealthWarning, Statement } from "./statement.ts";
 
 /** `1.2 s`, `90 s`, `60 min` or `9 h`. */
@@ -48,7 +48,7 @@ export function statementText(
         ? `${node} does not know of a leader${inTerm}.`
         : `${node} follows ${sanitizeForDisplay(said.leader)}${inTerm}.`;
     case "names":
-      return `${node} knows these members of its cluster: ${listed(said.nodes.map((each) => sanitizeForDisplay(each)))}.`;
+      return `${node} knows these members of its cluster: ${formatLimitedList(said.nodes.map((each) => sanitizeForDisplay(each)))}.`;
     case "losesQuorum":
       return `${node} does not hear from a majority any more.`;
     case "asks":

@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { listed, sanitizeForDisplay } from "../../text/index.ts";
+import { formatLimitedList, sanitizeForDisplay } from "../../text/index.ts";
 import {
   elapsedText,
   formatDurationRange,
@@ -80,7 +80,9 @@ function summarizeKnownLeaders(
 
 /** Names each kind of doubt once, however many runs have it. */
 function summaryOf(doubts: readonly RunDoubt[]): string {
-  return listed([...new Map(doubts.map(({ kind, summary }) => [kind, summary])).values()]);
+  return formatLimitedList([
+    ...new Map(doubts.map(({ kind, summary }) => [kind, summary])).values(),
+  ]);
 }
 
 /** The lines of the result, in their order. */

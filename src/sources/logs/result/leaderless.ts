@@ -1,5 +1,5 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { listed, sanitizeForDisplay } from "../../text/index.ts";
+import { formatLimitedList, sanitizeForDisplay } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { findLeaderClaims } from "../leaders/claims.ts";
 import { formatLogDuration, logTimeText, periodText } from "../lines/format-time.ts";
@@ -205,7 +205,7 @@ export function formatLeaderlessInterval(
 }
 
 export function nodeNamesText(nodes: readonly string[]): string {
-  return listed(
+  return formatLimitedList(
     nodes.map((node) => sanitizeForDisplay(node)),
     5,
   );

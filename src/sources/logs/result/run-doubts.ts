@@ -1,4 +1,4 @@
-import { listed, sanitizeForDisplay } from "../../text/index.ts";
+import { formatLimitedList, sanitizeForDisplay } from "../../text/index.ts";
 import type { GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -37,7 +37,7 @@ export function runDoubtsOf(
   const ofInput = inputDoubtsOf(cluster.statements);
   if (ofInput.length > 0) {
     const files = ofInput.map(({ file }) => sanitizeForDisplay(file, 200));
-    const summary = `lines of ${listed(files, 3)} may be missing`;
+    const summary = `lines of ${formatLimitedList(files, 3)} may be missing`;
     const reasons = ofInput.map(({ text }, at) => `Lines of ${files[at]} may be missing. ${text}`);
     doubts.push({ kind: "input", summary, detail: reasons.join(" ") });
   }

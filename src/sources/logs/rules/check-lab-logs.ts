@@ -1,4 +1,4 @@
-import type { Findings, ProblemKind } from "../../text/index.ts";
+import type { ProblemCollector, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/lab-log.ts";
 import { checkAppliedEntries } from "./applied.ts";
@@ -24,7 +24,7 @@ const otherRules = [checkElections, checkLostEntries, checkSlowness, checkClockS
 export function* checkLabLogs(
   documents: readonly LabLog[],
   clusters: readonly LoggedCluster[],
-  found: Findings,
+  found: ProblemCollector,
 ): Generator<void> {
   for (const document of documents) {
     const { file, unread: program } = document;

@@ -1,4 +1,4 @@
-import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
+import { sanitizeForDisplay, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
 import { formatClockSkew } from "../runs/clock-skew.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { secondsText, statementText } from "../lines/statement-text.ts";
@@ -10,7 +10,7 @@ const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 const minReportedSkewMillis = 100;
 
 /** Reports each pair of nodes whose clocks differ, and each node whose times were corrected. */
-export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
+export function checkClockSkew(cluster: LoggedCluster, found: ProblemCollector): void {
   for (const wrong of cluster.wrongClocks) {
     if (Math.abs(wrong.ahead) < minReportedSkewMillis) continue;
     const { at, proof } = wrong;

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
+import { sanitizeForDisplay, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
 import {
   findLeaderlessIntervals,
   formatLeaderlessInterval,
@@ -47,7 +47,10 @@ interface Election {
  * In a test, many elections can be right, for example while the test cuts the network. So the series of such
  * a test are reported only if it failed.
  */
-export function* checkElections(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+export function* checkElections(
+  cluster: LoggedCluster,
+  found: ProblemCollector,
+): Generator<void, void> {
   const { claims, leaderships: rows } = successionOf(cluster);
   // A leader that was paused prints the same line when it runs again, long after it was replaced.
   const afterPauses = new Set(
@@ -155,7 +158,7 @@ function seriesIn(elections: readonly Election[]): readonly (readonly Election[]
   return all.filter(({ length }) => length >= minInSeries);
 }
 
-function reportStorm(series: ElectionStorm, found: Findings): void {
+function reportStorm(series: ElectionStorm, found: ProblemCollector): void {
   const { claims, millis, isFault } = series;
   const [first, last] = [claims[0]?.first.at, claims.at(-1)?.first.at];
   if (first === undefined || last === undefined) return;
@@ -177,7 +180,7 @@ function reportStorm(series: ElectionStorm, found: Findings): void {
 function reportWithoutLeader(
   elections: readonly Election[],
   mayHideWin: boolean,
-  found: Findings,
+  found: ProblemCollector,
 ): void {
   const [first, last] = [elections[0], elections.at(-1)];
   if (first === undefined || last === undefined) return;
@@ -202,7 +205,7 @@ function reportWithoutLeader(
   });
 }
 
-function reportInterval(interval: LeaderlessInterval, found: Findings): void {
+function reportInterval(interval: LeaderlessInterval, found: ProblemCollector): void {
   const { first, last, endsWith } = interval;
   const text = formatLeaderlessInterval(interval, first.offset);
   // The text about a single node begins with its name, which keeps its case.

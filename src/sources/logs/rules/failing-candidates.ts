@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
+import { sanitizeForDisplay, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/lab-log.ts";
 import {
@@ -48,7 +48,7 @@ interface KnownElections {
 export function checkFailingCandidates(
   cluster: LoggedCluster,
   { reportedKeys, telling, mayHideWin }: KnownElections,
-  found: Findings,
+  found: ProblemCollector,
 ): readonly (readonly NodeStatement[])[] {
   const reported: (readonly NodeStatement[])[] = [];
   const allRefusals = cluster.statements.filter((each) => isStatementOf(each, "refuses"));

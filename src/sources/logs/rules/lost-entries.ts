@@ -1,4 +1,4 @@
-import type { Findings, ProblemKind } from "../../text/index.ts";
+import type { ProblemCollector, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { statementAtLine } from "../runs/lab-log.ts";
 import { isFreshStart, isStatementOf } from "../runs/node-statement.ts";
@@ -12,7 +12,10 @@ const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
  * Figure 2: a node keeps its term, its vote and its log on disk. Reports each node that has lost entries which
  * it had confirmed, or that begins anew while its cluster goes on.
  */
-export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+export function* checkLostEntries(
+  cluster: LoggedCluster,
+  found: ProblemCollector,
+): Generator<void, void> {
   const reported = new Set<string>();
   const lacking = new Set(
     cluster.statements.filter((each) => isStatementOf(each, "lacks")).map(({ node }) => node),

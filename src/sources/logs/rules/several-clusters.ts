@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
+import { sanitizeForDisplay, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { visitLines } from "../runs/node-term-tracker.ts";
@@ -11,7 +11,10 @@ const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
  * Logs of clusters without a common node are checked apart, so two leaders in one term are right. But if the
  * user meant to start one cluster, this is the only sign that it became two. So it is told once.
  */
-export function reportSeveralClusters(clusters: readonly LoggedCluster[], found: Findings): void {
+export function reportSeveralClusters(
+  clusters: readonly LoggedCluster[],
+  found: ProblemCollector,
+): void {
   const wins = new Map<string, { readonly at: NodeStatement; readonly group: string }>();
   let isReported = false;
   for (const { group, ...cluster } of clusters.filter(({ isApart }) => isApart)) {

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
-import type { Findings, ProblemKind } from "../../text/index.ts";
+import type { ProblemCollector, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { lineReference, locationOfLogLine } from "./locations.ts";
@@ -17,7 +17,7 @@ const soonMillis = 10_000;
  * §5.6: a leader must send its heartbeats much sooner than the others stand for election. Reports nodes that
  * say they were too slow for that. Each node is reported once.
  */
-export function checkSlowness({ statements }: LoggedCluster, found: Findings): void {
+export function checkSlowness({ statements }: LoggedCluster, found: ProblemCollector): void {
   const saidSlow = statements.filter(({ said }) => said.kind === "isSlow");
   const elections = statements.filter(({ said }) => said.kind === "stands");
   for (const [node, lines] of groupBy(saidSlow, (each) => each.node)) {

@@ -1,9 +1,9 @@
 import { resultOf } from "../../../cluster/index.ts";
 import {
   explainedFact,
-  listed,
+  formatLimitedList,
   sanitizeForDisplay,
-  type Findings,
+  type ProblemCollector,
   type ProblemKind,
 } from "../../text/index.ts";
 import { findLeaderClaims } from "../leaders/claims.ts";
@@ -29,7 +29,7 @@ interface Report {
 export function explainTesterFailures(
   log: LabLog,
   clusters: readonly LoggedCluster[],
-  found: Findings,
+  found: ProblemCollector,
 ): void {
   for (const { complaints, failed, hasPassed } of reportsIn(log)) {
     if (failed !== null && complaints.length === 0) {
@@ -135,7 +135,7 @@ function explained(complaint: TesterFailure, statements: readonly NodeStatement[
       const shown =
         nodes.length === 0
           ? "No recognised line shows who led: print a line with the term when a node becomes leader."
-          : `The lines show that ${listed(nodes)} won it${nodes.length === 1 ? ", but not who else led" : ""}.`;
+          : `The lines show that ${formatLimitedList(nodes)} won it${nodes.length === 1 ? ", but not who else led" : ""}.`;
       return {
         fact: `The tester found more than one leader in term ${term}.`,
         explanation: shown,
@@ -195,7 +195,7 @@ function explainCommandProgress(
   const committed = later.filter(({ said }) => said.kind === "commits" && said.index >= index);
   const applied = later.filter(({ said }) => said.kind === "applies" && said.index === index);
   const nodesOf = (lines: readonly NodeStatement[]) =>
-    listed([...new Set(lines.map(({ node }) => node))]);
+    formatLimitedList([...new Set(lines.map(({ node }) => node))]);
   const text = [
     `It is entry ${index}, stored by ${nodesOf(stored)}.`,
     committed.length === 0

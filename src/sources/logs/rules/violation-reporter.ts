@@ -1,8 +1,8 @@
 import { counted } from "../../../cluster/index.ts";
 import {
   sanitizeForDisplay,
-  type Details,
-  type Findings,
+  type ProblemCollector,
+  type ProblemDetails,
   type ProblemKind,
 } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -28,7 +28,7 @@ export interface SuspectedViolation {
   /** True if the rule is broken only if no lines are missing, and a gap shows that some are. */
   readonly isInGap?: boolean;
   /** The finding, if the evidence is strong enough. */
-  readonly details: () => Omit<Details, "range">;
+  readonly details: () => Omit<ProblemDetails, "range">;
 }
 
 /** A form of line is probably misread if it breaks a rule this often, and at every third opportunity or more. */
@@ -47,12 +47,12 @@ interface Hint {
  * once for each file and rule.
  */
 export class LogViolationReporter {
-  readonly #found: Findings;
+  readonly #found: ProblemCollector;
   readonly #hints = new Map<string, Hint>();
   /** The logs in which runs may be mixed. Then the other runs of the log may be split wrongly, too. */
   readonly #mixed = new Set<LabLog>();
 
-  constructor(found: Findings, clusters: readonly LoggedCluster[]) {
+  constructor(found: ProblemCollector, clusters: readonly LoggedCluster[]) {
     this.#found = found;
     for (const { mayBeSeveralRuns, statements } of clusters) {
       if (mayBeSeveralRuns) for (const { log } of statements) this.#mixed.add(log);
@@ -136,7 +136,7 @@ function doubtAboutNodes(
   return line === undefined ? null : `no line shows which node ${sanitizeForDisplay(line.node)} is`;
 }
 
-function hintTexts({ violation, doubt, more }: Hint): Pick<Details, "fact" | "explanation"> {
+function hintTexts({ violation, doubt, more }: Hint): Pick<ProblemDetails, "fact" | "explanation"> {
   const elsewhere = more === 0 ? "" : ` (and ${counted(more, "more case", "more cases")})`;
   const advice = violation.at.isGuess ? " If that is wrong, describe it in raft-lines.json." : "";
   return {

@@ -1,7 +1,7 @@
 import { addToGroup, getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
-import { listed } from "../../text/index.ts";
+import { formatLimitedList } from "../../text/index.ts";
 import { isGloballyUniqueName, splitByMembers } from "./split-by-members.ts";
 import { correctClockSkew, detectClockSkew, type ClockSkew } from "./clock-skew.ts";
 import {
@@ -266,7 +266,7 @@ function* clustersOfLogs(
     const runs = mayComeAgain
       ? yield* splitByNewRuns(each, hasReusedName)
       : [{ statements: each, mayBeSeveralRuns: false }];
-    const members = listed([...new Set(each.map(({ node }) => node))].toSorted());
+    const members = formatLimitedList([...new Set(each.map(({ node }) => node))].toSorted());
     clusters.push(
       named(runs, {
         name: apart.length === 1 ? name : joined(hasReusedName ? name : "", members),
@@ -349,5 +349,5 @@ function joined(...names: readonly string[]): string {
 }
 
 function logsOf(logs: readonly Statements[]): string {
-  return listed(logs.flatMap(([first]) => first?.log.file ?? []));
+  return formatLimitedList(logs.flatMap(([first]) => first?.log.file ?? []));
 }

@@ -1,9 +1,9 @@
 import { countWhile } from "../../../platform/index.ts";
 import {
-  boundsOf,
-  nodeOf,
+  lineBoundsOf,
+  nodeOfFileName,
   parseRotatedLogName,
-  type Lines,
+  type ParsedLines,
   type TextRange,
 } from "../../text/index.ts";
 import { SilentPeriodFinder, type SilentPeriod } from "../lines/silent-periods.ts";
@@ -24,7 +24,7 @@ export interface LabLog {
   /** Some of the times in which a process printed nothing, in order. */
   readonly silences?: readonly SilentPeriod[];
   /** All lines, so that after an edit only the changed ones are read again; null if the text is not kept. */
-  readonly lines: Lines<Statement | null> | null;
+  readonly lines: ParsedLines<Statement | null> | null;
   /** If the text is not kept: the first lines whose meaning is guessed, so that a hint can quote them. */
   readonly quotes?: ReadonlyMap<number, string>;
   /** The user's own forms, with which the lines were read. */
@@ -87,12 +87,12 @@ export function statementsIn({
   text,
   starts,
   lines,
-}: Lines<Statement | null>): Pick<LabLog, "statements" | "healthWarnings" | "silences"> {
+}: ParsedLines<Statement | null>): Pick<LabLog, "statements" | "healthWarnings" | "silences"> {
   const silences = new SilentPeriodFinder();
   const collector = new StatementCollector();
   for (const [line, statement] of lines.entries()) {
     if (statement === null) continue;
-    const [from, to] = boundsOf(text, starts, line);
+    const [from, to] = lineBoundsOf(text, starts, line);
     const placed = { line, length: to - from, statement };
     collector.add(placed);
     silences.add(placed, () => text.slice(0, from));
@@ -163,7 +163,7 @@ export function lineRange(log: LabLog, line: number): TextRange {
 /** The text of a line with a statement; null if it was not kept. */
 export function lineQuote({ log, line }: LabLogLine): string | null {
   if (log.lines === null) return log.quotes?.get(line) ?? null;
-  return log.lines.text.slice(...boundsOf(log.lines.text, log.lines.starts, line));
+  return log.lines.text.slice(...lineBoundsOf(log.lines.text, log.lines.starts, line));
 }
 
 export function statementAtLine(log: LabLog, line: number): StatementAtLine | undefined {
@@ -179,5 +179,5 @@ export function nodeNameFromFileName(file: string): string {
   const path = dot <= start ? file : file.slice(0, dot);
   // Such a name says how the lines were caught, and not who printed them.
   if (/^(?:out|output|stdout|stderr|nohup)$/i.test(path.slice(start))) return `a node of ${path}`;
-  return nodeOf(file) ?? path;
+  return nodeOfFileName(file) ?? path;
 }

@@ -1,7 +1,7 @@
 import { lstat, mkdir, rm, writeFile, copyFile, stat, symlink } from "node:fs/promises";
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
 import { makeTemporaryFolder, runFoldersName, listFolder } from "../../../platform/node/index.ts";
-import { kindOf } from "../../text/index.ts";
+import { fileKindOfName } from "../../text/index.ts";
 import type { ProcessLaunchConfig } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
 import { portForNode } from "./node-port.ts";
@@ -131,7 +131,7 @@ async function copyProject(
       const found = await stat(source).catch(() => undefined);
       if (found === undefined || [".git", runFoldersName].includes(entry.name)) continue;
       // raftos 0.2.6 commits nothing after it has started with an old log, so each write would hang.
-      if (wire === "raftos" && found.isFile() && kindOf(entry.name) !== null) {
+      if (wire === "raftos" && found.isFile() && fileKindOfName(entry.name) !== null) {
         oldFiles++;
         continue;
       }

@@ -2,9 +2,9 @@ import { join, resolve } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { readRegular, listFolder } from "../../../platform/node/index.ts";
 import { isReportAt } from "../../../sources/saved/index.ts";
-import { nodeOf } from "../../../sources/text/index.ts";
+import { nodeOfFileName } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
-import { isPassedOver } from "../../../sources/text/index.ts";
+import { isIgnoredFolder } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
 import { groupSubmissions, type ClassEntry, type SubmissionInput } from "../group-submissions.ts";
@@ -39,7 +39,8 @@ export async function readClassFolder(
       kind: entry.isSymbolicLink() ? "link" : entry.isDirectory() ? "folder" : "file",
     }));
   // Some course sites write a dot for a person without a first name.
-  const isHidden = ({ name }: ClassEntry) => isPassedOver(name) && siteNamesIn([name]).size === 0;
+  const isHidden = ({ name }: ClassEntry) =>
+    isIgnoredFolder(name) && siteNamesIn([name]).size === 0;
   const shown: ClassEntry[] = [];
   for (const entry of entries.filter((each) => !isHidden(each))) {
     shown.push({ ...entry, isWork: await isWork(folder, entry) });
@@ -69,7 +70,7 @@ function isOfMarking(name: string): boolean {
 }
 
 function straysText(names: readonly string[]): string {
-  const hint = names.some((name) => nodeOf(name) !== null)
+  const hint = names.some((name) => nodeOfFileName(name) !== null)
     ? " Put the files of each person into a folder."
     : "";
   return `Not part of any submission: ${names.join(", ")}.${hint}`;

@@ -1,4 +1,4 @@
-import { nodeOf } from "../../../sources/text/index.ts";
+import { nodeOfFileName } from "../../../sources/text/index.ts";
 import { answersFileName, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isDocument, isJsonName, isPage, isRun, isZip } from "../file-types.ts";
 import { groupSubmissions, type ClassEntry } from "../group-submissions.ts";
@@ -35,7 +35,7 @@ async function peopleAmong(files: readonly SubmissionFile[]): Promise<readonly s
   for (const names of work) {
     const name = names[depth] ?? "";
     const kind = names.length > depth + 1 ? "folder" : "file";
-    const isOfOneLab = defaultNames.has(name) || (kind === "file" && nodeOf(name) !== null);
+    const isOfOneLab = defaultNames.has(name) || (kind === "file" && nodeOfFileName(name) !== null);
     if (!isOfOneLab) entries.set(name, { name, kind, isWork: true });
   }
   return groupSubmissions([...entries.values()]).inputs.map(({ name }) => name);
@@ -46,7 +46,7 @@ const defaultNames = new Set(["lab-report.html", "lab-report.pdf", answersFileNa
 
 async function isWork(file: SubmissionFile): Promise<boolean> {
   const name = submissionFileName(file);
-  if (file.reportForm !== undefined || nodeOf(name) !== null) return true;
+  if (file.reportForm !== undefined || nodeOfFileName(name) !== null) return true;
   if ([isPage, isRun, isDocument, isAnswersFile].some((is) => is(name))) return true;
   return isJsonName(name) && (await file.read().then(holdsAnswers, () => false));
 }

@@ -1,5 +1,5 @@
 import { textOfBytes } from "../../../cluster/index.ts";
-import { nodeOf } from "../../../sources/text/index.ts";
+import { nodeOfFileName } from "../../../sources/text/index.ts";
 import { isDocument } from "../file-types.ts";
 import {
   submissionFileName,
@@ -21,7 +21,7 @@ export function pathsIn(stored: StoredSubmission): Promise<readonly string[]> {
 
 function rankOf(file: SubmissionFile): number {
   if (file.reportForm !== undefined) return 0;
-  return nodeOf(submissionFileName(file)) === null ? 2 : 1;
+  return nodeOfFileName(submissionFileName(file)) === null ? 2 : 1;
 }
 
 /** Where a file of a submission is on disk; null if it is inside a zip or a report, or is gone. */

@@ -1,4 +1,4 @@
-import { isPassedOver } from "../../../sources/text/index.ts";
+import { isIgnoredFolder } from "../../../sources/text/index.ts";
 import { isZip } from "../file-types.ts";
 import type { Upload } from "../marked.ts";
 import { uploadedFiles, type PassedOver } from "./node/folder-files.ts";
@@ -77,7 +77,7 @@ class OpenListing implements Listing {
     const zips: SubmissionFile[] = [];
     for (const file of files) {
       const { path } = file;
-      if (depth > 0 && path.split("/").some(isPassedOver)) {
+      if (depth > 0 && path.split("/").some(isIgnoredFolder)) {
         this.passedOver.push({ path, why: "name" });
       } else if (path === "" || isZip(submissionFileName(file))) zips.push(file);
       else this.files.push(file);

@@ -3,7 +3,7 @@ import {
   isNamedAsLog,
   maxBytesWithoutLogName,
   mayBeLog,
-  nodeOf,
+  nodeOfFileName,
 } from "../../../sources/text/index.ts";
 import { groupBy } from "../../../platform/index.ts";
 import { runFolderNumber, runFoldersName } from "../../../platform/node/index.ts";
@@ -22,7 +22,7 @@ export interface NodeFolder {
  * and then the larger one.
  */
 export function foldersWithNodes(files: readonly SubmissionFile[]): readonly NodeFolder[] {
-  const isOfNode = (name: string) => nodeOf(name) !== null;
+  const isOfNode = (name: string) => nodeOfFileName(name) !== null;
   const found = foldersBy(files, (name) => isOfNode(name) || isMembersFile(name));
   return found.filter((folder) => folder.files.some((file) => isOfNode(submissionFileName(file))));
 }
@@ -64,7 +64,7 @@ function foldersBy(
   const wanted = files.filter((file) => isWanted(submissionFileName(file)));
   const folders = groupBy(wanted, folderOf);
   const countOf = (folder: NodeFolder) =>
-    folder.files.filter((file) => nodeOf(submissionFileName(file)) !== null).length;
+    folder.files.filter((file) => nodeOfFileName(submissionFileName(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);
   const ageOf = ({ path }: NodeFolder) => (isOfEarlierAttempt(path) ? 1 : 0);
   // The top counts as deep as its subfolders, because a student may keep the final work in one of them.

@@ -1,5 +1,5 @@
 import { storyFolderName, textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
-import { copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
+import { findDuplicateCopies, isNamedAsLog } from "../../../sources/text/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
   findLogsOfEarlierRuns,
@@ -245,7 +245,7 @@ async function textsOf(
   if (files.length > maxNodeFiles) {
     problems.push(`Only ${maxNodeFiles} of the ${files.length} node files were read.`);
   }
-  const copies = copiesAmong(files.map(submissionFileName));
+  const copies = findDuplicateCopies(files.map(submissionFileName));
   const texts = new Map<string, string>();
   for (const file of files.slice(0, maxNodeFiles)) {
     const name = submissionFileName(file);

@@ -1,4 +1,4 @@
-import { exampleNames, nodeOf } from "../../../sources/text/index.ts";
+import { exampleFileNames, nodeOfFileName } from "../../../sources/text/index.ts";
 import { answersFileName } from "../../answers/index.ts";
 import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
 import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
@@ -11,7 +11,7 @@ export interface UnmarkableReason {
 }
 
 const wantedTexts = {
-  cluster: { readable: "run or node files", example: `node files, such as ${exampleNames[0]}` },
+  cluster: { readable: "run or node files", example: `node files, such as ${exampleFileNames[0]}` },
   answers: { readable: answersFileName, example: answersFileName },
 };
 
@@ -51,7 +51,7 @@ export function explainUnmarkable(
 export function linkProblems({ passedOver }: Listing): readonly string[] {
   return passedOver.flatMap(({ path, why }) => {
     const name = path.slice(path.lastIndexOf("/") + 1);
-    const matters = nodeOf(name) !== null || isRun(name) || isZip(name) || isPage(name);
+    const matters = nodeOfFileName(name) !== null || isRun(name) || isZip(name) || isPage(name);
     return why === "link" && matters ? [linkText(path)] : [];
   });
 }

@@ -1,5 +1,5 @@
 import { textOfBytes } from "../../../cluster/index.ts";
-import { kindOf } from "../../../sources/text/index.ts";
+import { fileKindOfName } from "../../../sources/text/index.ts";
 import {
   CannotUnpack,
   countLineEnds,
@@ -147,7 +147,7 @@ export async function continues(html: string, old: string): Promise<boolean> {
   if (!(await milestonesOf(oldFiles)).every((each) => reached.has(each))) return false;
   for (const before of oldFiles) {
     const { name } = before;
-    if (name !== embeddedRunName && kindOf(name) !== "nodeOutput") continue;
+    if (name !== embeddedRunName && fileKindOfName(name) !== "nodeOutput") continue;
     const now = files.find((each) => each.name === name);
     const [earlier, later] = [await textOf(before), now && (await textOf(now))];
     if (earlier === undefined || later === undefined) return false;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { kindOf, type Problem } from "../../../../src/sources/text/index.ts";
+import { fileKindOfName, type Problem } from "../../../../src/sources/text/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 
 // Compares our findings in files of raftos with those of another script, which are stored beside
@@ -83,7 +83,7 @@ function isAbove({ severity }: { readonly severity: string }): boolean {
 function folderOf(path: string): LabFolder {
   const folder = new LabFolder();
   for (const entry of readdirSync(path, { withFileTypes: true })) {
-    if (!entry.isFile() || kindOf(entry.name) === null) continue;
+    if (!entry.isFile() || fileKindOfName(entry.name) === null) continue;
     folder.set(entry.name, readFileSync(join(path, entry.name), "utf8"));
   }
   return folder;

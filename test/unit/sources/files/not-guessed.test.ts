@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LabFolder } from "../../../../src/sources/files/index.ts";
-import type { TokenKind } from "../../../../src/sources/text/index.ts";
+import type { SemanticTokenKind } from "../../../../src/sources/text/index.ts";
 import { JsonScanner } from "../../../../src/sources/files/documents/json-scanner.ts";
 import { lab, log, nodeOutput, one, problemLabels, problemLabelsOfFolder, two } from "./lab.ts";
 
@@ -9,7 +9,7 @@ import { lab, log, nodeOutput, one, problemLabels, problemLabelsOfFolder, two } 
 
 const noOp = '{"term": 1, "command": {}}\n';
 
-function kindsIn(folder: LabFolder, file: string): readonly TokenKind[] {
+function kindsIn(folder: LabFolder, file: string): readonly SemanticTokenKind[] {
   return folder
     .tokens(file, 0, 100)
     .map(({ kind }) => kind)

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  fileKindOfName,
   guessFileKindFromText,
-  kindOf,
-  nodeOf,
+  nodeOfFileName,
   type FileKind,
 } from "../../../../src/sources/text/index.ts";
 import { nodeOutput, lab, log, one, two } from "../files/lab.ts";
@@ -55,8 +55,8 @@ for (const [name, kind, node] of [
   ["", null, null],
 ] as const satisfies readonly (readonly [string, FileKind | null, string | null])[]) {
   test(`by its name ${name} is ${kind ?? "no file of a lab"}`, () => {
-    assert.equal(kindOf(name), kind);
-    assert.equal(nodeOf(name), node);
+    assert.equal(fileKindOfName(name), kind);
+    assert.equal(nodeOfFileName(name), node);
   });
 }
 

@@ -1,19 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hasOnlyNodeName, isLabTerminalText } from "../../../../src/sources/text/index.ts";
+import { isLabTerminalText, isNodeLogInNameOnly } from "../../../../src/sources/text/index.ts";
 import { log, nodeOutput, one } from "../files/lab.ts";
 
 test("a web server's log has only the name of a node, but a damaged log has more", () => {
   for (const text of ['::1 "GET /?term=1" 200\n', '{"status": 200}\n']) {
-    assert.ok(hasOnlyNodeName(one.log, text), text);
-    assert.ok(!hasOnlyNodeName("mine.raft.log", text), text);
+    assert.ok(isNodeLogInNameOnly(one.log, text), text);
+    assert.ok(!isNodeLogInNameOnly("mine.raft.log", text), text);
   }
   for (const text of ["", '{"te', "\ufffd\ufffdterm\u0001\n", `oops\n${log("1:1")}`]) {
-    assert.ok(!hasOnlyNodeName(one.log, text), text);
+    assert.ok(!isNodeLogInNameOnly(one.log, text), text);
   }
 });
 
-test("a terminal's text is recognised, but no text that could accuse a node", () => {
+test("a terminal's text is recognised, but no text that could cause a finding", () => {
   assert.ok(isLabTerminalText("$ ls\na\nb\nLEADER => None"));
   assert.ok(isLabTerminalText(`$ cat *.log\n${log("2:1 1:1")}`));
   assert.ok(!isLabTerminalText('{"term": 1, "command": {"x": "a cat sat"}}\n'));

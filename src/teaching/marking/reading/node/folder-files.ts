@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { retryRead } from "../../../../platform/node/index.ts";
 import { errorName } from "../../../../cluster/index.ts";
 import { readFileStart } from "../../../../sources/files/node/index.ts";
-import { isPassedOver } from "../../../../sources/text/index.ts";
+import { isIgnoredFolder } from "../../../../sources/text/index.ts";
 import type { Upload } from "../../marked.ts";
 import {
   limits,
@@ -22,7 +22,7 @@ export interface FilesOnDisk {
   readonly passedOver: readonly PassedOver[];
 }
 
-/** A link, or a file or folder with a name for which `isPassedOver` is true. */
+/** A link, or a file or folder with a name for which `isIgnoredFolder` is true. */
 export interface PassedOver {
   readonly path: string;
   readonly why: "link" | "name";
@@ -61,7 +61,7 @@ export async function uploadedFiles(
         problems.push(`${shown} was not read: it is more than ${limits.depth} folders deep.`);
       } else {
         for (const name of await readdir(onDisk)) {
-          if (isPassedOver(name)) passedOver.push({ path: pathIn(path, name), why: "name" });
+          if (isIgnoredFolder(name)) passedOver.push({ path: pathIn(path, name), why: "name" });
           else await visit(join(onDisk, name), pathIn(path, name), depth + 1);
         }
       }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { highlightsIn } from "../../../../../src/sources/files/index.ts";
-import { kindOf } from "../../../../../src/sources/text/index.ts";
+import { fileKindOfName } from "../../../../../src/sources/text/index.ts";
 import { termClass } from "../../../../../src/views/frame/view/term-class.ts";
 import { lab, log, nodeOutput, one, two } from "../../../sources/files/lab.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -16,9 +16,10 @@ type Texts = Readonly<Record<string, string>>;
 
 function spansOf(files: Texts, file = one.log, isSelected = false) {
   const lines = files[file]?.split("\n") ?? [];
-  return highlightsIn({ file, kind: kindOf(file), from: 0, lines }, lab(files).analysis()).flatMap(
-    (each) => styledSpansOf(each, isSelected),
-  );
+  return highlightsIn(
+    { file, kind: fileKindOfName(file), from: 0, lines },
+    lab(files).analysis(),
+  ).flatMap((each) => styledSpansOf(each, isSelected));
 }
 
 /** Each span of a file with one line, as `SHAPE COLOUR TEXT`. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { problemLimit } from "../../../../../src/sources/text/index.ts";
+import { maxProblemsPerFile } from "../../../../../src/sources/text/index.ts";
 import { lab, log, one, onlyProblem, problemLabels, problemLabelsOfText } from "../lab.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}';
@@ -132,7 +132,7 @@ test("of very many problems the errors are told first, and the rest is summed up
   const bad = "?\n".repeat(1_500);
   const odd = '{"term": 1, "command": {"x": NaN}}\n'.repeat(1_500);
   const problems = lab({ [one.log]: `${odd}${bad}` }).problems(one.log);
-  assert.equal(problems.length, problemLimit);
+  assert.equal(problems.length, maxProblemsPerFile);
   assert.equal(problems[0]?.code, "too-many-problems");
   assert.match(problems[0]?.text ?? "", /2001 more/);
   assert(problems.slice(1).every(({ code }) => code === "malformed-line"));

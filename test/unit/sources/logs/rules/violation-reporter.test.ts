@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { checkLabLogs } from "../../../../../src/sources/logs/rules/check-lab-logs.ts";
-import { Findings } from "../../../../../src/sources/text/findings.ts";
+import { ProblemCollector } from "../../../../../src/sources/text/problem-collector.ts";
 import { readLogFromChunks } from "../../../../../src/sources/files/node/lab-log-file.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { lab } from "../../files/lab.ts";
@@ -65,7 +65,7 @@ test("a log in which runs may be mixed gives only hints, also for its other runs
   assert(sure !== undefined);
   const unsure = { ...sure, mayBeSeveralRuns: true };
   const severities = [[sure], [unsure], [sure, unsure]].map((clusters) => {
-    const findings = new Findings();
+    const findings = new ProblemCollector();
     Array.from(checkLabLogs(logs, clusters, findings));
     return findings.of("out.log").map(({ severity }) => severity);
   });

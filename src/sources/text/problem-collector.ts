@@ -1,6 +1,6 @@
 import { citeRule, type Certainty } from "../../rules/index.ts";
 import { byStart, type TextRange } from "./location.ts";
-import { problemLimit, explainedFact, type Problem, type Severity } from "./problem.ts";
+import { explainedFact, maxProblemsPerFile, type Problem, type Severity } from "./problem.ts";
 
 /** What the problems that a detector finds in the same way have in common. */
 export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
@@ -9,17 +9,17 @@ export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
 }
 
 /** The parts in which the problems of one kind differ. */
-export interface Details extends Pick<Problem, "fact">, Partial<Pick<Problem, "because">> {
+export interface ProblemDetails extends Pick<Problem, "fact">, Partial<Pick<Problem, "because">> {
   readonly range: TextRange;
   /** What the fact means, or what to do about it. */
   readonly explanation?: string;
 }
 
 /**
- * Collects the problems of a folder's files. For each file it keeps up to `problemLimit` errors and as many
+ * Collects the problems of a folder's files. For each file it keeps up to `maxProblemsPerFile` errors and as many
  * other problems. It only counts the rest.
  */
-export class Findings {
+export class ProblemCollector {
   readonly #files = new Map<
     string,
     { readonly problems: Problem[]; errors: number; left: number }
@@ -32,12 +32,12 @@ export class Findings {
   }
 
   /** Calls `details` only if it keeps the problem. */
-  add(file: string, kind: ProblemKind, details: () => Details): void {
+  add(file: string, kind: ProblemKind, details: () => ProblemDetails): void {
     const found = this.#files.get(file) ?? { problems: [], errors: 0, left: 0 };
     this.#files.set(file, found);
     const isError = kind.severity === "error";
     const others = found.problems.length - found.errors;
-    if ((isError ? found.errors : others) >= problemLimit) {
+    if ((isError ? found.errors : others) >= maxProblemsPerFile) {
       found.left++;
       return;
     }
@@ -57,7 +57,7 @@ export class Findings {
   }
 
   /**
-   * The problems of a file, in order of position. If there are more than `problemLimit`, the most severe ones
+   * The problems of a file, in order of position. If there are more than `maxProblemsPerFile`, the most severe ones
    * stay and one more problem tells how many are left out.
    */
   of(file: string): readonly Problem[] {
@@ -65,8 +65,8 @@ export class Findings {
     if (found === undefined) return [];
     const { problems, left } = found;
     const all = problems.toSorted(byPosition);
-    if (problems.length + left <= problemLimit) return all;
-    const kept = all.toSorted(bySeverity).slice(0, problemLimit - 1);
+    if (problems.length + left <= maxProblemsPerFile) return all;
+    const kept = all.toSorted(bySeverity).slice(0, maxProblemsPerFile - 1);
     const count = problems.length + left - kept.length;
     return [summary(file, count), ...kept].toSorted(byPosition);
   }
@@ -75,7 +75,7 @@ export class Findings {
 function problemOf(
   file: string,
   { rule, severity, certainty = "proved" }: ProblemKind,
-  { range, fact, explanation, because = [] }: Details,
+  { range, fact, explanation, because = [] }: ProblemDetails,
 ): Problem {
   return {
     ...citeRule("files", rule),

@@ -7,7 +7,7 @@ import type {
 } from "../../rules/observed/index.ts";
 
 /** One thing that we must find out about a solution, with the answer that the evidence gives so far. */
-export interface Inquiry {
+export interface Inference {
   readonly strength: ClusterAssumption["strength"];
   /** If this changes, the earlier messages were misread. */
   readonly choice?: string | boolean | undefined;
@@ -18,8 +18,8 @@ export interface Inquiry {
 
 /** The strength that the rules know, and the choice with which they have got facts. */
 interface Reported {
-  strength?: Inquiry["strength"];
-  choice?: Inquiry["choice"];
+  strength?: Inference["strength"];
+  choice?: Inference["choice"];
 }
 
 /** Tells the rules of each assumption that is new or has changed, and of each message that was not read. */
@@ -37,8 +37,8 @@ export class AssumptionReporter {
       .map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`));
   }
 
-  state(name: AssumptionName, subject: string, inquiry: Inquiry): void {
-    const { strength, choice, isOpen = false } = inquiry;
+  state(name: AssumptionName, subject: string, inference: Inference): void {
+    const { strength, choice, isOpen = false } = inference;
     const subjects = getOrInsert(this.#reported, name, () => new Map());
     const reported = getOrInsert(subjects, subject, () => ({}));
     const before = reported.choice;
@@ -46,7 +46,7 @@ export class AssumptionReporter {
     if (isChosen) reported.choice = choice;
     else if (reported.strength === strength) return;
     reported.strength = strength;
-    const assumption = { name, subject, strength, ...inquiry.describe() };
+    const assumption = { name, subject, strength, ...inference.describe() };
     this.#stated.set(`${name} ${subject}`, assumption);
     this.#updates.push({ kind: "read", assumption, isRevised: isChosen && before !== undefined });
   }

@@ -1,10 +1,10 @@
 import type { Term } from "../../raft/index.ts";
 import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
 import { kindOfCall } from "./calls.ts";
-import { adviceFor, type MethodCorrection } from "./corrections.ts";
+import { correctionAdviceFor, type MethodCorrection } from "./corrections.ts";
 import { fieldNameOf, type Fields } from "./field-lookup.ts";
-import type { Inquiry } from "./assumption-reporter.ts";
-import { isSought, spellingOf } from "./vocabulary.ts";
+import type { Inference } from "./assumption-reporter.ts";
+import { canonicalSpellingOf, matchesMeaning } from "./vocabulary.ts";
 
 type Kind = Request["kind"] | "other";
 
@@ -12,7 +12,7 @@ type Kind = Request["kind"] | "other";
 const termOwners = new Set(["", "cur", "curr", "current", "my", "leader", "candidate", "sender"]);
 
 /** The calls of one method that have the same fields and flags. One method may serve for several messages. */
-export class CallForm implements Inquiry {
+export class CallForm implements Inference {
   readonly key: string;
   readonly keyWithoutFlags: string;
   readonly method: string;
@@ -22,10 +22,10 @@ export class CallForm implements Inquiry {
   readonly shape: object = {};
   /** The message of the paper that it is. */
   choice: Kind;
-  strength: Inquiry["strength"];
+  strength: Inference["strength"];
   isOpen: boolean;
   /** Whether a field is the term. */
-  readonly term: { strength: Inquiry["strength"] } & Inquiry;
+  readonly term: { strength: Inference["strength"] } & Inference;
 
   constructor(key: string, method: string, values: Fields, correction: MethodCorrection = {}) {
     [this.key, this.method] = [key, method];
@@ -35,10 +35,10 @@ export class CallForm implements Inquiry {
     const name = `${method}${tagIn(values)}`;
     this.name = name;
     this.choice = field === undefined ? "other" : (is ?? kindOfCall(name, values, names));
-    const isGiven = is !== undefined || isPlain(this.choice, spellingOf(name), values);
+    const isGiven = is !== undefined || isPlain(this.choice, canonicalSpellingOf(name), values);
     this.strength = isGiven ? "given" : "guessed";
     this.isOpen = !isGiven && this.choice === "RequestVote";
-    const owner = spellingOf(field ?? "").replace("term", "");
+    const owner = canonicalSpellingOf(field ?? "").replace("term", "");
     const isTerm = names?.term !== undefined || termOwners.has(owner);
     this.term = {
       strength: isTerm ? "given" : "guessed",
@@ -47,7 +47,7 @@ export class CallForm implements Inquiry {
           this.term.strength === "missing"
             ? `The field ${field} of ${method} does not behave like the sender's term, so the rules cannot be checked.`
             : `The field ${field} of ${method} is the sender's term.`,
-        advice: adviceFor(method, { request: { term: field ?? null } }),
+        advice: correctionAdviceFor(method, { request: { term: field ?? null } }),
       }),
     };
   }
@@ -55,7 +55,10 @@ export class CallForm implements Inquiry {
   describe() {
     const is = this.choice;
     const message = is === "other" ? "no message of the paper" : `the paper's ${is}`;
-    return { text: `${this.method} is ${message}.`, advice: adviceFor(this.method, { is }) };
+    return {
+      text: `${this.method} is ${message}.`,
+      advice: correctionAdviceFor(this.method, { is }),
+    };
   }
 
   confirm(kind: Kind): void {
@@ -79,7 +82,7 @@ function isPlain(kind: Kind, name: string, values: Fields): boolean {
 /** A method for all messages may have the name of each in a field. */
 function tagIn(values: Fields): string {
   const tag = Object.keys(values).find((name) => {
-    return typeof values[name] === "string" && isSought(name, "tag");
+    return typeof values[name] === "string" && matchesMeaning(name, "tag");
   });
   const text = tag === undefined ? undefined : values[tag];
   return typeof text === "string" ? ` ${text}` : "";

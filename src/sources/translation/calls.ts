@@ -1,7 +1,7 @@
 import { unreachable, type Entry, type Millis, type Term } from "../../raft/index.ts";
 import type { Call, FactSubject, Reply, Request } from "../../rules/observed/index.ts";
 import type { MethodCorrection } from "./corrections.ts";
-import type { Entries } from "./entries.ts";
+import type { EntryInterner } from "./entry-interner.ts";
 import {
   fieldNameOf,
   fieldOf,
@@ -11,7 +11,7 @@ import {
   type GivenFieldNames,
 } from "./field-lookup.ts";
 import type { FieldValue } from "./field-value.ts";
-import { hasWord, type Meaning } from "./vocabulary.ts";
+import { hasWord, type FieldMeaning } from "./vocabulary.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
 export interface ObservedCall extends Call {
@@ -34,24 +34,24 @@ export interface ObservedCall extends Call {
 /** As much of a call as the trace shows. */
 export type TracedCall = Pick<ObservedCall, "from" | "to" | "shown">;
 
-/** Where the entries of a request are kept. `stream` is as in `Entries.list`. */
+/** Where the entries of a request are kept. `stream` is as in `EntryInterner.list`. */
 interface EntryStore {
-  readonly entries: Entries;
+  readonly entries: EntryInterner;
   readonly stream: string;
 }
 
 /**
  * Turns a call into a request of the paper, with the student's own indexes; undefined if it matches none.
  */
-export function requestOf(
+export function toPaperRequest(
   method: string,
   values: Fields,
   store: EntryStore,
   { is, request: names }: MethodCorrection = {},
 ): Request | undefined {
-  const number = (meaning: Meaning) => numberFieldOf(values, meaning, names);
+  const number = (meaning: FieldMeaning) => numberFieldOf(values, meaning, names);
   // Before the first entry, the term is 0 in the paper. Some students use -1.
-  const termOf = (meaning: Meaning): Term | undefined => {
+  const termOf = (meaning: FieldMeaning): Term | undefined => {
     const term = number(meaning);
     return term === undefined ? undefined : Math.max(term, 0);
   };
@@ -118,7 +118,7 @@ export function kindOfCall(
 ): Request["kind"] | "other" {
   // Some solutions send a reply as a call of its own. Its sender is neither a candidate nor a leader.
   if (/reply|resp|result/i.test(method) || method.endsWith("Ack")) return "other";
-  const has = (meaning: Meaning): boolean => fieldOf(values, meaning, names) !== undefined;
+  const has = (meaning: FieldMeaning): boolean => fieldOf(values, meaning, names) !== undefined;
   const flags = Object.keys(values).filter((name) => values[name] === true);
   const isTrial = [method, ...flags].some((name) => hasWord(name, trialWords));
   const election = isTrial ? "PreVote" : "RequestVote";
@@ -138,7 +138,7 @@ export function kindOfCall(
  * Which messages of the paper a call may be that we cannot read. With no more than a term and a sender, it can
  * only stand in for a message that the solution has not shown in another form.
  */
-export function subjectsOf(
+export function possibleSubjectsOfCall(
   values: Fields,
   isShown: (kind: Request["kind"]) => boolean,
 ): readonly FactSubject[] {
@@ -194,8 +194,8 @@ export function absentFields(
   kind: Request["kind"],
   values: Fields,
   names?: GivenFieldNames,
-): readonly Meaning[] {
-  const meanings: readonly Meaning[] = isHeartbeat(method) ? [] : fieldsOfFigure[kind];
+): readonly FieldMeaning[] {
+  const meanings: readonly FieldMeaning[] = isHeartbeat(method) ? [] : fieldsOfFigure[kind];
   return meanings.filter(
     (each) => names?.[each] === undefined && fieldOf(values, each) === undefined,
   );
@@ -203,13 +203,17 @@ export function absentFields(
 
 /** The fields of a request that have no meaning of the paper. */
 export function unknownFields(kind: Request["kind"], values: Fields, names: GivenFieldNames = {}) {
-  const meanings: readonly Meaning[] = ["term", ...fieldsOfFigure[kind]];
+  const meanings: readonly FieldMeaning[] = ["term", ...fieldsOfFigure[kind]];
   const known = new Set(meanings.map((each) => names[each] ?? fieldNameOf(values, each)));
   return Object.keys(values).filter((name) => !known.has(name));
 }
 
 /** Whether a request has numbers or lists that we do not know, apart from the number of its sender. */
-export function hidesField(kind: Request["kind"], values: Fields, names?: GivenFieldNames) {
+export function hasUnknownDataField(
+  kind: Request["kind"],
+  values: Fields,
+  names?: GivenFieldNames,
+) {
   const others = unknownFields(kind, values, names);
   const numbers = others.filter((name) => typeof values[name] === "number");
   return numbers.length > 1 || others.some((name) => Array.isArray(values[name]));

@@ -7,21 +7,27 @@ import type {
   Request,
   TranslationFact,
 } from "../../rules/observed/index.ts";
-import { ReplyFlagInference, type Caller } from "./reply-flag-inference.ts";
+import { ReplyFlagInference, type CallerInTerm } from "./reply-flag-inference.ts";
 import { CallClassifier, type CallForm } from "./call-classifier.ts";
-import { carriesSnapshot, absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
 import {
-  adviceFor,
+  absentFields,
+  carriesSnapshot,
+  hasUnknownDataField,
+  possibleSubjectsOfCall,
+  toPaperRequest,
+} from "./calls.ts";
+import {
+  correctionAdviceFor,
   correctionFileAndLine,
+  correctionsFileName,
   correctionsLocationText,
-  correctionsName,
   type Corrections,
 } from "./corrections.ts";
-import { Entries, isBlank } from "./entries.ts";
+import { EntryInterner, isZeroEntry } from "./entry-interner.ts";
 import { ReplyPredictor } from "./reply-predictor.ts";
 import type { ObservedState } from "./facts.ts";
 import type { FieldValue } from "./field-value.ts";
-import { shortFields } from "./figure-messages.ts";
+import { abbreviateFields } from "./paper-messages.ts";
 import {
   fieldNameOf,
   fieldOf,
@@ -30,24 +36,24 @@ import {
   type Fields,
   type GivenFieldNames,
 } from "./field-lookup.ts";
-import { IndexCounting, type CountedRequest } from "./index-counting.ts";
-import { openedBody } from "./opened-body.ts";
-import { RepeatedEntries } from "./repeated-entries.ts";
-import { SavedStates } from "./saved-states.ts";
+import { IndexNormalizer, type ReindexedRequest } from "./index-normalizer.ts";
+import { unwrapFields } from "./unwrap-fields.ts";
+import { RepeatedEntryInference } from "./repeated-entry-inference.ts";
+import { SavedStateReader } from "./saved-state-reader.ts";
 import { AssumptionReporter } from "./assumption-reporter.ts";
-import { UnnamedField } from "./unnamed-field.ts";
-import { isSought, type Meaning } from "./vocabulary.ts";
+import { UnknownFieldInference } from "./unknown-field-inference.ts";
+import { matchesMeaning, type FieldMeaning } from "./vocabulary.ts";
 
 type Route = Pick<Call, "from" | "to" | "method">;
 
-export interface ClassifiedRequest extends CountedRequest {
+export interface ClassifiedRequest extends ReindexedRequest {
   readonly form: CallForm;
 }
 
 /** A node asks for votes in each term that it begins, so no reply is this far ahead of all requests. */
 const maxUnseenTerms = 1000;
 
-const assumptionOfField: { readonly [M in Meaning]?: AssumptionName } = {
+const assumptionOfField: { readonly [M in FieldMeaning]?: AssumptionName } = {
   lastLogIndex: "lastLog",
   lastLogTerm: "lastLog",
   prevLogIndex: "entries",
@@ -65,19 +71,19 @@ const assumptionOfField: { readonly [M in Meaning]?: AssumptionName } = {
  * While `isUnsure`, it may still correct what it has returned, so the rules must not get that yet.
  */
 export class Conventions {
-  readonly counting: IndexCounting;
+  readonly normalizer: IndexNormalizer;
   readonly #corrections: Corrections;
   readonly #assumptions = new AssumptionReporter();
   readonly #forms = new CallClassifier((form) => this.#stateForm(form));
-  readonly #repeats = new RepeatedEntries();
-  readonly #saved: SavedStates;
+  readonly #repeats = new RepeatedEntryInference();
+  readonly #saved: SavedStateReader;
   readonly #flags = new Map<string, ReplyFlagInference>();
   readonly #missing = new Set<string>();
   /** The forms whose fields we have looked at. */
   readonly #seen = new Set<CallForm>();
   /** For each method whose prevLogIndex has no name of the paper: the field that we take for it. */
   readonly #guessedPositions = new Map<string, string>();
-  readonly #unnamed = new Map<CallForm, UnnamedField>();
+  readonly #unnamed = new Map<CallForm, UnknownFieldInference>();
   /** For each method that we cannot read: how often it was called. */
   readonly #unread = new Map<string, number>();
   /** The methods whose replies have another number in the field that looks like the term. */
@@ -85,14 +91,14 @@ export class Conventions {
   /** Each of these corrects something that we have returned while we were unsure. */
   #provisional: (() => void)[] = [];
   #newestTerm: Term = 0;
-  #entries: Entries;
+  #entries: EntryInterner;
   #expected = new ReplyPredictor();
 
   constructor(corrections: Corrections) {
     this.#corrections = corrections;
-    this.#entries = new Entries(corrections.entry);
-    this.counting = new IndexCounting(corrections.firstIndex);
-    this.#saved = new SavedStates(this.#assumptions, this.counting);
+    this.#entries = new EntryInterner(corrections.entry);
+    this.normalizer = new IndexNormalizer(corrections.firstIndex);
+    this.#saved = new SavedStateReader(this.#assumptions, this.normalizer);
   }
 
   /** What we could not find out, as sentences for the user. */
@@ -107,7 +113,7 @@ export class Conventions {
 
   /** Whether we wait for evidence that decides between two assumptions. */
   get isUnsure(): boolean {
-    if (this.#repeats.isOpen || this.counting.isOpen || this.counting.hasOpenField) return true;
+    if (this.#repeats.isOpen || this.normalizer.isOpen || this.normalizer.hasOpenField) return true;
     for (const flag of this.#flags.values()) if (flag.isOpen) return true;
     for (const form of this.#forms.all) if (form.isOpen) return true;
     return false;
@@ -115,7 +121,8 @@ export class Conventions {
 
   /** Takes the likeliest assumptions, because the evidence has not come in time. */
   stopWaiting(): void {
-    for (const each of [this.#repeats, this.counting, ...this.#flags.values()]) each.stopWaiting();
+    for (const each of [this.#repeats, this.normalizer, ...this.#flags.values()])
+      each.stopWaiting();
     for (const form of this.#forms.all) form.isOpen = false;
     for (const form of this.#seen) this.#stateForm(form);
     this.#stateIndexes();
@@ -132,18 +139,18 @@ export class Conventions {
 
   beginTest(): void {
     for (const flag of this.#flags.values()) flag.beginTest();
-    this.#entries = new Entries(this.#corrections.entry);
+    this.#entries = new EntryInterner(this.#corrections.entry);
     this.#expected = new ReplyPredictor();
-    for (const each of [this.counting, this.#forms, this.#repeats, this.#saved]) each.beginTest();
+    for (const each of [this.normalizer, this.#forms, this.#repeats, this.#saved]) each.beginTest();
   }
 
-  /** Undefined if the call is no message of the paper. `stream` is as in `Entries.list`. */
+  /** Undefined if the call is no message of the paper. `stream` is as in `EntryInterner.list`. */
   request(route: Route, body: Fields, stream: string): ClassifiedRequest | undefined {
     const { method } = route;
     const correction = this.#corrections.methods.get(method);
     if (correction?.is === "other") return undefined;
     const names = correction?.request;
-    const opened = openedBody(body, names);
+    const opened = unwrapFields(body, names);
     const form = this.#forms.formOf(method, opened, correction);
     const values: Fields =
       opened === body ? body : Object.assign(Object.create(form.shape), opened);
@@ -158,18 +165,18 @@ export class Conventions {
     const store = { entries: this.#entries, stream };
     const unnamed = this.#unnamedIn(form, values, names);
     const all = { ...names, ...unnamed?.namesIn(values, route.from) };
-    const own = requestOf(form.name, values, store, { is: form.choice, request: all });
+    const own = toPaperRequest(form.name, values, store, { is: form.choice, request: all });
     if (!this.#seen.has(form)) this.#inspect(form, values, own, all);
     this.#stateForm(form);
     if (own === undefined) return this.#skip(method, values);
     this.#newestTerm = Math.max(this.#newestTerm, own.term);
     const stripped = this.#withoutRepeat(route, own, values, names);
-    const counted = this.counting.count(route, stripped);
+    const counted = this.normalizer.count(route, stripped);
     const { request, shown } = counted;
     if (unnamed !== undefined && form.choice !== "PreVote") {
-      unnamed.learn(this.counting.predicts(route.from, shown));
+      unnamed.learn(this.normalizer.predicts(route.from, shown));
       // No rule rests on an index while all logs are empty.
-      const matters = this.counting.hasEntries || unnamed.strength === "missing";
+      const matters = this.normalizer.hasEntries || unnamed.strength === "missing";
       if (matters) this.#assumptions.state(unnamed.assumption, form.key, unnamed);
     }
     this.#expected.send(route, shown, form.key);
@@ -191,7 +198,7 @@ export class Conventions {
   reply(call: Call, asked: ClassifiedRequest, body: Fields): Reply {
     const { to, method, request } = call;
     const names = this.#corrections.methods.get(method)?.reply;
-    const values = openedBody(body, names);
+    const values = unwrapFields(body, names);
     if (names !== undefined) this.#checkNames(`reply of ${method}`, values, names);
     const term = this.#termIn(method, values, names);
     const reply: { term: Term | undefined; isGranted: boolean | undefined } = {
@@ -207,7 +214,7 @@ export class Conventions {
       this.#stateForm(form);
       const read = (): void => {
         reply.isGranted = flag.read(values, expected);
-        if (reply.isGranted === true) this.counting.accepted(to, request);
+        if (reply.isGranted === true) this.normalizer.accepted(to, request);
       };
       read();
       if (this.isUnsure) this.#provisional.push(read);
@@ -221,7 +228,7 @@ export class Conventions {
     const state = this.#saved.read(node, saved, stream, this.#entries);
     if (!state.isCounted && this.isUnsure) {
       this.#provisional.push(() => {
-        Object.assign(state, { isCounted: this.counting.isEstablished });
+        Object.assign(state, { isCounted: this.normalizer.isEstablished });
       });
     }
     return state;
@@ -229,28 +236,32 @@ export class Conventions {
 
   /** Compares our assumptions with a command that the tester has received. */
   applied(node: NodeNumber, index: LogIndex, command: string): void {
-    this.#repeats.applied(node, this.counting.ownIndexOf(index), command);
-    this.counting.applied(node, index, command);
+    this.#repeats.applied(node, this.normalizer.ownIndexOf(index), command);
+    this.normalizer.applied(node, index, command);
     this.#noteProgress("success");
     this.#stateIndexes();
   }
 
   /** Compares our assumptions with a snapshot that the tester has received. */
   restored(node: NodeNumber, index: LogIndex): void {
-    this.counting.restored(node, index);
+    this.normalizer.restored(node, index);
     this.#stateIndexes();
   }
 
-  #unnamedIn(form: CallForm, values: Fields, names?: GivenFieldNames): UnnamedField | undefined {
+  #unnamedIn(
+    form: CallForm,
+    values: Fields,
+    names?: GivenFieldNames,
+  ): UnknownFieldInference | undefined {
     if (this.#seen.has(form) || form.choice === "other") return this.#unnamed.get(form);
-    const unnamed = UnnamedField.in(form.method, form.choice, values, names);
+    const unnamed = UnknownFieldInference.in(form.method, form.choice, values, names);
     if (unnamed !== undefined) this.#unnamed.set(form, unnamed);
     return unnamed;
   }
 
   #withoutRepeat({ from }: Route, own: Request, values: Fields, names?: GivenFieldNames): Request {
     if (own.kind !== "AppendEntries") return own;
-    this.#repeats.learn(from, own, this.counting.emptyTerm, () => {
+    this.#repeats.learn(from, own, this.normalizer.emptyTerm, () => {
       const list = fieldOf(values, "entries", names);
       const last: FieldValue | undefined = Array.isArray(list) ? list.at(-1) : list;
       return isFields(last) ? numberFieldOf(last, "index", this.#corrections.entry) : undefined;
@@ -258,15 +269,15 @@ export class Conventions {
     return this.#repeats.strip(own);
   }
 
-  #correct({ request, shown }: CountedRequest, form: CallForm, own: Request, stripped: Request) {
+  #correct({ request, shown }: ReindexedRequest, form: CallForm, own: Request, stripped: Request) {
     const set = (fields: object): void => {
       for (const each of [request, shown]) Object.assign(each, fields);
     };
     if (own.kind === "RequestVote" && form.choice === "PreVote") set({ kind: "PreVote" });
     if (own.kind !== "AppendEntries" || shown.kind !== "AppendEntries") return;
     const isWronglyStripped = own !== stripped && this.#repeats.choice === false;
-    if (isWronglyStripped && !own.entries.every(isBlank)) set({ entries: own.entries });
-    if (this.counting.isConfirmed) set({ prevLogIndex: shown.prevLogIndex });
+    if (isWronglyStripped && !own.entries.every(isZeroEntry)) set({ entries: own.entries });
+    if (this.normalizer.isConfirmed) set({ prevLogIndex: shown.prevLogIndex });
   }
 
   #termIn(method: string, values: Fields, names?: GivenFieldNames): Term | undefined {
@@ -293,7 +304,7 @@ export class Conventions {
     return flag;
   }
 
-  #noteProgress(meaning: ReplyFlagInference["meaning"], winner?: Caller): void {
+  #noteProgress(meaning: ReplyFlagInference["meaning"], winner?: CallerInTerm): void {
     const doubted = [...this.#flags.values()].filter((flag) => {
       return flag.meaning === meaning && flag.mayChange;
     });
@@ -311,15 +322,15 @@ export class Conventions {
   }
 
   #stateIndexes(): void {
-    this.counting.state(this.#assumptions);
+    this.normalizer.state(this.#assumptions);
     if (this.#repeats.choice !== undefined)
       this.#assumptions.state("entries", "first", this.#repeats);
     for (const [method, field] of this.#guessedPositions) {
       this.#assumptions.state("entries", method, {
-        strength: this.counting.isConfirmed ? "confirmed" : "guessed",
+        strength: this.normalizer.isConfirmed ? "confirmed" : "guessed",
         describe: () => ({
           text: `The field ${field} of ${method} is PrevLogIndex.`,
-          advice: adviceFor(method, { request: { prevLogIndex: field } }),
+          advice: correctionAdviceFor(method, { request: { prevLogIndex: field } }),
         }),
       });
     }
@@ -332,17 +343,17 @@ export class Conventions {
     if (own === undefined) return;
     this.#seen.add(form);
     const absent = absentFields(form.name, own.kind, values, names);
-    const mayBeHidden = own.kind !== "PreVote" && hidesField(own.kind, values, names);
+    const mayBeHidden = own.kind !== "PreVote" && hasUnknownDataField(own.kind, values, names);
     const assumptions = mayBeHidden ? absent.flatMap((each) => assumptionOfField[each] ?? []) : [];
     this.#lack(method, "request", absent, assumptions);
     const position = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
     if (position === undefined || names?.prevLogIndex !== undefined) return;
-    if (!isSought(position, "prevLogIndex")) this.#guessedPositions.set(method, position);
+    if (!matchesMeaning(position, "prevLogIndex")) this.#guessedPositions.set(method, position);
   }
 
   #skip(method: string, values: Fields): undefined {
     this.#unread.set(method, (this.#unread.get(method) ?? 0) + 1);
-    const subjects = subjectsOf(values, (kind) => this.#forms.has(kind));
+    const subjects = possibleSubjectsOfCall(values, (kind) => this.#forms.has(kind));
     this.#assumptions.skip({
       name: method,
       mayBe: [...subjects, "otherMessage"],
@@ -357,7 +368,7 @@ export class Conventions {
   #lack(
     method: string,
     part: "request" | "reply",
-    meanings: readonly Meaning[],
+    meanings: readonly FieldMeaning[],
     assumptions: readonly AssumptionName[] = [],
   ): void {
     if (meanings.length === 0) return;
@@ -378,7 +389,7 @@ export class Conventions {
     for (const name of Object.values(names)) {
       if (name === null || Object.hasOwn(values, name)) continue;
       this.#missing.add(
-        `${correctionsName} names the field ${name}, but the ${struct} has only ${Object.keys(values).join(", ")}.`,
+        `${correctionsFileName} names the field ${name}, but the ${struct} has only ${Object.keys(values).join(", ")}.`,
       );
     }
   }
@@ -390,6 +401,6 @@ function flagKeyOf({ choice, key, keyWithoutFlags }: CallForm): string {
 }
 
 function exampleOf(method: string, values: Fields): string {
-  const fields = shortFields(values).map(([name, value]) => `${name}: ${value}`);
+  const fields = abbreviateFields(values).map(([name, value]) => `${name}: ${value}`);
   return `${method} {${fields.join(", ")}}`;
 }

@@ -5,7 +5,7 @@ import { textOfUserFile } from "../../cluster/index.ts";
 import type { Request } from "../../rules/observed/index.ts";
 import { parseSettings, type Setting, type SettingMistake } from "../settings/index.ts";
 import type { GivenFieldNames } from "./field-lookup.ts";
-import type { Meaning } from "./vocabulary.ts";
+import type { FieldMeaning } from "./vocabulary.ts";
 
 /** What a student says about a solution, where our guesses are wrong. */
 export interface Corrections {
@@ -29,13 +29,13 @@ export interface MethodCorrection {
   readonly reply?: GivenFieldNames;
 }
 
-export const correctionsName = "raft-conventions.jsonc";
+export const correctionsFileName = "raft-conventions.jsonc";
 
 /** How a sentence about a guess names the file. */
-export const correctionsLocationText = `${correctionsName} beside the tests`;
+export const correctionsLocationText = `${correctionsFileName} beside the tests`;
 
 /** The sentence that tells the user how to make a guess about a method certain, or to correct it. */
-export function adviceFor(method: string, correction: MethodCorrection): string {
+export function correctionAdviceFor(method: string, correction: MethodCorrection): string {
   return `Confirm or correct it in ${correctionFileAndLine(method, correction)}.`;
 }
 
@@ -47,7 +47,7 @@ export function correctionFileAndLine(method: string, correction: MethodCorrecti
 export const noCorrections: Corrections = { methods: new Map(), entry: {}, mistakes: [] };
 
 /** The words that the file may have. Its schema in media/schemas has the same. */
-export const correctable = {
+export const correctionKeywords = {
   is: ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot", "other"],
   request: [
     "term",
@@ -69,13 +69,13 @@ const maxBytes = 100_000;
 
 /** Reads the file of corrections in the folder with the tests. Most solutions need none. */
 export async function findCorrections(folder: string): Promise<Corrections> {
-  const path = join(folder, correctionsName);
+  const path = join(folder, correctionsFileName);
   const found = await stat(path).catch(() => undefined);
   if (found === undefined) return noCorrections;
   const isSmall = found.isFile() && found.size <= maxBytes;
   const bytes = isSmall ? await readFile(path).catch(() => undefined) : undefined;
   if (bytes !== undefined) return readCorrections(textOfUserFile(bytes));
-  const mistake = `${correctionsName} is ignored: it must be a readable file of at most ${maxBytes / 1000} kB.`;
+  const mistake = `${correctionsFileName} is ignored: it must be a readable file of at most ${maxBytes / 1000} kB.`;
   return { ...noCorrections, mistakes: [mistake] };
 }
 
@@ -90,7 +90,7 @@ export function readCorrections(text: string): Corrections {
 
 function ignoredFor(found: readonly SettingMistake[]): Corrections {
   const mistakes = found.map(
-    ({ line, sentence }) => `${correctionsName}:${line}: ${sentence} The file is ignored.`,
+    ({ line, sentence }) => `${correctionsFileName}:${line}: ${sentence} The file is ignored.`,
   );
   return { ...noCorrections, mistakes };
 }
@@ -105,7 +105,7 @@ export function correctionsIn(
     methods: new Map(
       Array.from(methods.record(), ([name, each]) => [name, methodIn(each, hasReplies)]),
     ),
-    entry: namesIn(top("entry"), correctable.entry),
+    entry: namesIn(top("entry"), correctionKeywords.entry),
     firstIndex: top("firstIndex").read(v.picklist([0, 1]), "0 or 1"),
     mistakes: [],
   };
@@ -113,23 +113,23 @@ export function correctionsIn(
 
 function methodIn(setting: Setting, hasReplies: boolean): MethodCorrection {
   const method = setting.object(["is", "request", "reply", ...(hasReplies ? ["answer"] : [])]);
-  const answered = hasReplies ? correctable.is.filter((each) => each !== "other") : [];
-  const kinds = [...correctable.is, ...answered.map((each) => `${each}Reply`)];
+  const answered = hasReplies ? correctionKeywords.is.filter((each) => each !== "other") : [];
+  const kinds = [...correctionKeywords.is, ...answered.map((each) => `${each}Reply`)];
   const kind = method("is").read(v.picklist(kinds), `one of ${kinds.join(", ")}`);
   const answers = answered.find((each) => `${each}Reply` === kind);
   const answer = hasReplies ? method("answer").read(v.boolean(), "true or false") : undefined;
   return {
-    is: correctable.is.find((each) => each === kind),
+    is: correctionKeywords.is.find((each) => each === kind),
     ...(answers !== undefined && { answers }),
     ...(answer !== undefined && { answer }),
-    request: namesIn(method("request"), correctable.request),
-    reply: namesIn(method("reply"), correctable.reply),
+    request: namesIn(method("request"), correctionKeywords.request),
+    reply: namesIn(method("reply"), correctionKeywords.reply),
   };
 }
 
-function namesIn(setting: Setting, meanings: readonly Meaning[]): GivenFieldNames {
+function namesIn(setting: Setting, meanings: readonly FieldMeaning[]): GivenFieldNames {
   const fields = setting.object(meanings);
-  const names: { [M in Meaning]?: string | null } = {};
+  const names: { [M in FieldMeaning]?: string | null } = {};
   for (const meaning of meanings) {
     const expected = "the name of your field in quotes, or null for none";
     const name = fields(meaning).read(v.nullable(v.string()), expected);

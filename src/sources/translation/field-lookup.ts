@@ -1,30 +1,30 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type { FieldValue } from "./field-value.ts";
 import {
-  borrowedAmong,
+  canonicalSpellingOf,
+  findFallbackIndexName,
+  findNameByMeaning,
   hasWord,
-  isSought,
-  soughtAmong,
-  spellingOf,
-  type Meaning,
+  matchesMeaning,
+  type FieldMeaning,
 } from "./vocabulary.ts";
 
 /** A struct of the student's program: the names of its fields and their values. */
 export type Fields = { readonly [name: string]: FieldValue };
 
 /** The student's own word on which field has a meaning; null if none has it. */
-export type GivenFieldNames = { readonly [M in Meaning]?: string | null };
+export type GivenFieldNames = { readonly [M in FieldMeaning]?: string | null };
 
 /**
  * For each Go struct type (`shape` in gob.ts): the field name that has each meaning, so that we search
  * for it once.
  */
-const found = new WeakMap<object, Map<Meaning, string | undefined>>();
+const found = new WeakMap<object, Map<FieldMeaning, string | undefined>>();
 
 /** The value of the field with this meaning; undefined if no name fits. */
 export function fieldOf(
   fields: Fields,
-  meaning: Meaning,
+  meaning: FieldMeaning,
   own?: GivenFieldNames,
 ): FieldValue | undefined {
   const named = own?.[meaning];
@@ -47,7 +47,7 @@ function valueOf(fields: Fields, name: string | undefined): FieldValue | undefin
 /** Like `fieldOf`, but only for numbers. An integer too large for a JavaScript number gives undefined. */
 export function numberFieldOf(
   fields: Fields,
-  meaning: Meaning,
+  meaning: FieldMeaning,
   own?: GivenFieldNames,
 ): number | undefined {
   const value = fieldOf(fields, meaning, own);
@@ -61,22 +61,22 @@ const besideIndex = {
 } as const;
 
 /** The name of the field with this meaning; undefined if no name fits. */
-export function fieldNameOf(fields: Fields, meaning: Meaning): string | undefined {
+export function fieldNameOf(fields: Fields, meaning: FieldMeaning): string | undefined {
   const names = Object.entries(fields)
     .filter(([name, value]) => canMean(name, value, meaning))
-    .map(([name]) => ({ name, text: spellingOf(name) }));
-  const sought = soughtAmong(names, meaning);
+    .map(([name]) => ({ name, text: canonicalSpellingOf(name) }));
+  const sought = findNameByMeaning(names, meaning);
   if (sought !== undefined) return sought.name;
   if (meaning === "prevLogIndex" || meaning === "lastLogIndex") {
     const isClear = besideIndex[meaning].every((each) => fieldNameOf(fields, each) !== undefined);
-    const borrowed = isClear ? borrowedAmong(names, meaning, "sought") : undefined;
+    const borrowed = isClear ? findFallbackIndexName(names, meaning, "sought") : undefined;
     if (borrowed !== undefined) return borrowed.name;
   }
   if (meaning === "command" || meaning === "term") return otherInEntry(fields, meaning);
   const [list, otherList] = Object.keys(fields).filter((name) => isListOfStructs(fields[name]));
   if (meaning === "entries") return otherList === undefined ? list : undefined;
   const [index, term] = pairIn(fields) ?? [];
-  const named: { readonly [M in Meaning]?: string | undefined } =
+  const named: { readonly [M in FieldMeaning]?: string | undefined } =
     list === undefined
       ? { lastLogIndex: index, lastLogTerm: term, lastIncludedIndex: index, lastIncludedTerm: term }
       : { prevLogIndex: index, prevLogTerm: term };
@@ -91,17 +91,19 @@ function isListOfStructs(value: FieldValue | undefined): boolean {
 function pairIn(fields: Fields): readonly [index: string, term: string] | undefined {
   const numbers = Object.keys(fields).filter((name) => typeof fields[name] === "number");
   const [only, other] = numbers.flatMap((term) => {
-    const stem = spellingOf(term).replace("term", "");
+    const stem = canonicalSpellingOf(term).replace("term", "");
     if (stem === "" || hasWord(stem, ["commit", "leader", "candidate", "cur"])) return [];
     const spellings = new Set([stem, `${stem}index`, `${stem}idx`]);
-    const index = numbers.find((name) => name !== term && spellings.has(spellingOf(name)));
-    return index === undefined || stem === spellingOf(term) ? [] : [[index, term] as const];
+    const index = numbers.find((name) => name !== term && spellings.has(canonicalSpellingOf(name)));
+    return index === undefined || stem === canonicalSpellingOf(term)
+      ? []
+      : [[index, term] as const];
   });
   return other === undefined ? only : undefined;
 }
 
 /** Whether a field of this type can have the meaning. A command can have any type. */
-function canMean(name: string, value: FieldValue, meaning: Meaning): boolean {
+function canMean(name: string, value: FieldValue, meaning: FieldMeaning): boolean {
   if (meaning === "command") return true;
   if (meaning === "general" || meaning === "tag") return typeof value !== "object";
   if (meaning === "success" || meaning === "voteGranted") return typeof value === "boolean";
@@ -117,7 +119,7 @@ function otherInEntry(fields: Fields, meaning: "term" | "command"): string | und
   const names = Object.keys(fields).filter((name) => !/index|idx/i.test(name));
   const known = meaning === "term" ? /^(?:command|cmd)$/i : /term/i;
   const other = meaning === "term" ? "command" : "term";
-  const others = names.filter((name) => !known.test(name) && !isSought(name, other));
+  const others = names.filter((name) => !known.test(name) && !matchesMeaning(name, other));
   return names.length === 2 && others.length === 1 ? others[0] : undefined;
 }
 

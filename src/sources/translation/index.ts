@@ -7,19 +7,19 @@ export {
   type Corrections,
   type MethodCorrection,
 } from "./corrections.ts";
-export { studentCommandText } from "./entries.ts";
+export { studentCommandText } from "./entry-interner.ts";
 export { ReplyPredictor } from "./reply-predictor.ts";
-export type { ObservedFact, ObservedHappened, ObservedState } from "./facts.ts";
+export type { ObservedFact, ObservedState, UntimedObservedFact } from "./facts.ts";
 export type { FieldValue } from "./field-value.ts";
-export { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
+export { abbreviateFields, idOf, replyMessage, requestMessage } from "./paper-messages.ts";
 export { isFields } from "./field-lookup.ts";
-export type { IndexCounting } from "./index-counting.ts";
+export type { IndexNormalizer } from "./index-normalizer.ts";
 export type { Insight } from "./insight.ts";
 export { NodeStates } from "./node-states.ts";
 export { TraceWriter } from "./trace-writer.ts";
 export {
-  borrowedAmong,
-  meaningsAlone,
+  findFallbackIndexName,
+  meaningsOfName,
   numberMeanings,
   type NumberMeaning,
   type ReplyFlagMeaning,

@@ -1,6 +1,6 @@
 import type { NodeNumber } from "../../rules/observed/index.ts";
 import type { VariableChange, VariableWrite } from "../../trace/index.ts";
-import type { IndexCounting } from "./index-counting.ts";
+import type { IndexNormalizer } from "./index-normalizer.ts";
 
 /** What the trace gets from inside the program. The rules see only the variables of Figure 2. */
 export type Insight =
@@ -17,7 +17,7 @@ export type Insight =
       readonly node: NodeNumber;
       readonly changes: readonly VariableChange[];
       readonly writes?: readonly VariableWrite[];
-      readonly counting: Pick<IndexCounting, "commonShift" | "commitIndexOf">;
+      readonly normalizer: Pick<IndexNormalizer, "commonShift" | "commitIndexOf">;
     }
   /** The next events get these numbers. A step of 0 is not known. */
   | { readonly kind: "position"; readonly statement: number; readonly step: number }

@@ -2,7 +2,7 @@ import type { ObservedVariables } from "../../rules/observed/index.ts";
 import type { Variables } from "../../trace/index.ts";
 
 /** If two variables fit, neither is taken. */
-export function voteIn(variables: Variables): ObservedVariables["votedFor"] {
+export function findVotedForVariable(variables: Variables): ObservedVariables["votedFor"] {
   const [vote, other] = [...variables].filter(([name]) => /(?:^|\.)voted?_?for$/i.test(name));
   return vote === undefined || other !== undefined ? undefined : { name: vote[0], value: vote[1] };
 }

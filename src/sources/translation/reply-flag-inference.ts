@@ -1,12 +1,12 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type { Term } from "../../raft/index.ts";
 import type { NodeNumber } from "../../rules/observed/index.ts";
-import { adviceFor } from "./corrections.ts";
+import { correctionAdviceFor } from "./corrections.ts";
 import type { ExpectedReply, RefusalReason } from "./reply-predictor.ts";
 import { fieldNameOf, type Fields, type GivenFieldNames } from "./field-lookup.ts";
-import { isZero } from "./opened-body.ts";
-import type { Inquiry } from "./assumption-reporter.ts";
-import { isSought } from "./vocabulary.ts";
+import { isZero } from "./unwrap-fields.ts";
+import type { Inference } from "./assumption-reporter.ts";
+import { matchesMeaning } from "./vocabulary.ts";
 
 /** When the replies had one value in their flag. */
 interface Tally {
@@ -27,7 +27,7 @@ interface Suggestion {
 }
 
 /** A node in one of its terms. */
-export interface Caller {
+export interface CallerInTerm {
   readonly from: NodeNumber;
   readonly term: Term;
 }
@@ -40,9 +40,9 @@ const nearlyAlways = 4;
  * at nearly every chance where they must agree, we try the other assumption, and take it if it explains the run.
  * A broken Raft may refuse like that, too. So the paper's own name yields only to what the callers take for a yes.
  */
-export class ReplyFlagInference implements Inquiry {
+export class ReplyFlagInference implements Inference {
   readonly meaning: "voteGranted" | "success";
-  strength: Inquiry["strength"] = "guessed";
+  strength: Inference["strength"] = "guessed";
   /** The value that says yes. */
   choice: string | undefined;
   readonly #method: string;
@@ -98,7 +98,7 @@ export class ReplyFlagInference implements Inquiry {
   }
 
   /** The callers have taken some replies for a yes: a candidate leads, or a leader commits. */
-  noteProgress(winner?: Caller): void {
+  noteProgress(winner?: CallerInTerm): void {
     if (winner === undefined || this.#suggestion.by !== "paper") this.#hasProgressed = true;
     else {
       const got = this.#got.get(winner.from);
@@ -109,7 +109,7 @@ export class ReplyFlagInference implements Inquiry {
     this.#choose();
   }
 
-  learn(reply: Fields, expected: ExpectedReply, hasEntries: boolean, caller: Caller): void {
+  learn(reply: Fields, expected: ExpectedReply, hasEntries: boolean, caller: CallerInTerm): void {
     if (this.#isFinal) return;
     const { from, term } = caller;
     if (term > (this.#got.get(from)?.term ?? -1)) this.#got.set(from, { term, values: new Set() });
@@ -153,7 +153,10 @@ export class ReplyFlagInference implements Inquiry {
         ? `The recording does not show which value of ${field} in a reply of ${method} ${act}.`
         : `A reply of ${method} ${act} if it has ${field}: ${this.choice}.`;
     const isFlag = this.choice === "true" || this.choice === "false";
-    return { text, ...(isFlag && { advice: adviceFor(method, { reply: { [key]: field } }) }) };
+    return {
+      text,
+      ...(isFlag && { advice: correctionAdviceFor(method, { reply: { [key]: field } }) }),
+    };
   }
 
   #valueIn(reply: Fields): string {
@@ -212,7 +215,8 @@ export class ReplyFlagInference implements Inquiry {
   #fitsAll(): boolean {
     const isNamed = ["true", "false", this.#suggestion.yes].includes(this.choice);
     return [...this.#tallies].every(([value, { refusals, isZero: isUnset }]) => {
-      if (value !== this.choice) return isNamed || refusals.size > 0 || isSought(value, "refusal");
+      if (value !== this.choice)
+        return isNamed || refusals.size > 0 || matchesMeaning(value, "refusal");
       return [...refusals].every((reason) => {
         return this.#refusesFor(reason) || (isUnset && reason === "olderTerm");
       });
@@ -236,12 +240,12 @@ function suggestionOf(
   const flags = Object.keys(reply).filter((name) => typeof reply[name] === "boolean");
   const [flag, other] = flags;
   if (other !== undefined) {
-    const areRefusals = flags.every((name) => isSought(name, "refusal"));
+    const areRefusals = flags.every((name) => matchesMeaning(name, "refusal"));
     const yes = areRefusals ? flags.map(() => "false").join(", ") : undefined;
     return { fields: flags, yes, by: "sound" };
   }
   if (flag !== undefined) {
-    return { fields: flags, yes: String(!isSought(flag, "refusal")), by: "sound" };
+    return { fields: flags, yes: String(!matchesMeaning(flag, "refusal")), by: "sound" };
   }
   const status = fieldNameOf(reply, "general");
   return status === undefined ? undefined : { fields: [status], yes: undefined, by: "sound" };

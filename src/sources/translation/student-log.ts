@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, Term } from "../../raft/index.ts";
 import { isSameCommand, type IndexedLog } from "../../rules/observed/index.ts";
-import { isBlank, type Entries, type StudentEntry } from "./entries.ts";
+import { isZeroEntry, type EntryInterner, type StudentEntry } from "./entry-interner.ts";
 
 /** How the log changes when the node saves a list of entries. */
 export interface LogChange {
@@ -94,7 +94,7 @@ export class StudentLog {
    */
   save(
     list: readonly StudentEntry[],
-    entries: Entries,
+    entries: EntryInterner,
     hints: Hints = { numbers: [], hasPlaceholder: false },
   ): SavedList | undefined {
     const [first] = list;
@@ -123,7 +123,7 @@ export class StudentLog {
   /** The term at the end of the snapshot. A `placeholder` that the node has just made may have it. */
   #termAt(start: LogIndex, placeholder: Entry | undefined): Term {
     if (start === 0) return 0;
-    if (placeholder !== undefined && !isBlank(placeholder)) return placeholder.term;
+    if (placeholder !== undefined && !isZeroEntry(placeholder)) return placeholder.term;
     if (start === this.#before?.start) return this.#before.startTerm;
     const offered = start === this.#offered ? this.#offeredTerm : undefined;
     return offered ?? this.entryAt(start)?.term ?? 0;
@@ -135,7 +135,7 @@ export class StudentLog {
    */
   #confirmedPositionOf(
     list: readonly StudentEntry[],
-    entries: Entries,
+    entries: EntryInterner,
     hints: Hints,
   ): LogIndex | undefined {
     const [first] = list;
@@ -183,7 +183,7 @@ export class StudentLog {
   #positionOf(
     list: readonly StudentEntry[],
     first: StudentEntry,
-    entries: Entries,
+    entries: EntryInterner,
     { numbers, hasPlaceholder }: Hints,
   ): LogIndex | undefined {
     const before = this.#before;
@@ -231,8 +231,8 @@ export class StudentLog {
    * Whether the first entry of a list is only a placeholder. Some students put one for the snapshot at
    * the index of the last entry that the snapshot replaces.
    */
-  #isPlaceholder(entry: Entry, position: LogIndex, { isOwnCount }: Entries): boolean {
-    if (isBlank(entry) || position === 0) return true;
+  #isPlaceholder(entry: Entry, position: LogIndex, { isOwnCount }: EntryInterner): boolean {
+    if (isZeroEntry(entry) || position === 0) return true;
     const [before, known] = [this.#before, this.entryAt(position)];
     if (position === before?.index && entry === before.list[0]?.entry)
       return before.start === position;
@@ -278,7 +278,7 @@ export class StudentLog {
  */
 function positionsOf(
   list: readonly StudentEntry[],
-  entries: Entries,
+  entries: EntryInterner,
   isFirstTelling: boolean,
 ): readonly LogIndex[] {
   const positions: LogIndex[] = [];

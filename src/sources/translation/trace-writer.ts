@@ -10,10 +10,10 @@ import {
 } from "../../trace/index.ts";
 import type { ObservedCall } from "./calls.ts";
 import type { ObservedFact, ObservedState } from "./facts.ts";
-import { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
+import { abbreviateFields, idOf, replyMessage, requestMessage } from "./paper-messages.ts";
 import type { Insight } from "./insight.ts";
 import { NodeStates, noVariables } from "./node-states.ts";
-import { isKilled, voteIn } from "./own-variables.ts";
+import { findVotedForVariable, isKilled } from "./own-variables.ts";
 import type { StudentLog } from "./student-log.ts";
 
 /** The name that the trace gives to the tester, which cuts and heals links. */
@@ -184,9 +184,9 @@ export class TraceWriter {
 
   /** Where we recognise them, the node's own variables say what its term, role and commit index are. */
   #read(insight: Extract<Insight, { kind: "variablesChanged" }>, onRead: OnRead): void {
-    const { kind, node, changes, writes = [], counting } = insight;
+    const { kind, node, changes, writes = [], normalizer } = insight;
     const traced = this.#states.of(node);
-    const indexShift = counting.commonShift;
+    const indexShift = normalizer.commonShift;
     const event = this.#node(node, {
       kind,
       changes,
@@ -196,7 +196,11 @@ export class TraceWriter {
     traced.variables = variablesAfter(traced.variables, changes);
     const recognised = recogniseVariables(traced.variables);
     if (!isKilled(traced.variables)) {
-      onRead(node, { ...recognised, votedFor: voteIn(traced.variables), indexShift }, event);
+      onRead(
+        node,
+        { ...recognised, votedFor: findVotedForVariable(traced.variables), indexShift },
+        event,
+      );
     }
     const { role, currentTerm, commitIndex } = recognised;
     traced.isRoleRead = false;
@@ -208,7 +212,7 @@ export class TraceWriter {
       else if (traced.leader === node) this.#states.follow(node, traced, null);
       traced.isRoleRead = true;
     }
-    const index = commitIndex && counting.commitIndexOf(commitIndex.value);
+    const index = commitIndex && normalizer.commitIndexOf(commitIndex.value);
     traced.isCommitRead = index !== undefined;
     if (index === undefined || index === traced.commit) return;
     traced.commit = index;
@@ -230,7 +234,7 @@ export class TraceWriter {
     const isLost = call.returned !== undefined && call.arrived === undefined;
     const arrival =
       isLost || call.barrier !== null ? null : (call.arrived ?? this.#time + defaultDelayMillis);
-    const original = { method: call.method, fields: shortFields(call.values) };
+    const original = { method: call.method, fields: abbreviateFields(call.values) };
     call.requestEvent = this.#node(from, { kind: "sent", id, message, arrival, original });
     if (arrival === null) {
       this.#cluster({ kind: "dropped", id, reason: call.barrier ?? "lost" });
@@ -246,7 +250,7 @@ export class TraceWriter {
     const arrival =
       returned?.isOk === false ? null : (returned?.time ?? this.#time + defaultDelayMillis);
     const message = replyMessage(call, reply);
-    const original = { method: call.method, fields: shortFields(reply.values) };
+    const original = { method: call.method, fields: abbreviateFields(reply.values) };
     call.replyEvent = this.#node(to, { kind: "sent", id, message, arrival, original });
     if (arrival === null) this.#cluster({ kind: "dropped", id, reason: "lost" });
   }

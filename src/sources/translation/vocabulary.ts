@@ -115,7 +115,7 @@ const vocabulary = {
 } satisfies Readonly<Record<string, { alone?: RegExp; sought?: readonly Shape[] }>>;
 
 /** What a field means. Students use many names for the same meaning. */
-export type Meaning = Exclude<keyof typeof vocabulary, "matchIndex" | "other">;
+export type FieldMeaning = Exclude<keyof typeof vocabulary, "matchIndex" | "other">;
 
 /** A name alone has the first of these meanings that fits it. */
 export const numberMeanings = [
@@ -137,7 +137,7 @@ export type NumberMeaning = (typeof numberMeanings)[number];
 export type ReplyFlagMeaning = (typeof replyFlagMeanings)[number];
 
 /** What a name alone means: for a field with a number, for one with yes or no, and for one with a list. */
-export function meaningsAlone(text: string) {
+export function meaningsOfName(text: string) {
   const isSpelt = (meaning: NumberMeaning | ReplyFlagMeaning) =>
     vocabulary[meaning].alone.test(text);
   return {
@@ -148,28 +148,28 @@ export function meaningsAlone(text: string) {
 }
 
 /** A name as the vocabulary has it. */
-export function spellingOf(name: string): string {
+export function canonicalSpellingOf(name: string): string {
   return name.toLowerCase().replaceAll("_", "");
 }
 
 export function hasWord(name: string, words: readonly string[]): boolean {
-  return fits(spellingOf(name), { has: [words] });
+  return fits(canonicalSpellingOf(name), { has: [words] });
 }
 
-export function isSought(name: string, meaning: Meaning): boolean {
-  return soughtAmong([{ text: spellingOf(name) }], meaning) !== undefined;
+export function matchesMeaning(name: string, meaning: FieldMeaning): boolean {
+  return findNameByMeaning([{ text: canonicalSpellingOf(name) }], meaning) !== undefined;
 }
 
 /** Whether a struct with this name and these fields names a position in the log, and carries nothing. */
 export function namesLogPosition(name: string, fields: readonly string[]): boolean {
-  if (!fields.some((each) => index.includes(spellingOf(each)))) return false;
+  if (!fields.some((each) => index.includes(canonicalSpellingOf(each)))) return false;
   return fields.length === 2 || hasWord(name, [...previous, "last"]);
 }
 
 /** The first of the names that fits the best shape of a meaning. */
-export function soughtAmong<Name extends { readonly text: string }>(
+export function findNameByMeaning<Name extends { readonly text: string }>(
   names: readonly Name[],
-  meaning: Meaning,
+  meaning: FieldMeaning,
 ): Name | undefined {
   return vocabulary[meaning].sought.flatMap((shape) =>
     names.filter(({ text }) => fits(text, shape)),
@@ -183,15 +183,15 @@ const notBorrowed = ["len", "size", "kind", "compress"];
  * The one name of a number that only the other description knows as this index. A reader asks for it if its
  * own description has found none, and the other fields leave no doubt about the request.
  */
-export function borrowedAmong<Name extends { readonly text: string }>(
+export function findFallbackIndexName<Name extends { readonly text: string }>(
   names: readonly Name[],
   meaning: "prevLogIndex" | "lastLogIndex",
   own: "alone" | "sought",
 ): Name | undefined {
   const [only, other] = names.filter((name) => {
     if (fits(name.text, { has: [notBorrowed] })) return false;
-    const { number } = meaningsAlone(name.text);
-    if (own === "alone") return number === undefined && soughtAmong([name], meaning) === name;
+    const { number } = meaningsOfName(name.text);
+    if (own === "alone") return number === undefined && findNameByMeaning([name], meaning) === name;
     // A name with one of these words may be sought for another meaning.
     return number === meaning && !fits(name.text, { has: [[...index, "term", "commit"]] });
   });

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from "node:util";
 import { unreachable } from "../../../raft/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { VariableWrite } from "../../../trace/index.ts";
-import type { IndexCounting, Insight } from "../../translation/index.ts";
+import type { IndexNormalizer, Insight } from "../../translation/index.ts";
 import { ConstantNames } from "./constant-names.ts";
 import type { CodeLine, RawInsight, RawValue } from "./insight-records.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
@@ -22,7 +22,7 @@ export interface InsightSource {
 }
 
 interface Cluster {
-  readonly counting: IndexCounting;
+  readonly counting: IndexNormalizer;
   isRunning(node: NodeNumber): boolean;
 }
 
@@ -77,7 +77,7 @@ export class InsightReader {
         const texts = new Map(values.map((value) => [value.name, names.textOf(value)]));
         const changes = [...texts].map(([name, text]) => [name, text || null] as const);
         const writes = values.flatMap((value) => this.#writesOf(value));
-        return { kind: "variablesChanged", node, changes, writes, counting: cluster.counting };
+        return { kind: "variablesChanged", node, changes, writes, normalizer: cluster.counting };
       }
       case "position":
         return { kind: "position", statement: record.statement, step: record.step };

@@ -5,10 +5,10 @@ import {
   noCorrections,
   type ClassifiedRequest,
   type Corrections,
-  type IndexCounting,
+  type IndexNormalizer,
   type ObservedCall,
   type ObservedFact,
-  type ObservedHappened,
+  type UntimedObservedFact,
 } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
 import { HandlerCount, unrecordedRequest } from "./handler-count.ts";
@@ -71,8 +71,8 @@ export class RecordInterpreter {
     return [...this.#missing, ...this.#conventions.missing];
   }
 
-  get counting(): IndexCounting {
-    return this.#conventions.counting;
+  get counting(): IndexNormalizer {
+    return this.#conventions.normalizer;
   }
 
   /** True while the last facts may still be corrected. The rules must not get them yet. */
@@ -110,7 +110,7 @@ export class RecordInterpreter {
     });
   }
 
-  #happened(record: RawRecord): readonly ObservedHappened[] {
+  #happened(record: RawRecord): readonly UntimedObservedFact[] {
     switch (record.kind) {
       case "network":
         // Since 2026 each server is a process of its own and makes a network, too. Only the tester's
@@ -188,7 +188,7 @@ export class RecordInterpreter {
     }
   }
 
-  #begin(name: string): readonly ObservedHappened[] {
+  #begin(name: string): readonly UntimedObservedFact[] {
     this.#gob.forget();
     this.#conventions.beginTest();
     this.#wiring = new NetworkTopology();
@@ -201,7 +201,7 @@ export class RecordInterpreter {
   #control(
     method: string,
     [first = "", second = ""]: readonly string[],
-  ): readonly ObservedHappened[] {
+  ): readonly UntimedObservedFact[] {
     switch (method) {
       case "Connect":
         this.#wiring.connect(first, second);
@@ -229,13 +229,13 @@ export class RecordInterpreter {
     }
   }
 
-  #appear(node: number, members: number): readonly ObservedHappened[] {
+  #appear(node: number, members: number): readonly UntimedObservedFact[] {
     const crashed = this.#crash(node);
     this.#lives.set(node, 1 - this.#lifeOf(node));
     return [...crashed, { kind: "appeared", node, members }];
   }
 
-  #crash(node: number): readonly ObservedHappened[] {
+  #crash(node: number): readonly UntimedObservedFact[] {
     const life = this.#lifeOf(node);
     if (life <= 0) return [];
     this.#lives.set(node, -life);
@@ -246,7 +246,7 @@ export class RecordInterpreter {
     return this.#lives.get(node) ?? 0;
   }
 
-  #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly ObservedHappened[] {
+  #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly UntimedObservedFact[] {
     this.#handlers.send(record.id);
     const route = this.#wiring.route(record.end);
     if (route === undefined) return [];
@@ -281,7 +281,7 @@ export class RecordInterpreter {
   }
 
   /** It may be any message, unless the student has said that it is none of Raft. */
-  #undecodedRequest(method: string, data: GobBlob): ObservedHappened {
+  #undecodedRequest(method: string, data: GobBlob): UntimedObservedFact {
     const isOther = this.#corrections.methods.get(method)?.is === "other";
     const kinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] as const;
     return undecodedBlobFact(`request of ${method}`, data, isOther ? [] : kinds);
@@ -289,7 +289,7 @@ export class RecordInterpreter {
 
   #follow(
     record: Extract<RawRecord, { readonly kind: "arrived" | "answered" | "returned" }>,
-  ): readonly ObservedHappened[] {
+  ): readonly UntimedObservedFact[] {
     if (record.kind === "returned") this.#handlers.forget(record.id);
     if (record.kind === "arrived" && !this.#handlers.handle(record.id)) return [unrecordedRequest];
     const open = this.#calls.get(record.id);

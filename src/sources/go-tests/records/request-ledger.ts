@@ -10,7 +10,7 @@ import {
   type ServiceRequest,
 } from "../../../rules/service/index.ts";
 import type { Answer, TraceEvent } from "../../../trace/index.ts";
-import { isFields, shortFields, type FieldValue } from "../../translation/index.ts";
+import { abbreviateFields, isFields, type FieldValue } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
 import type { GroupMember, GroupRecordRouter } from "./group-record-router.ts";
 import type { RawRecord } from "./records.ts";
@@ -309,7 +309,7 @@ function keyOf({ group, node }: GroupMember): string {
 }
 
 function fieldsTextOf(value: FieldValue): string {
-  const fields = isFields(value) ? shortFields(value).filter(([, text]) => text !== "") : [];
+  const fields = isFields(value) ? abbreviateFields(value).filter(([, text]) => text !== "") : [];
   return fields.map(([name, text]) => `${name}: ${text}`).join(", ");
 }
 

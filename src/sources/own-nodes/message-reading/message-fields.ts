@@ -1,6 +1,6 @@
 import {
-  borrowedAmong,
-  meaningsAlone,
+  findFallbackIndexName,
+  meaningsOfName,
   numberMeanings,
   type MethodCorrection,
   type NumberMeaning,
@@ -46,7 +46,7 @@ const no = /^(?:false|no|fail(?:ed|ure)?|reject(?:ed)?|den(?:y|ied)|err\w{0,30})
 const meaningsOf = memoizeByName((name) => {
   const text = name.toLowerCase().replace(/[^a-z\d]/g, "");
   return {
-    ...meaningsAlone(text),
+    ...meaningsOfName(text),
     spelling: { name, text },
     text: textShapes.find(([, shape]) => shape.test(text))?.[0],
     isPlainTerm: /^(?:cur(?:r|rent)?)?term$/.test(text),
@@ -87,7 +87,7 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
   if (isAppend && lacksOnlyIndex(numbers)) {
     const names = Object.keys(payload).filter((name) => integerOf(payload[name]) !== undefined);
     const spellings = names.map((name) => meaningsOf(name).spelling);
-    const found = borrowedAmong(spellings, "prevLogIndex", "alone");
+    const found = findFallbackIndexName(spellings, "prevLogIndex", "alone");
     if (found !== undefined) numbers.set("prevLogIndex", integerOf(payload[found.name]));
   }
   for (const meaning of numberMeanings) {

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestOf } from "../../../../src/sources/translation/calls.ts";
-import { Entries } from "../../../../src/sources/translation/entries.ts";
+import { toPaperRequest } from "../../../../src/sources/translation/calls.ts";
+import { EntryInterner } from "../../../../src/sources/translation/entry-interner.ts";
 import type { Fields } from "../../../../src/sources/translation/field-lookup.ts";
 
 function read(method: string, values: Fields) {
-  return requestOf(method, values, { entries: new Entries(), stream: "" });
+  return toPaperRequest(method, values, { entries: new EntryInterner(), stream: "" });
 }
 
 test("a request for a vote is recognized by many different field names", () => {

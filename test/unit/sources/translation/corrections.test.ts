@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import {
-  correctable,
-  correctionsName,
+  correctionKeywords,
+  correctionsFileName,
   findCorrections,
   readCorrections,
 } from "../../../../src/sources/translation/corrections.ts";
@@ -35,7 +35,7 @@ test("no file is no mistake, but a file that cannot be read is one", async (cont
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-corrections-"));
   context.after(() => rm(folder, { recursive: true }));
   assert.deepEqual((await findCorrections(folder)).mistakes, []);
-  await mkdir(join(folder, correctionsName));
+  await mkdir(join(folder, correctionsFileName));
   assert.match((await findCorrections(folder)).mistakes.join(), /must be a readable file/);
 });
 
@@ -43,7 +43,7 @@ test("the schema allows the same words as the reader", async () => {
   const text = await readFile(join(root, "media/schemas/raft-conventions.json"), "utf8");
   const { methods, entry } = JSON.parse(text).properties;
   const { is, request, reply } = methods.additionalProperties.properties;
-  assert.deepEqual(correctable, {
+  assert.deepEqual(correctionKeywords, {
     is: is.enum,
     request: Object.keys(request.properties),
     reply: Object.keys(reply.properties),

@@ -1,10 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Entries } from "../../../../src/sources/translation/entries.ts";
+import { EntryInterner } from "../../../../src/sources/translation/entry-interner.ts";
 import { StudentLog } from "../../../../src/sources/translation/student-log.ts";
 
 /** Entries as a student saves them. The student's own index counts only commands. */
-function saved(entries: Entries, ...list: readonly (readonly [term: number, index: number])[]) {
+function saved(
+  entries: EntryInterner,
+  ...list: readonly (readonly [term: number, index: number])[]
+) {
   const values = list.map(([Term, CommandIndex]) => ({
     Term,
     CommandIndex,
@@ -20,7 +23,7 @@ function saved(entries: Entries, ...list: readonly (readonly [term: number, inde
  * own index does not count it.
  */
 function sent(count: number) {
-  const entries = new Entries();
+  const entries = new EntryInterner();
   const all = Array.from({ length: count }, (_, at) => [1, at] as const);
   for (const [at, { entry }] of saved(entries, ...all).entries())
     entries.notePosition(entry, at + 1);
@@ -51,7 +54,7 @@ test("the log begins at the right index although all placeholders of snapshots l
 
 test("before the first snapshot, a log begins with entry 1 or with a placeholder before it", () => {
   for (const term of [0, 1]) {
-    const entries = new Entries();
+    const entries = new EntryInterner();
     const log = new StudentLog();
     const list = saved(entries, [term, 0], [1, term + 1]);
     assert.equal(log.save(list, entries)?.placed.start, 0);
@@ -60,7 +63,7 @@ test("before the first snapshot, a log begins with entry 1 or with a placeholder
 });
 
 test("a placeholder with a term stays before entry 1 while the log grows", () => {
-  const entries = new Entries();
+  const entries = new EntryInterner();
   const log = new StudentLog();
   const hints = { numbers: [], hasPlaceholder: true };
   const empty = log.save(saved(entries, [1, 0]), entries, hints);
@@ -88,7 +91,7 @@ test("a lone placeholder stands for the snapshot whose index is saved with it, o
 });
 
 /** A list of a service's commands after a placeholder. They have no index of their own. */
-function commands(entries: Entries, text: string) {
+function commands(entries: EntryInterner, text: string) {
   const values = [null, ...text.split("")].map((Command) => ({
     Term: Command === null ? 0 : 1,
     Command,
@@ -97,7 +100,7 @@ function commands(entries: Entries, text: string) {
 }
 
 test("a command that a client has repeated does not move the log", () => {
-  const [entries, log] = [new Entries(), new StudentLog(true)];
+  const [entries, log] = [new EntryInterner(), new StudentLog(true)];
   const startOf = (text: string) => log.save(commands(entries, text), entries)?.placed.start;
   assert.deepEqual(["", "a", "ab", "abb"].map(startOf), [0, 0, 0, 0]);
   // The leader has sent only the first b, and its snapshot ends there.
@@ -119,7 +122,7 @@ test("below a service, the index of a snapshot locates no log of a solution that
 
 test("a log that a bug has emptied is no snapshot, although the term equals its last index", () => {
   const startAfter = (numbers: readonly number[]) => {
-    const [entries, log] = [new Entries(), new StudentLog()];
+    const [entries, log] = [new EntryInterner(), new StudentLog()];
     log.save(saved(entries, [0, 0], [1, 1]), entries, { numbers: [1, 0], hasPlaceholder: true });
     const hints = { numbers, hasPlaceholder: true };
     return log.save(saved(entries, [0, 0]), entries, hints)?.placed.start;
@@ -130,7 +133,7 @@ test("a log that a bug has emptied is no snapshot, although the term equals its 
 
 /** A leader of term 1 has sent the commands a to z at the indexes 1 to 26. `_` is a placeholder without one. */
 function belowService() {
-  const [entries, log] = [new Entries(), new StudentLog(true)];
+  const [entries, log] = [new EntryInterner(), new StudentLog(true)];
   const listOf = (text: string) => {
     const values = text.split("").map((each) => {
       return each === "_" ? { Term: 0, Command: null } : { Term: 1, Command: each };
@@ -197,7 +200,7 @@ test("entries that agree locate the log of a solution that counts only commands"
 });
 
 test("a log that began empty may have a placeholder after a leader's snapshot", () => {
-  const [entries, log] = [new Entries(), new StudentLog(true)];
+  const [entries, log] = [new EntryInterner(), new StudentLog(true)];
   log.save([], entries);
   log.save(saved(entries, [1, 1], [1, 2], [1, 3]), entries);
   log.offer(2);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
 import { ObservedChecker, type ClusterFact } from "../../../../../src/rules/observed/index.ts";
 import type { ObservedCall } from "../../../../../src/sources/translation/calls.ts";
-import { Entries } from "../../../../../src/sources/translation/entries.ts";
+import { EntryInterner } from "../../../../../src/sources/translation/entry-interner.ts";
 import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
 import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
@@ -541,7 +541,7 @@ test("a save does not end a loop in a call of the tester, but a Start that retur
   const state = {
     numbers: [],
     log: [],
-    entries: new Entries(),
+    entries: new EntryInterner(),
     hasPlaceholder: false,
     isCounted: true,
   };

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { Finding, IndexVariable } from "../../../../../src/rules/index.ts";
 import { DiagnosisBuilder } from "../../../../../src/sources/go-tests/diagnosis/diagnosis-builder.ts";
 import { GroupRecordRouter } from "../../../../../src/sources/go-tests/records/group-record-router.ts";
-import { IndexCounting } from "../../../../../src/sources/translation/index-counting.ts";
+import { IndexNormalizer } from "../../../../../src/sources/translation/index-normalizer.ts";
 import type { RawInsight } from "../../../../../src/sources/go-tests/records/insight-records.ts";
 import { QuotedVariables } from "../../../../../src/sources/go-tests/diagnosis/quoted-variables.ts";
 import { RecordingReader } from "../../../../../src/sources/go-tests/recording/recording-reader.ts";
@@ -147,7 +147,7 @@ test("the variables give the commit index, also one that goes back", () => {
 });
 
 test("a commitIndex counts only once we know how the program counts", () => {
-  const counting = new IndexCounting();
+  const counting = new IndexNormalizer();
   const route = { from: 0, to: 1, method: "Append" };
   assert.equal(counting.commitIndexOf(3), undefined);
   counting.count(route, { kind: "RequestVote", term: 1, lastLogIndex: -1, lastLogTerm: 0 });

@@ -1,12 +1,12 @@
 import type { FieldValue } from "./field-value.ts";
 import { isFields, type Fields, type GivenFieldNames } from "./field-lookup.ts";
-import { hasWord, isSought, namesLogPosition } from "./vocabulary.ts";
+import { hasWord, matchesMeaning, namesLogPosition } from "./vocabulary.ts";
 
 /**
  * The fields of a request or a reply, without the structs that only wrap them. `Header: {Term}` becomes `Term`,
  * and `Prev: {Index, Term}` becomes `PrevIndex` and `PrevTerm`. A single entry stays a struct.
  */
-export function openedBody(values: Fields, names: GivenFieldNames = {}): Fields {
+export function unwrapFields(values: Fields, names: GivenFieldNames = {}): Fields {
   if (!Object.values(values).some(isFields)) return values;
   const opened = new Map<string, FieldValue>();
   const parts: Fields[] = [];
@@ -14,8 +14,9 @@ export function openedBody(values: Fields, names: GivenFieldNames = {}): Fields 
     if (!isFields(value) || name === names.entries) opened.set(name, value);
     else if (namesLogPosition(name, Object.keys(value))) {
       for (const [inner, each] of Object.entries(value)) opened.set(name + inner, each);
-    } else if (isSought(name, "entries") && !hasWord(name, ["append"])) opened.set(name, value);
-    else parts.push(openedBody(value, names));
+    } else if (matchesMeaning(name, "entries") && !hasWord(name, ["append"]))
+      opened.set(name, value);
+    else parts.push(unwrapFields(value, names));
   }
   for (const part of parts.filter((each) => !isUnused(each, parts))) {
     for (const [name, value] of Object.entries(part)) {

@@ -1,15 +1,15 @@
 import { unreachable, type Entry, type LogIndex, type Term } from "../../raft/index.ts";
 import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
 import { correctionsLocationText } from "./corrections.ts";
-import { isBlank } from "./entries.ts";
-import type { AssumptionReporter, Inquiry } from "./assumption-reporter.ts";
+import { isZeroEntry } from "./entry-interner.ts";
+import type { AssumptionReporter, Inference } from "./assumption-reporter.ts";
 
 type Candidacy = Extract<Request, { readonly kind: "RequestVote" | "PreVote" }>;
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
 type Route = Pick<Call, "from" | "to" | "method">;
 
 /** A request with the indexes of the paper. */
-export interface CountedRequest {
+export interface ReindexedRequest {
   /** For the rules. An index is undefined unless we are sure of it. */
   readonly request: Request;
   /** For the trace, which shows our best guess. */
@@ -29,7 +29,7 @@ const maxDistance = 8;
  * empty when a test begins, so the first requests show which values stand for "no entry". The commands that
  * the nodes apply then confirm or refute our count.
  */
-export class IndexCounting {
+export class IndexNormalizer {
   /** What we add to the student's prevLogIndex. */
   #shift = 0;
   #isSure = false;
@@ -39,7 +39,7 @@ export class IndexCounting {
   /** The highest index that the tester has confirmed, and how many it has. */
   #confirmed = { index: 0, count: 0 };
   /** Why no index of this solution can be trusted. */
-  #doubt: ReturnType<Inquiry["describe"]> | undefined;
+  #doubt: ReturnType<Inference["describe"]> | undefined;
   #hasWaited = false;
   /** True if a request had entries while we were not sure of the shift. */
   #hasGuessed = false;
@@ -165,7 +165,7 @@ export class IndexCounting {
   }
 
   /** `request` has the student's own indexes. */
-  count(route: Route, request: Request): CountedRequest {
+  count(route: Route, request: Request): ReindexedRequest {
     switch (request.kind) {
       case "RequestVote":
       case "PreVote":
@@ -232,7 +232,7 @@ export class IndexCounting {
     [this.#shift, this.#isSure, this.#isFinal] = [shift, isSure, true];
   }
 
-  #candidacy({ from }: Route, request: Candidacy): CountedRequest {
+  #candidacy({ from }: Route, request: Candidacy): ReindexedRequest {
     const { lastLogIndex: value, lastLogTerm: term } = request;
     if (this.#empty === undefined) {
       this.#empty = { index: value ?? 0, term: term ?? 0 };
@@ -252,7 +252,7 @@ export class IndexCounting {
     return this.#fill(counted, "lastLogIndex", value, this.#lastLog);
   }
 
-  #append({ from, method }: Route, request: Append): CountedRequest {
+  #append({ from, method }: Route, request: Append): ReindexedRequest {
     const { prevLogIndex: value, entries } = request;
     if (value === undefined && entries.length > 0) {
       const text = `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot be checked.`;
@@ -322,12 +322,12 @@ export class IndexCounting {
 
   /** Writes the index for this value into the request: now, and again once the shift of the field is established. */
   #fill(
-    counted: CountedRequest,
+    counted: ReindexedRequest,
     name: ShiftedName,
     value: number,
     field: FieldShift,
-  ): CountedRequest {
-    const { request, shown }: Record<keyof CountedRequest, Shifted> = counted;
+  ): ReindexedRequest {
+    const { request, shown }: Record<keyof ReindexedRequest, Shifted> = counted;
     const write = (): void => {
       const { sure, guess } = this.#indexOf(value, field);
       request[name] = sure;
@@ -442,9 +442,9 @@ class FieldShift {
  */
 function withoutBlanks(request: Append): Append {
   const { prevLogIndex, entries } = request;
-  const hasPlaceholder = prevLogIndex === -1 && isBlank(entries[0]);
-  if (!hasPlaceholder && !isBlank(entries.at(-1))) return request;
-  const used = entries.slice(0, entries.findLastIndex((entry) => !isBlank(entry)) + 1);
+  const hasPlaceholder = prevLogIndex === -1 && isZeroEntry(entries[0]);
+  if (!hasPlaceholder && !isZeroEntry(entries.at(-1))) return request;
+  const used = entries.slice(0, entries.findLastIndex((entry) => !isZeroEntry(entry)) + 1);
   if (!hasPlaceholder) return { ...request, entries: used };
   return { ...request, prevLogIndex: 0, entries: used.slice(1), hasPlaceholder };
 }

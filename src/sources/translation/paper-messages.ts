@@ -97,7 +97,9 @@ function count(value: number | undefined): number {
 const maxTextLength = 60;
 
 /** The student's field names, each with its value as a short text. */
-export function shortFields(fields: Fields): readonly (readonly [name: string, value: string])[] {
+export function abbreviateFields(
+  fields: Fields,
+): readonly (readonly [name: string, value: string])[] {
   return Object.keys(fields).map((name) => [name, shortText(fields[name] ?? null)]);
 }
 

@@ -1,17 +1,17 @@
 import type { NodeNumber, Request } from "../../rules/observed/index.ts";
 import { absentFields, unknownFields } from "./calls.ts";
-import { adviceFor } from "./corrections.ts";
+import { correctionAdviceFor } from "./corrections.ts";
 import type { Fields, GivenFieldNames } from "./field-lookup.ts";
-import type { Inquiry } from "./assumption-reporter.ts";
+import type { Inference } from "./assumption-reporter.ts";
 import { hasWord } from "./vocabulary.ts";
 
 /**
  * Finds leaderCommit or lastLogIndex under a name that we do not know. If a request has two numbers left and one
  * is always its sender, we try the other. The run must then confirm it.
  */
-export class UnnamedField implements Inquiry {
+export class UnknownFieldInference implements Inference {
   readonly assumption: "leaderCommit" | "lastLog";
-  strength: Inquiry["strength"] = "guessed";
+  strength: Inference["strength"] = "guessed";
   readonly #method: string;
   readonly #pair: readonly string[];
   readonly #lastLogTerm: string | undefined;
@@ -30,14 +30,15 @@ export class UnnamedField implements Inquiry {
     if (pair.length !== 2 || (lacksTerm && term === undefined)) return undefined;
     // The logs are still empty, so an index is -1, 0 or 1.
     if (pair.every((name) => Math.abs(Number(values[name])) > 1)) return undefined;
-    if (absent.includes("lastLogIndex")) return new UnnamedField(method, "lastLog", pair, term);
+    if (absent.includes("lastLogIndex"))
+      return new UnknownFieldInference(method, "lastLog", pair, term);
     const lacksOnlyCommit = absent.length === 1 && absent[0] === "leaderCommit";
-    return lacksOnlyCommit ? new UnnamedField(method, "leaderCommit", pair) : undefined;
+    return lacksOnlyCommit ? new UnknownFieldInference(method, "leaderCommit", pair) : undefined;
   }
 
   private constructor(
     method: string,
-    assumption: UnnamedField["assumption"],
+    assumption: UnknownFieldInference["assumption"],
     pair: readonly string[],
     lastLogTerm?: string,
   ) {
@@ -65,7 +66,7 @@ export class UnnamedField implements Inquiry {
       this.strength === "missing"
         ? `No field of ${method} behaves like ${meaning}, so the rules that need one cannot be checked.`
         : `The field ${field} of ${method} is ${meaning}.`;
-    return { text, advice: adviceFor(method, { request: this.#names }) };
+    return { text, advice: correctionAdviceFor(method, { request: this.#names }) };
   }
 
   get #field(): string {

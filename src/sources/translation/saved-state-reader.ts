@@ -1,11 +1,11 @@
 import type { Entry } from "../../raft/index.ts";
 import type { Call, NodeNumber } from "../../rules/observed/index.ts";
-import { isBlank, type Entries, type StudentEntry } from "./entries.ts";
+import { isZeroEntry, type EntryInterner, type StudentEntry } from "./entry-interner.ts";
 import type { ObservedState } from "./facts.ts";
 import type { FieldValue } from "./field-value.ts";
 import { isFields } from "./field-lookup.ts";
-import type { IndexCounting } from "./index-counting.ts";
-import type { AssumptionReporter, Inquiry } from "./assumption-reporter.ts";
+import type { IndexNormalizer } from "./index-normalizer.ts";
+import type { AssumptionReporter, Inference } from "./assumption-reporter.ts";
 
 const byChance =
   "A saved number equals a vote, but was not seen to change with one, so it may be another number.";
@@ -17,9 +17,9 @@ interface SavedNumbers {
 }
 
 /** Finds the log and the numbers among the values that the nodes of one solution save. */
-export class SavedStates {
+export class SavedStateReader {
   readonly #assumptions: AssumptionReporter;
-  readonly #counting: IndexCounting;
+  readonly #normalizer: IndexNormalizer;
   /** True until a node answers a call. Until then no node leads, so every log is empty. */
   #isEmpty = true;
   /** The entry that stands in an empty log, if the solution has one. */
@@ -31,9 +31,9 @@ export class SavedStates {
   #isVoteFound: boolean | undefined;
   readonly #numbers = new Map<NodeNumber, SavedNumbers>();
 
-  constructor(assumptions: AssumptionReporter, counting: IndexCounting) {
+  constructor(assumptions: AssumptionReporter, normalizer: IndexNormalizer) {
     this.#assumptions = assumptions;
-    this.#counting = counting;
+    this.#normalizer = normalizer;
   }
 
   beginTest(): void {
@@ -70,12 +70,12 @@ export class SavedStates {
     if (mayBeChance) this.#assumptions.leaveOut("savedVote", byChance);
   }
 
-  /** `saved` are the values that a node has saved, in their order. `stream` is as in `Entries.list`. */
+  /** `saved` are the values that a node has saved, in their order. `stream` is as in `EntryInterner.list`. */
   read(
     node: NodeNumber,
     saved: readonly FieldValue[],
     stream: string,
-    entries: Entries,
+    entries: EntryInterner,
   ): ObservedState {
     const values = saved.flatMap((value) => partsOf(value, 2));
     const numbers = values.flatMap(numbersIn);
@@ -89,7 +89,7 @@ export class SavedStates {
     const first = log?.[0]?.entry;
     if (this.#isEmpty && log?.length === 1) this.#placeholder ??= first;
     const hasPlaceholder = first !== undefined && this.#isPlaceholder(first);
-    return { numbers, log, entries, hasPlaceholder, isCounted: this.#counting.isEstablished };
+    return { numbers, log, entries, hasPlaceholder, isCounted: this.#normalizer.isEstablished };
   }
 
   #noteNumbers(node: NodeNumber, numbers: readonly number[]): void {
@@ -113,7 +113,7 @@ export class SavedStates {
       return undefined;
     }
     // Such a solution removes entries by lowering a number. They stay in the list, and look like the others.
-    this.#isPadded = log.length > 1 && isBlank(log.at(-1)?.entry);
+    this.#isPadded = log.length > 1 && isZeroEntry(log.at(-1)?.entry);
     if (this.#isPadded) {
       const text = `The saved log has ${log.length} places, and does not show how many are in use, so the rules about saved entries cannot be checked.`;
       this.#stateLog("missing", text);
@@ -124,7 +124,7 @@ export class SavedStates {
     return log;
   }
 
-  #stateLog(strength: Inquiry["strength"], text: string): void {
+  #stateLog(strength: Inference["strength"], text: string): void {
     this.#assumptions.state("savedLog", "", { strength, describe: () => ({ text }) });
   }
 
@@ -137,7 +137,7 @@ export class SavedStates {
   }
 
   #isPlaceholder(entry: Entry): boolean {
-    const { kind, term } = this.#placeholder ?? { kind: "noOp", term: this.#counting.emptyTerm };
+    const { kind, term } = this.#placeholder ?? { kind: "noOp", term: this.#normalizer.emptyTerm };
     return entry.term === term && entry.kind === kind;
   }
 }

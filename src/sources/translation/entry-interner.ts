@@ -23,7 +23,7 @@ const emptyList: List = { values: [], entries: [], plain: [] };
 const maxCommandLength = 80;
 
 /** The entries of one test. An entry that is sent or saved again is the same object as before. */
-export class Entries {
+export class EntryInterner {
   readonly #byText = new Map<string, Entry>();
   readonly #lists = new Map<string, List>();
   /**
@@ -138,7 +138,7 @@ export class Entries {
 }
 
 /** Whether the entry is Go's zero value: a placeholder, or a slot that is not in use. */
-export function isBlank(entry: Entry | undefined): boolean {
+export function isZeroEntry(entry: Entry | undefined): boolean {
   return entry?.kind === "noOp" && entry.term === 0;
 }
 

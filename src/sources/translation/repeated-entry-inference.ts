@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Term } from "../../raft/index.ts";
 import type { NodeNumber, Request } from "../../rules/observed/index.ts";
-import { isBlank } from "./entries.ts";
-import type { Inquiry } from "./assumption-reporter.ts";
+import { isZeroEntry } from "./entry-interner.ts";
+import type { Inference } from "./assumption-reporter.ts";
 
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
 
@@ -10,7 +10,7 @@ type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
  * their followers expect that. Other leaders do so by mistake, and a test may send one command twice. So what a
  * follower applies decides. All indexes here are the student's own.
  */
-export class RepeatedEntries implements Inquiry {
+export class RepeatedEntryInference implements Inference {
   /** Undefined until a request has shown either way. */
   choice: boolean | undefined;
   #isConfirmed = false;
@@ -24,7 +24,7 @@ export class RepeatedEntries implements Inquiry {
   readonly #rivals = new Map<LogIndex, readonly [repeated: Entry | undefined, plain: Entry]>();
   readonly #leaders = new Set<NodeNumber>();
 
-  get strength(): Inquiry["strength"] {
+  get strength(): Inference["strength"] {
     return this.#isConfirmed ? "confirmed" : "guessed";
   }
 
@@ -52,7 +52,7 @@ export class RepeatedEntries implements Inquiry {
     const { prevLogIndex, prevLogTerm = 0, entries } = request;
     const [first] = entries;
     if (this.#isConfirmed || prevLogIndex === undefined || first === undefined) return;
-    if (entries.every(isBlank)) return;
+    if (entries.every(isZeroEntry)) return;
     const isAtStart = prevLogIndex >= 0 && (prevLogTerm === 0 || prevLogTerm === emptyTerm);
     const isPlaceholder = isAtStart && first.kind === "noOp" && first.term === prevLogTerm;
     const previous = this.#sent.get(prevLogIndex);
@@ -89,7 +89,7 @@ export class RepeatedEntries implements Inquiry {
     const { prevLogIndex = -1, prevLogTerm, entries } = request;
     const [first] = entries;
     if (this.choice !== true || first === undefined || prevLogIndex < 0) return request;
-    const isPrevious = isBlank(first) || first.term === (prevLogTerm ?? first.term);
+    const isPrevious = isZeroEntry(first) || first.term === (prevLogTerm ?? first.term);
     return isPrevious ? { ...request, entries: entries.slice(1) } : request;
   }
 

@@ -7,7 +7,7 @@ import { firstDifference, lastIndex } from "../../src/raft/index.ts";
 import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { openLiveSource, type LiveCluster } from "../../src/sources/live/index.ts";
 import { ClusterHistoryStorage } from "../../src/sources/saved/index.ts";
-import { checklistOf, needsRecheck } from "../../src/teaching/checklist/index.ts";
+import { createChecklist, needsRecheck } from "../../src/teaching/checklist/index.ts";
 import { checkLabProgress, type LabWorkPaths } from "../../src/teaching/checklist/node/index.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
@@ -168,7 +168,7 @@ export class StudentLab {
       const progress = await checkLabProgress(this.paths);
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsRecheck(progress, false)) return;
-      const { items } = checklistOf(
+      const { items } = createChecklist(
         progress,
         { isTourTaken: true, cluster },
         createTranslator({}),

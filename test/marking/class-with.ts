@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import type { TestContext } from "node:test";
 import { embedFileAsHtml } from "../../src/sources/saved/index.ts";
 import type { MarkedClass } from "../../src/teaching/marking/index.ts";
-import { emptySeal } from "../../src/teaching/report/page/seal.ts";
+import { checksumPlaceholder } from "../../src/teaching/report/page/checksum.ts";
 import { zipOf } from "../support/zip-of.ts";
 
 export type Contents = Readonly<Record<string, string | Buffer>>;
@@ -34,7 +34,7 @@ export async function reportWith(files: Contents): Promise<string> {
   const embedded = Object.entries(files).map(([name, text]) =>
     embedFileAsHtml(name, Buffer.from(text)),
   );
-  return `<!doctype html>${emptySeal}<h1>Raft Lab Report</h1>${(await Promise.all(embedded)).join("\n")}`;
+  return `<!doctype html>${checksumPlaceholder}<h1>Raft Lab Report</h1>${(await Promise.all(embedded)).join("\n")}`;
 }
 
 /** The files of a raftos cluster that earn full marks. */

@@ -1,9 +1,9 @@
 /** The thread for submissions, but it never gets past a person called "endless", and dies at "fatal". */
 import { serveJobs } from "../../src/platform/node/index.ts";
-import { submissionsJob } from "../../src/teaching/marking/index.ts";
+import { markSubmissionsJob } from "../../src/teaching/marking/index.ts";
 
-const failingJob: typeof submissionsJob = (pile, link) =>
-  submissionsJob(pile, {
+const failingJob: typeof markSubmissionsJob = (pile, link) =>
+  markSubmissionsJob(pile, {
     signal: link.signal,
     drain: () => link.drain(),
     onRequest: (listener) => link.onRequest(listener),

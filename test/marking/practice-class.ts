@@ -11,7 +11,7 @@ import {
   withStudentName,
   type PracticeAnswers,
 } from "../../src/teaching/answers/index.ts";
-import { questionOf } from "../../src/teaching/questions/index.ts";
+import { generateQuestion } from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A teacher's puzzle. The player may wake nodes and deliver messages, and nothing else. */
@@ -52,7 +52,7 @@ export function answering(before: PracticeAnswers, results: string): PracticeAns
   return results.split("").reduce((answers, result) => {
     const { name } = answers;
     const number = nextQuestionNumber(answers, "election");
-    const { parts } = questionOf(
+    const { parts } = generateQuestion(
       "election",
       questionSeed(name, "election", number),
       createTranslator({}),

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { levelOf, puzzleIds } from "../../src/teaching/puzzles/index.ts";
+import { builtInLevel, puzzleIds } from "../../src/teaching/puzzles/index.ts";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
 import { runsFewerCases } from "../support/case-count.ts";
 import { screensOfSolution } from "../support/puzzle-screens.ts";
@@ -202,14 +202,14 @@ function captionLength({
 }
 
 test("each puzzle fits a laptop, a large window and a narrow one at every move of its solution, and also a phone", async (context) => {
-  const titles = puzzleIds.map((id) => levelOf(id).title);
+  const titles = puzzleIds.map((id) => builtInLevel(id).title);
   const next = titles.reduce((one, other) => (other.length > one.length ? other : one));
   const screens = puzzleIds.flatMap((id) => {
     const puzzles = screensOfSolution(id);
     // Hints take more room than the story alone.
     const hinted = puzzles
       .slice(-2, -1)
-      .map((each) => ({ ...each, hints: levelOf(id).puzzle.hints }));
+      .map((each) => ({ ...each, hints: builtInLevel(id).puzzle.hints }));
     return [...puzzles, ...hinted].map((puzzle) => ({ ...sampleScreen(puzzle), next }));
   });
   // A phone gets each puzzle at its two longest captions.

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import { Attempt, levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import { builtInLevel, PuzzleAttempt, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
 import type { PuzzleScreen } from "../../src/views/practice/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** One of our puzzles at its start, and after each move of its solution. */
 export function screensOfSolution(id: PuzzleId): readonly PuzzleScreen[] {
-  const level = levelOf(id);
-  const attempt = new Attempt(level, createTranslator({}));
+  const level = builtInLevel(id);
+  const attempt = new PuzzleAttempt(level, createTranslator({}));
   const screens = [attempt.screen];
   for (const { text } of level.puzzle.solution) {
     assert(attempt.move(text), text);

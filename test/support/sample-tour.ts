@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { Tour } from "../../src/commands/tour/tour.ts";
 import { Run, type RunSource } from "../../src/run/index.ts";
-import { paperTourSource, tourPoints, tourSources } from "../../src/teaching/tour/index.ts";
+import { paperTourSource, tourSources, tourTakeaways } from "../../src/teaching/tour/index.ts";
 import type { BeatPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
@@ -35,7 +35,7 @@ export async function sampleTour(of: "tour" | "paper"): Promise<readonly SampleB
       return sessions.get(shown);
     },
   };
-  const end = { points: tourPoints(inEnglish), reached: () => {} };
+  const end = { points: tourTakeaways(inEnglish), reached: () => {} };
   const tour: Tour = new Tour({ runs, panel, ...(of === "tour" && { end }) });
   return Array.from({ length: tour.count }, (_, at) => {
     const visit = () => {

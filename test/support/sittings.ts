@@ -13,7 +13,7 @@ import {
 } from "../../src/sources/saved/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { Report } from "../../src/teaching/report/model.ts";
-import { readSource } from "../../src/teaching/report/node/read-source.ts";
+import { readReportSource } from "../../src/teaching/report/node/read-report-source.ts";
 import { reportOfClusterHistory } from "../../src/teaching/report/report-of-cluster-history.ts";
 import { leaderIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
@@ -120,7 +120,7 @@ export class Sittings {
 
   /** The report of the folder, without its pictures, and the cluster history behind it. */
   async report() {
-    const source = await readSource(this.folder, null, {});
+    const source = await readReportSource(this.folder, null, {});
     assert(source.kind === "source");
     const clusterHistory = await openClusterHistory(await listClusterHistoryFiles(this.folder));
     const report: Report = reportOfClusterHistory(clusterHistory, source.lab, {

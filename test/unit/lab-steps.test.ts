@@ -8,8 +8,8 @@ import {
   defaultLabTask,
   extraStep,
   labStepsOf,
+  labStepTitle,
   stepGuides,
-  titleOf,
 } from "../../src/teaching/checklist/steps.ts";
 import { labQuestions } from "../../src/teaching/report/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
@@ -24,7 +24,7 @@ const readTexts = () =>
 
 const steps = labStepsOf(defaultLabTask).map((id) => ({
   id,
-  title: titleOf(id, defaultLabTask, createTranslator({})),
+  title: labStepTitle(id, defaultLabTask, createTranslator({})),
   question: labQuestions(createTranslator({}))[id],
   ...(stepGuides[id] ?? assert.fail(`the step ${id} has no guide`)),
 }));

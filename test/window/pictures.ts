@@ -9,8 +9,12 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Frame } from "playwright-core";
 import { questionSeed } from "../../src/teaching/answers/index.ts";
-import { levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
+import { builtInLevel, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import {
+  generateQuestion,
+  questionKinds,
+  questionTitleOf,
+} from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 import { pressTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
@@ -110,7 +114,7 @@ async function practiceScenes(): Promise<void> {
     ["late-request", 4],
     ["figure-8", 12],
   ] satisfies [PuzzleId, number][]) {
-    await goOnTo(levelOf(id).title);
+    await goOnTo(builtInLevel(id).title);
     await (await mouse()).makeMoves(id, moves);
     await page.getByRole("button", { name: "Hint", exact: true }).click();
     await take(`practice-${id}`, practiceSizes);
@@ -121,7 +125,7 @@ async function practiceScenes(): Promise<void> {
     await opened;
     await take(`practice-${kind}`, practiceSizes);
     if (kind !== "safe") continue;
-    const { parts } = questionOf(kind, questionSeed("Ada Example", kind, 1), t);
+    const { parts } = generateQuestion(kind, questionSeed("Ada Example", kind, 1), t);
     await (
       await mouse()
     ).answer(parts.map(({ options }) => ({ right: options.slice(-1).map(({ id }) => id) })));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { Frame } from "playwright-core";
 import * as v from "valibot";
-import { Attempt, levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import { builtInLevel, PuzzleAttempt, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
 import type { PartWithAnswer } from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
@@ -21,8 +21,8 @@ export interface WantedButton {
 
 /** The buttons for the moves of our solution. */
 export function moveButtonsOf(id: PuzzleId): readonly WantedButton[] {
-  const level = levelOf(id);
-  const attempt = new Attempt(level, createTranslator({}));
+  const level = builtInLevel(id);
+  const attempt = new PuzzleAttempt(level, createTranslator({}));
   return level.puzzle.solution.map(({ text }, made) => {
     const { offers } = attempt.screen;
     assert(attempt.move(text), text);

@@ -10,8 +10,12 @@ import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import type { Frame } from "playwright-core";
 import { questionSeed } from "../../src/teaching/answers/index.ts";
-import { levelOf, puzzleIds, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
+import { builtInLevel, puzzleIds, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import {
+  generateQuestion,
+  questionKinds,
+  questionTitleOf,
+} from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { Workbench } from "../support/workbench.ts";
@@ -41,7 +45,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     workbench.page.locator(`.sidebar .monaco-list-row[aria-label^="${label}"]`).first();
 
   async function solve(id: PuzzleId): Promise<void> {
-    await shows(levelOf(id).title);
+    await shows(builtInLevel(id).title);
     for (const [made, button] of moveButtonsOf(id).entries()) {
       if (id === pictured.id && made === pictured.moves) {
         await page.locator(".step", { hasText: `Move ${made}` }).waitFor();
@@ -73,7 +77,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     await section("Nodes").waitFor({ state: "detached" });
     for (const button of moveButtonsOf(puzzleIds[0])) await pressByKeys(page, button);
     await isWon();
-    await row(`${levelOf(puzzleIds[0]).title}, puzzle, solved`)
+    await row(`${builtInLevel(puzzleIds[0]).title}, puzzle, solved`)
       .locator(".codicon-pass-filled")
       .waitFor();
   });
@@ -89,7 +93,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
   });
 
   test("a move can be undone, and a hint is shown on request", async () => {
-    const { title, puzzle } = levelOf(puzzleIds[1]);
+    const { title, puzzle } = builtInLevel(puzzleIds[1]);
     await shows(title);
     await page.locator("button.move").last().click();
     await mouse.click({ label: "Undo", tally: "1 move" });
@@ -113,7 +117,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
       await click("Next");
       if (kind === questionKinds[0]) await workbench.answer(name);
       await shows(questionTitleOf(kind, t));
-      await mouse.answer(questionOf(kind, questionSeed(name, kind, 1), t).parts);
+      await mouse.answer(generateQuestion(kind, questionSeed(name, kind, 1), t).parts);
       await page.getByText("Done", { exact: true }).waitFor();
     }
   });

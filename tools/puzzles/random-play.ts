@@ -1,6 +1,6 @@
 import { Game, serializeMove } from "../../src/sources/scenario/index.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
-import { Attempt, deadEndOf, type Level } from "../../src/teaching/puzzles/index.ts";
+import { explainDeadEnd, PuzzleAttempt, type Level } from "../../src/teaching/puzzles/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 const maxMoves = 60;
@@ -47,7 +47,7 @@ function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: 
   }
   let deadEnd: string | null = null;
   while (lines.length < maxMoves) {
-    deadEnd ??= deadEndOf(game, createTranslator({}));
+    deadEnd ??= explainDeadEnd(game, createTranslator({}));
     const moves = game.moves();
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);
     const move = random.pick(newest.length > 0 && random.happens(0.6) ? newest : moves);
@@ -63,11 +63,11 @@ function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: 
 
 /** Makes the screen and the film of a win that nobody has planned. */
 async function showWin(level: Level, lines: readonly string[]): Promise<void> {
-  const attempt = new Attempt(level, createTranslator({}));
+  const attempt = new PuzzleAttempt(level, createTranslator({}));
   for (const line of lines) attempt.move(line);
   if (attempt.screen.win === null) throw new Error("the screen shows no win");
   if (level.ignoring.length === 0) return;
-  const film = await attempt.ruleBackFilm();
+  const film = await attempt.ruleRestoredFilm();
   if (film?.frames.at(film.stop?.at ?? -1)?.marked.length === 0)
     throw new Error("the film marks nothing");
 }

@@ -8,8 +8,8 @@ import { readFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { gameLimits } from "../../src/sources/scenario/index.ts";
 import {
+  builtInLevel,
   isPuzzleId,
-  levelOf,
   puzzleIds,
   readLevel,
   type Level,
@@ -19,7 +19,7 @@ import { searchShortest } from "./search.ts";
 
 const { names, games, seeds } = readArguments();
 for (const name of names.length > 0 ? names : puzzleIds) {
-  const level = isPuzzleId(name) ? levelOf(name) : await levelAt(name);
+  const level = isPuzzleId(name) ? builtInLevel(name) : await levelAt(name);
   const known = level.puzzle.solution.length;
   const searched = searchShortest(level, {
     moves: known === 0 ? gameLimits.moves : known - 1,

@@ -1,5 +1,5 @@
 import { Run, type RunSource } from "../../run/index.ts";
-import { paperTourSource, tourPoints, tourSources } from "../../teaching/tour/index.ts";
+import { paperTourSource, tourSources, tourTakeaways } from "../../teaching/tour/index.ts";
 import type { Host } from "../host/host.ts";
 import type { Panel } from "../lab/panel.ts";
 import { Tour } from "./tour.ts";
@@ -34,7 +34,7 @@ export class TourGuide {
       : tourSources(t);
     const runs = sources.map((source) => new Run(source));
     for (const run of runs) await run.start(new AbortController().signal);
-    const end = { points: tourPoints(t), reached: this.#ended };
+    const end = { points: tourTakeaways(t), reached: this.#ended };
     const tour = new Tour({ runs, panel: this.#panel, ...(!isPaperLesson && { end }) });
     tour.visit(0);
     this.#panel.refresh();

@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import { isMainThread } from "node:worker_threads";
 import { hasErrorCode, serveJobs } from "../../platform/node/index.ts";
 import { searchJob, testWorkerJob } from "../../sources/go-tests/index.ts";
-import { submissionsJob } from "../../teaching/marking/index.ts";
+import { markSubmissionsJob } from "../../teaching/marking/index.ts";
 import { runCommandLine } from "./command-line.ts";
 import { errorExitCode } from "./failure.ts";
 
@@ -14,7 +14,7 @@ import { errorExitCode } from "./failure.ts";
 if (isMainThread) void main();
 else
   void serveJobs({
-    submissions: () => Promise.resolve(submissionsJob),
+    submissions: () => Promise.resolve(markSubmissionsJob),
     search: () => Promise.resolve(searchJob),
     testWorker: () => Promise.resolve(testWorkerJob),
   });

@@ -11,7 +11,7 @@ import {
   formatMarksTable,
   formatSubmissionMarks,
   gradescopeText,
-  isFull,
+  hasAllPoints,
   jsonText,
   markClass,
   markdownText,
@@ -180,7 +180,7 @@ async function markAll(
     file === answers ? answersCsvText(marked) : classFile(file, marked);
   await write(out, path, textFor, terminal);
   if (submissions.every(({ problem }) => problem !== null)) return errorExitCode;
-  return submissions.every(isFull) ? 0 : 1;
+  return submissions.every(hasAllPoints) ? 0 : 1;
 }
 
 async function markOne(
@@ -203,7 +203,7 @@ async function markOne(
   // Autograders read any other code as a failure of the autograder itself.
   if (out.some((file) => isForAutograder(basename(file)))) return 0;
   if (submission.problem !== null) return errorExitCode;
-  return isFull(submission) ? 0 : 1;
+  return hasAllPoints(submission) ? 0 : 1;
 }
 
 function singleFile(name: string, submission: MarkedSubmission, task: Task): string {

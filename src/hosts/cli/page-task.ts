@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { invariant } from "../../raft/index.ts";
 import { parseScenario } from "../../sources/scenario/index.ts";
-import { isPracticeAlone } from "../../teaching/marking/index.ts";
-import { filesOfTask } from "../../teaching/practice/index.ts";
+import { isPracticeOnly } from "../../teaching/marking/index.ts";
+import { packTask } from "../../teaching/practice/index.ts";
 import { UsageError } from "./failure.ts";
 import { loadTaskFile } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
@@ -19,7 +19,7 @@ export async function loadTaskFilesForPage(
       `${path} has no "practice", so it names no puzzles and no questions. raft-lab mark --example shows how`,
     );
   }
-  if (!isPracticeAlone(whole)) {
+  if (!isPracticeOnly(whole)) {
     out(
       "The page contains only the task's puzzles and questions. For the cluster, students need VS Code.\n",
     );
@@ -31,7 +31,7 @@ export async function loadTaskFilesForPage(
   );
   const task = { puzzles, questions: whole.practice.questions };
   const id = createHash("sha256").update(JSON.stringify(task)).digest("hex").slice(0, 16);
-  return filesOfTask({ id, task });
+  return packTask({ id, task });
 }
 
 function withoutSolution(text: string): string {

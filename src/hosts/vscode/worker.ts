@@ -14,5 +14,5 @@ void serveJobs({
   report: async () => (await import("./report/report-job.ts")).reportJob,
   scenario: async () => (await import("./scenarios/scenario-job.ts")).scenarioJob,
   search: async () => (await import("../../sources/go-tests/index.ts")).searchJob,
-  submissions: async () => (await import("../../teaching/marking/index.ts")).submissionsJob,
+  submissions: async () => (await import("../../teaching/marking/index.ts")).markSubmissionsJob,
 } satisfies Record<JobName, JobLoader>);

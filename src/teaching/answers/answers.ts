@@ -1,7 +1,12 @@
 import { getOrInsert } from "../../platform/index.ts";
 import { createTranslator } from "../../views/wording/index.ts";
-import { isRightAnswer, questionKinds, questionOf, type QuestionKind } from "../questions/index.ts";
-import { questionSeed, tidyName } from "./names.ts";
+import {
+  generateQuestion,
+  isRightAnswer,
+  questionKinds,
+  type QuestionKind,
+} from "../questions/index.ts";
+import { normalizeName, questionSeed } from "./student-names.ts";
 
 export const answersFileName = "raft-practice.json";
 
@@ -50,7 +55,7 @@ export const noAnswers: PracticeAnswers = {
 
 /** Later questions are made from this name. The answers so far keep the name under which they were given. */
 export function withStudentName(answers: PracticeAnswers, name: string): PracticeAnswers {
-  return { ...answers, name: tidyName(name).slice(0, answerLimits.name) };
+  return { ...answers, name: normalizeName(name).slice(0, answerLimits.name) };
 }
 
 /** The new moves replace earlier ones, even shorter ones: the teacher may have changed the puzzle since. */
@@ -71,7 +76,7 @@ export function nextQuestionNumber({ questions }: PracticeAnswers, kind: Questio
 export function isAnsweredRight(kind: QuestionKind, { name, number, picks }: GivenAnswer): boolean {
   if (verdicts.size > 2 * answerLimits.answers * questionKinds.length) verdicts.clear();
   return getOrInsert(verdicts, JSON.stringify([kind, name, number, picks]), () =>
-    isRightAnswer(questionOf(kind, questionSeed(name, kind, number), english), picks),
+    isRightAnswer(generateQuestion(kind, questionSeed(name, kind, number), english), picks),
   );
 }
 

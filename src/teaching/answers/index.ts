@@ -15,12 +15,12 @@ export {
   type GivenAnswer,
   type PracticeAnswers,
 } from "./answers.ts";
-export { isGarbledName, nameKey, questionSeed, wordsOfName } from "./names.ts";
-export { playedAgain } from "./played-again.ts";
+export { isGarbledName, nameKey, questionSeed, wordsOfName } from "./student-names.ts";
+export { replayPuzzle } from "./replay-puzzle.ts";
 export {
   customPuzzleId,
   isCustomPuzzle,
   type AssignedPuzzle,
   type PracticeTask,
 } from "./practice-task.ts";
-export { holdsAnswers, readAnswers, type ReadAnswers } from "./read-answers.ts";
+export { holdsAnswers, readAnswers, type ReadAnswersResult } from "./read-answers.ts";

@@ -14,7 +14,7 @@ import {
   type PracticeAnswers,
 } from "./answers.ts";
 
-export type ReadAnswers =
+export type ReadAnswersResult =
   /** `problems` has a sentence for each kind of damage. If there is any, keep a copy before you write the file anew. */
   | {
       readonly kind: "answers";
@@ -25,19 +25,19 @@ export type ReadAnswers =
   | { readonly kind: "unreadable"; readonly problem: string };
 
 /** Reads `raft-practice.json`, as bytes or as text. A damaged entry is left out, and the others are read. */
-export function readAnswers(content: Uint8Array | string): ReadAnswers {
-  if (content.length > answerLimits.fileBytes) return tooLarge;
+export function readAnswers(content: Uint8Array | string): ReadAnswersResult {
+  if (content.length > answerLimits.fileBytes) return answersTooLarge;
   const text = (typeof content === "string" ? content : textOfUserFile(content)).replace(
     /^\ufeff/,
     "",
   );
-  if (text.replaceAll("\0", "").trim() === "") return unreadable("is empty");
+  if (text.replaceAll("\0", "").trim() === "") return unreadableAnswers("is empty");
   const sides = sidesOf(text);
   const reader = new AnswersReader();
   if (sides.length > 1) reader.note("contains git conflict markers. Both sides were read");
   for (const side of sides) {
     const refusal = reader.read(side);
-    if (refusal !== undefined) return unreadable(refusal);
+    if (refusal !== undefined) return unreadableAnswers(refusal);
   }
   return reader.result();
 }
@@ -47,9 +47,9 @@ export function holdsAnswers(content: Uint8Array): boolean {
   return textOfUserFile(content).includes('"puzzles"') && readAnswers(content).kind === "answers";
 }
 
-export const tooLarge = unreadable("is larger than 1 MB");
+export const answersTooLarge = unreadableAnswers("is larger than 1 MB");
 
-export function unreadable(why: string): ReadAnswers {
+export function unreadableAnswers(why: string): ReadAnswersResult {
   return { kind: "unreadable", problem: `${answersFileName} ${why}.` };
 }
 
@@ -119,7 +119,7 @@ class AnswersReader {
     if (this.#problems.size < maxProblems) this.#problems.add(`${answersFileName} ${problem}.`);
   }
 
-  result(): ReadAnswers {
+  result(): ReadAnswersResult {
     const questions = Array.from(this.#questions, ([kind, given]) => {
       return [
         kind,

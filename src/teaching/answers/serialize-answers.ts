@@ -1,5 +1,5 @@
 import type { GivenAnswer, PracticeAnswers } from "./answers.ts";
-import { nameKey } from "./names.ts";
+import { nameKey } from "./student-names.ts";
 
 export const answersVersion = 1;
 

@@ -20,7 +20,7 @@ export function boardMessageOf(
   const { message, fate } = letter;
   const { kind, from, to, term } = message;
   return {
-    key: letterKey(letter),
+    key: boardMessageKey(letter),
     kind,
     from,
     to,
@@ -33,7 +33,7 @@ export function boardMessageOf(
   };
 }
 
-export function letterKey({ message: { from, to }, number }: MessageEnvelope): string {
+export function boardMessageKey({ message: { from, to }, number }: MessageEnvelope): string {
   return `${from} ${to} ${number}`;
 }
 

@@ -1,8 +1,8 @@
-export { boardOf } from "./board-of.ts";
-export { isRuleBroken } from "./effects-of.ts";
+export { createBoard } from "./create-board.ts";
+export { isRuleBroken } from "./move-remarks.ts";
 export { playFrame, type FrameScript } from "./play-frame.ts";
-export { boardFrameOf, lastMoveText } from "./frame-of.ts";
+export { createBoardFrame, lastMoveText } from "./board-frame.ts";
 export { boardMessageOf } from "./board-message.ts";
-export { offersOf } from "./offers-of.ts";
-export { stakeOf, stakesOf, type EntryAtStake } from "./stake-of.ts";
-export { winOf } from "./win-of.ts";
+export { listMoveOffers } from "./move-offers.ts";
+export { findGoalEntries, findGoalEntry, type GoalEntry } from "./goal-entries.ts";
+export { describeWin } from "./describe-win.ts";

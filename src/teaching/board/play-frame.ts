@@ -2,9 +2,9 @@ import { invariant } from "../../raft/index.ts";
 import type { Game, GameTurn } from "../../sources/scenario/index.ts";
 import type { BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
-import { boardOf, type BoardOptions } from "./board-of.ts";
-import { effectsOf, remarksOf } from "./effects-of.ts";
-import { lastMoveText, markedOf } from "./frame-of.ts";
+import { createBoard, type BoardOptions } from "./create-board.ts";
+import { lastMoveRemarks, selectMainRemarks } from "./move-remarks.ts";
+import { changedSpots, lastMoveText } from "./board-frame.ts";
 import type { Remark } from "../../views/wording/narrator/index.ts";
 
 /**
@@ -38,10 +38,10 @@ export function playFrame(
       `a film can play ${line}: ${obstacle?.text}`,
     );
     turns.push(game.last);
-    remarks.push(...remarksOf(game, t));
+    remarks.push(...lastMoveRemarks(game, t));
   }
-  const board = boardOf(game, t, options);
-  const played = { board, effects: effectsOf(remarks), marked: markedOf(turns, board) };
+  const board = createBoard(game, t, options);
+  const played = { board, effects: selectMainRemarks(remarks), marked: changedSpots(turns, board) };
   if (typeof frame === "string") return { ...played, move: lastMoveText(game, t) };
   const { caption, effects = played.effects, marked = played.marked } = frame;
   return { board, move: caption, effects, marked };

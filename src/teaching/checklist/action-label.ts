@@ -2,7 +2,7 @@ import { unreachable } from "../../raft/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import type { ChecklistAction } from "./next-action.ts";
 
-export function labelOf(action: ChecklistAction, t: Translate): string {
+export function checklistActionLabel(action: ChecklistAction, t: Translate): string {
   switch (action.kind) {
     case "takeTour":
       return t("Take the Guided Tour");

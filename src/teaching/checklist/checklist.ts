@@ -1,17 +1,17 @@
 import { invariant } from "../../raft/index.ts";
 import type { Button, Checklist, Item, Note, Project } from "../../views/checklist/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { isFinding, type MarkedRequirement } from "../marking/index.ts";
+import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
 import { filesStepStatus, isFindingInFiles } from "./files-step-status.ts";
 import { missingText } from "./missing-text.ts";
 import { nextChecklistAction, type ChecklistAction } from "./next-action.ts";
-import type { LabProgress, WindowSituation } from "./progress.ts";
-import { offerFor } from "./projects.ts";
+import type { LabProgress, LabWindowState } from "./progress.ts";
+import { createProjectOffer } from "./project-offer.ts";
 import type { StepStatus } from "./step-status.ts";
-import { hintForScripts, hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
-import { labelOf } from "./action-label.ts";
-import { needsTrust, trustOffer } from "./trust-offer.ts";
+import { labStepHint, labStepsOf, labStepTitle, raftosStepHint, type LabStepId } from "./steps.ts";
+import { checklistActionLabel } from "./action-label.ts";
+import { needsTrust, workspaceTrustOffer } from "./trust-offer.ts";
 
 export interface LabChecklist {
   readonly checklist: Checklist;
@@ -20,9 +20,9 @@ export interface LabChecklist {
 }
 
 /** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
-export function checklistOf(
+export function createChecklist(
   progress: LabProgress,
-  now: WindowSituation,
+  now: LabWindowState,
   t: Translate,
 ): LabChecklist {
   const { task, taskFile, hasBegun } = progress;
@@ -31,10 +31,10 @@ export function checklistOf(
   const isUnstarted = !hasBegun && (now.cluster === "none" || now.cluster === "busy");
   const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
   const scripts = isOwnProgram ? now.scripts : undefined;
-  const situation = { ...now, isOwnProgram, scripts };
+  const windowState = { ...now, isOwnProgram, scripts };
   const steps = labStepsOf(task, needsStepForRules(progress)).map((id) => ({
     id,
-    ...statusOf(id, progress, situation, t),
+    ...statusOf(id, progress, windowState, t),
   }));
   // Python may need some seconds to start the scripts.
   const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
@@ -45,7 +45,7 @@ export function checklistOf(
   // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
   const isToUndo = ({ state }: StepStatus) => state === "broken" && !isOwnProgram;
   const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
-  const offers = kinds.map((kind) => offerFor(kind, progress, situation, t));
+  const offers = kinds.map((kind) => createProjectOffer(kind, progress, windowState, t));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
   const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
   const nextOffered = isLabMeant ? undefined : offers.flatMap(({ actions }) => actions)[0];
@@ -55,7 +55,7 @@ export function checklistOf(
     ...steps.map(({ action }) => action),
     ...offers.flatMap(({ actions }) => actions),
   ].flatMap((action) => action ?? []);
-  const trust = now.isUntrusted === true ? trustOffer(wanted, t) : undefined;
+  const trust = now.isUntrusted === true ? workspaceTrustOffer(wanted, t) : undefined;
   const next = trust?.actions[0] ?? nextOffered ?? nextStep?.action;
   const actions = new Map<string, ChecklistAction>();
   const buttonOf = (action: ChecklistAction | null): Button | null => {
@@ -64,7 +64,7 @@ export function checklistOf(
     // Two steps often wait for the same action. Only the first offers it.
     if (action === null || actions.has(key)) return null;
     actions.set(key, action);
-    return { key, label: labelOf(action, t), isPrimary: key === JSON.stringify(next) };
+    return { key, label: checklistActionLabel(action, t), isPrimary: key === JSON.stringify(next) };
   };
   const projects = [...(trust === undefined ? [] : [trust]), ...offers].map(
     ({ title, text, actions: offered }): Project => {
@@ -74,8 +74,8 @@ export function checklistOf(
   const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
   const items = steps.map(({ id, state, text, action }): Item => {
-    const title = titleOf(id, task, t);
-    const hint = (scripts && hintForScripts(id, t)) ?? hintOf(id, hasLogFiles, t);
+    const title = labStepTitle(id, task, t);
+    const hint = (scripts && raftosStepHint(id, t)) ?? labStepHint(id, hasLogFiles, t);
     const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, t) };
     return {
       id,
@@ -98,7 +98,7 @@ export function checklistOf(
 /** One changed line can break several requirements, but it fails only the step with the files. */
 function needsStepForRules({ requirements }: LabProgress): boolean {
   const rules = requirements.find(({ id }) => id === "rules");
-  if (rules === undefined || !isFinding(rules)) return false;
+  if (rules === undefined || !showsRuleViolation(rules)) return false;
   return !isFindingInFiles(rules) || requirements.every(({ id }) => id !== "agree");
 }
 
@@ -140,34 +140,36 @@ const done: StepStatus = { state: "done", text: "", action: null };
 function statusOf(
   id: LabStepId,
   progress: LabProgress,
-  situation: WindowSituation,
+  windowState: LabWindowState,
   t: Translate,
 ): StepStatus {
   if (id === "report") return reportStatus(progress, t);
   if (id === "tour") {
-    return situation.isTourTaken ? done : { state: "open", text: "", action: { kind: "takeTour" } };
+    return windowState.isTourTaken
+      ? done
+      : { state: "open", text: "", action: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
-  const ofFiles = id === "agree" ? filesStepStatus(progress, situation, t) : undefined;
-  return ofFiles ?? requirementStatus(requirement, progress, situation, t);
+  const ofFiles = id === "agree" ? filesStepStatus(progress, windowState, t) : undefined;
+  return ofFiles ?? requirementStatus(requirement, progress, windowState, t);
 }
 
 function requirementStatus(
   requirement: MarkedRequirement,
   { task, requirements, hasBegun }: LabProgress,
-  situation: WindowSituation,
+  windowState: LabWindowState,
   t: Translate,
 ): StepStatus {
   if (requirement.verdict === "met") return done;
-  const action = nextChecklistAction(requirement, task, situation);
+  const action = nextChecklistAction(requirement, task, windowState);
   if (requirement.id === "practice") {
     return { state: "open", text: practiceText(requirement, t), action };
   }
-  if (isFinding(requirement)) {
+  if (showsRuleViolation(requirement)) {
     const { reason } = requirement;
     const text =
-      situation.isOwnProgram === true
+      windowState.isOwnProgram === true
         ? reason
         : t("{0} If you edited a file, undo your change.", reason);
     return { state: "broken", text, action };
@@ -179,7 +181,7 @@ function requirementStatus(
   if (requirement === waiting && action === null) {
     return { state: "open", text: t("Waiting for the first election…"), action };
   }
-  const text = hasBegun ? missingText(requirement, task, situation, t) : "";
+  const text = hasBegun ? missingText(requirement, task, windowState, t) : "";
   return { state: "open", text, action };
 }
 

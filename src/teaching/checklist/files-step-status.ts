@@ -1,7 +1,7 @@
 import { firstSentence } from "../../platform/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { isFinding, type MarkedRequirement } from "../marking/index.ts";
-import type { LabProgress, WindowSituation } from "./progress.ts";
+import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
+import type { LabProgress, LabWindowState } from "./progress.ts";
 import type { StepStatus } from "./step-status.ts";
 
 /** Of a larger cluster, the student need not open every log. */
@@ -16,7 +16,7 @@ export function areLogsWorthSeeing({ requirements }: Pick<LabProgress, "requirem
 
 /** Whether a line of the nodes' files shows a fault. All such faults belong to the step with the files. */
 export function isFindingInFiles(requirement: MarkedRequirement): boolean {
-  return isFinding(requirement) && requirement.place?.line != null;
+  return showsRuleViolation(requirement) && requirement.place?.line != null;
 }
 
 /**
@@ -25,7 +25,7 @@ export function isFindingInFiles(requirement: MarkedRequirement): boolean {
  */
 export function filesStepStatus(
   progress: LabProgress,
-  { editorError, seenLogs = [], isOwnProgram = false }: WindowSituation,
+  { editorError, seenLogs = [], isOwnProgram = false }: LabWindowState,
   t: Translate,
 ): StepStatus | undefined {
   const { requirements, logs, fileError } = progress;

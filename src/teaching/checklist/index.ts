@@ -1,12 +1,12 @@
-export { checklistOf, type LabChecklist } from "./checklist.ts";
+export { createChecklist, type LabChecklist } from "./checklist.ts";
 export { areLogsWorthSeeing } from "./files-step-status.ts";
 export type { ChecklistAction } from "./next-action.ts";
 export type {
-  ClusterNow,
   FileError,
   LabProgress,
   LabScripts,
+  LabWindowState,
+  LiveClusterStatus,
   ProjectKind,
-  WindowSituation,
 } from "./progress.ts";
 export { needsRecheck } from "./progress.ts";

@@ -1,6 +1,6 @@
 import type { Translate } from "../../views/wording/index.ts";
 import type { MarkedRequirement, Task } from "../marking/index.ts";
-import type { WindowSituation } from "./progress.ts";
+import type { LabWindowState } from "./progress.ts";
 
 /**
  * Says to the student what a requirement still lacks. The checker's reason is a verdict for the teacher on a
@@ -9,13 +9,13 @@ import type { WindowSituation } from "./progress.ts";
 export function missingText(
   requirement: MarkedRequirement,
   task: Task,
-  situation: WindowSituation,
+  windowState: LabWindowState,
   t: Translate,
 ): string {
   const { id, verdict, points, most } = requirement;
-  const { cluster } = situation;
-  if (id === "entries") return entriesText(requirement, task, situation, t);
-  if (id === "majority") return majorityText(requirement, situation, t);
+  const { cluster } = windowState;
+  if (id === "entries") return entriesText(requirement, task, windowState, t);
+  if (id === "majority") return majorityText(requirement, windowState, t);
   if (id === "leader" && verdict === "missed") return t("No leader has been elected yet.");
   if (id === "crash" && typeof cluster === "object" && cluster.leader === null) {
     if (!cluster.hasMajority) return t("Too few nodes are running to elect a leader.");
@@ -25,7 +25,7 @@ export function missingText(
   const isUntried = verdict === "missed" && points === 0 && most > 1;
   if (id === "crash" && isUntried) return t("You have not crashed a leader yet.");
   // After a reload, the checker's reason would read as if the student's cluster had failed.
-  if (id === "crash" && cluster === "none" && situation.isOwnProgram !== true)
+  if (id === "crash" && cluster === "none" && windowState.isOwnProgram !== true)
     return t("Your cluster has stopped. Start it again, and choose Continue.");
   if (id === "partition" && isUntried) return t("You have not partitioned the network yet.");
   return requirement.reason;
@@ -33,7 +33,7 @@ export function missingText(
 
 function majorityText(
   { shortfall }: MarkedRequirement,
-  { cluster }: WindowSituation,
+  { cluster }: LabWindowState,
   t: Translate,
 ): string {
   if (typeof cluster !== "object" || cluster.isPaused || cluster.hasCutLinks) return "";
@@ -51,7 +51,7 @@ function majorityText(
 function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,
-  { hasSubmitted = false, isOwnProgram = false, scripts }: WindowSituation,
+  { hasSubmitted = false, isOwnProgram = false, scripts }: LabWindowState,
   t: Translate,
 ): string {
   const { shortfall, verdict } = requirement;

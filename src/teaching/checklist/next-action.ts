@@ -1,11 +1,11 @@
 import { unreachable } from "../../raft/index.ts";
 import {
-  isFinding,
+  showsRuleViolation,
   type MarkedRequirement,
   type RequirementId,
   type Task,
 } from "../marking/index.ts";
-import type { ClusterNow, LabScripts, WindowSituation } from "./progress.ts";
+import type { LabScripts, LabWindowState, LiveClusterStatus } from "./progress.ts";
 
 /** What a button of the list does. */
 export type ChecklistAction =
@@ -47,11 +47,11 @@ export type ChecklistAction =
 export function nextChecklistAction(
   requirement: MarkedRequirement,
   { nodes }: Task,
-  { cluster, isOwnProgram = false, scripts }: WindowSituation,
+  { cluster, isOwnProgram = false, scripts }: LabWindowState,
 ): ChecklistAction | null {
   const { id, place, shortfall } = requirement;
   if (id === "practice") return { kind: "practise" };
-  if (isFinding(requirement)) {
+  if (showsRuleViolation(requirement)) {
     // A finding in the messages of own nodes has no line.
     return isOwnProgram && place?.line == null ? null : place && { kind: "showFault", ...place };
   }
@@ -79,7 +79,7 @@ export function startClusterAction(scripts: LabScripts | undefined): ChecklistAc
 
 function actionOnOwnNodes(
   requirement: MarkedRequirement,
-  cluster: ClusterNow,
+  cluster: LiveClusterStatus,
 ): ChecklistAction | null {
   // While the messages show no entry, the checker does not say what is missing.
   const [node] = cluster.down;
@@ -100,7 +100,7 @@ type Lack =
 function actionOnCluster(
   id: RequirementId,
   shortfall: Lack | undefined,
-  cluster: ClusterNow,
+  cluster: LiveClusterStatus,
 ): ChecklistAction | null {
   const { leader, hasCutLinks, canLoseNode, hasMajority } = cluster;
   const [down] = cluster.down;
@@ -141,7 +141,7 @@ function actionOnCluster(
 
 /** Crashes one leader after the other, and then waits for an election to fail. */
 function actionToLoseMajority(
-  cluster: ClusterNow,
+  cluster: LiveClusterStatus,
   restart: ChecklistAction | null,
 ): ChecklistAction | null {
   const { leader, running } = cluster;

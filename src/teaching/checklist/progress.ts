@@ -1,5 +1,5 @@
 import {
-  isFinding,
+  showsRuleViolation,
   type MarkedRequirement,
   type RequirementId,
   type Task,
@@ -45,7 +45,7 @@ export function needsRecheck(
   { requirements, fileError }: Pick<LabProgress, "requirements" | "fileError">,
   isOwnProgram: boolean,
 ): boolean {
-  return !isOwnProgram && (fileError !== undefined || requirements.some(isFinding));
+  return !isOwnProgram && (fileError !== undefined || requirements.some(showsRuleViolation));
 }
 
 interface ReportProgress {
@@ -64,7 +64,7 @@ interface ReportProgress {
 export type ProjectKind = "goLab" | "ownNodes";
 
 /** What the window knows, and the files do not. */
-export interface WindowSituation {
+export interface LabWindowState {
   readonly isTourTaken: boolean;
   /** True if the student does the lab with nodes of their own program. */
   readonly isOwnProgram?: boolean;
@@ -83,7 +83,7 @@ export interface WindowSituation {
   /** True in VS Code's Restricted Mode. */
   readonly isUntrusted?: boolean;
   /** `hidden`: a simulation is in front, and would get the commands for the cluster. */
-  readonly cluster: ClusterNow | "none" | "busy" | "hidden";
+  readonly cluster: LiveClusterStatus | "none" | "busy" | "hidden";
 }
 
 export interface LabScripts {
@@ -93,7 +93,7 @@ export interface LabScripts {
   readonly task?: number | undefined;
 }
 
-export interface ClusterNow {
+export interface LiveClusterStatus {
   readonly isPaused: boolean;
   readonly hasCutLinks: boolean;
   /** Whether a majority of the nodes runs, and whether it still would without the leader. */

@@ -22,7 +22,7 @@ export function labStepsOf({ requirements }: Task, isRuleBroken = false): readon
   return ["tour", ...ids.filter((id) => id !== "rules" || showsRules), "report"];
 }
 
-export function titleOf(id: LabStepId, { entries, practice }: Task, t: Translate): string {
+export function labStepTitle(id: LabStepId, { entries, practice }: Task, t: Translate): string {
   switch (id) {
     case "tour":
       return t("See how Raft works");
@@ -55,7 +55,7 @@ export function titleOf(id: LabStepId, { entries, practice }: Task, t: Translate
 }
 
 /** What the list says of the open step. It must be true before the step is done, and after. */
-export function hintOf(id: LabStepId, hasLogFiles: boolean, t: Translate): string {
+export function labStepHint(id: LabStepId, hasLogFiles: boolean, t: Translate): string {
   switch (id) {
     case "tour":
       return t("New to Raft? The tour takes about seven minutes.");
@@ -86,7 +86,7 @@ export function hintOf(id: LabStepId, hasLogFiles: boolean, t: Translate): strin
 }
 
 /** The hints that differ if the nodes are scripts of raftos. */
-export function hintForScripts(id: LabStepId, t: Translate): string | undefined {
+export function raftosStepHint(id: LabStepId, t: Translate): string | undefined {
   if (id === "crash")
     return t(
       "Wait until Node Output names the leader. Then crash it, unless its script ends by itself.",

@@ -1,6 +1,6 @@
 import type { Translate } from "../../views/wording/index.ts";
 import type { ChecklistAction } from "./next-action.ts";
-import type { ProjectOffer } from "./projects.ts";
+import type { ProjectOffer } from "./project-offer.ts";
 
 const starts: ReadonlySet<ChecklistAction["kind"]> = new Set([
   "start",
@@ -16,7 +16,7 @@ export function needsTrust({ kind }: ChecklistAction): boolean {
  * In Restricted Mode, one button takes the place of all that need trust. `actions` are those of the list, with
  * the one that leads on first. Undefined if none needs trust.
  */
-export function trustOffer(
+export function workspaceTrustOffer(
   actions: readonly ChecklistAction[],
   t: Translate,
 ): ProjectOffer | undefined {

@@ -1,16 +1,24 @@
 import { findRootCauses, type LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
-import { entriesIn } from "./evidence/entries.ts";
-import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
-import { better, untold, type RequirementEvidence } from "./evidence/requirement-evidence.ts";
-import { crashIn, leaderEvidenceIn } from "./evidence/leaders.ts";
+import { checkReplicatedEntries } from "./evidence/entries.ts";
+import {
+  checkFilesAgree,
+  checkRulesInFiles,
+  listUnpenalizedProblems,
+} from "./evidence/findings.ts";
+import {
+  betterEvidence,
+  requirementUnchecked,
+  type RequirementEvidence,
+} from "./evidence/requirement-evidence.ts";
+import { checkLeaderElected, checkLeaderFailover } from "./evidence/leaders.ts";
 import { checkRequirementsInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts";
-import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
+import type { MarkedRequirement, MarkedSubmission } from "./marked-submission.ts";
 import type { ClusterRequirementId, Task } from "./task.ts";
 
 /** The contents of a submission, ready to be checked. */
-export interface Evidence {
+export interface SubmissionEvidence {
   /** The node files of one folder; null if there are none. */
   readonly lab: LabFolder | null;
   /** The path of that folder inside the submission; "" if it is the submission's own folder. */
@@ -28,7 +36,7 @@ export type CheckedSubmission = Pick<MarkedSubmission, "requirements" | "uncount
 
 /** Compares a submission with what the task asks of a cluster. */
 export function checkSubmission(
-  { lab, folder, run, clusterHistory = [], earlierTasks = [], edited = [] }: Evidence,
+  { lab, folder, run, clusterHistory = [], earlierTasks = [], edited = [] }: SubmissionEvidence,
   task: Task,
 ): CheckedSubmission {
   const ofFiles = lab === null ? undefined : checkRequirementsInFiles(lab, task, edited);
@@ -77,10 +85,10 @@ function together(
   files: RequirementEvidence | undefined,
   run: RequirementEvidence | undefined,
 ): RequirementEvidence {
-  const first = files ?? run ?? untold("Nothing in this submission shows it.");
+  const first = files ?? run ?? requirementUnchecked("Nothing in this submission shows it.");
   if (run === undefined) return first;
   if (id === "agree" || id === "rules") return first.share === null ? run : first;
-  return better(first, run);
+  return betterEvidence(first, run);
 }
 
 /** A step may be done in any task, and a rule must hold in each. What is still missing is said of the later task. */
@@ -120,17 +128,19 @@ function checkRequirementsInFiles(
   };
   return {
     found: {
-      leader: leaderEvidenceIn(view),
-      crash: crashIn(view),
-      majority: untold("Raft Lab needs a report or a saved run to check for a lost majority."),
-      partition: untold(
+      leader: checkLeaderElected(view),
+      crash: checkLeaderFailover(view),
+      majority: requirementUnchecked(
+        "Raft Lab needs a report or a saved run to check for a lost majority.",
+      ),
+      partition: requirementUnchecked(
         "The nodes' files do not show a partition: only a report or a saved run does.",
       ),
-      entries: entriesIn(view, task),
-      agree: agreementIn(view, problems),
-      rules: rulesIn(view, problems),
+      entries: checkReplicatedEntries(view, task),
+      agree: checkFilesAgree(view, problems),
+      rules: checkRulesInFiles(view, problems),
     },
-    uncounted: uncountedIn(view, problems),
+    uncounted: listUnpenalizedProblems(view, problems),
   };
 }
 

@@ -14,7 +14,7 @@ export function isGzippedLog(name: string): boolean {
   return /\.gz$/i.test(name) && isNamedAsLog(name);
 }
 
-export function isRun(name: string): boolean {
+export function isSavedRunFile(name: string): boolean {
   return /\.rafttrace$/i.test(name);
 }
 
@@ -22,8 +22,8 @@ export function isJsonName(name: string): boolean {
   return /\.json$/i.test(name);
 }
 
-/** A web page. It may be a lab report that carries its run. */
-export function isPage(name: string): boolean {
+/** A web page. It may be a lab report that embeds its run. */
+export function isHtmlFile(name: string): boolean {
   return /\.html?$/i.test(name);
 }
 
@@ -43,9 +43,9 @@ export function isDocument(name: string): boolean {
 export function stemOf(name: string): string {
   // Some course sites take no web page, so students add `.txt`.
   const unrenamed = name.slice(0, -".txt".length);
-  if (name.toLowerCase().endsWith(".txt") && isPage(unrenamed)) return stemOf(unrenamed);
-  const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument, isJsonName].some((is) =>
-    is(name),
+  if (name.toLowerCase().endsWith(".txt") && isHtmlFile(unrenamed)) return stemOf(unrenamed);
+  const isKnown = [isZip, isOtherArchive, isSavedRunFile, isHtmlFile, isDocument, isJsonName].some(
+    (is) => is(name),
   );
   return isKnown ? name.replace(/(?:\.tar)?\.\w{1,9}$/i, "") : name;
 }

@@ -1,20 +1,27 @@
 import { isMembersFile } from "../../sources/files/index.ts";
 import { nodeOfFileName } from "../../sources/text/index.ts";
 import { addToGroup } from "../../platform/index.ts";
-import { isDocument, isOtherArchive, isPage, isRun, isZip, stemOf } from "./file-types.ts";
-import type { Upload } from "./marked.ts";
-import { peopleIn } from "./person.ts";
-import { siteNamesIn, type SiteName } from "./site-names.ts";
+import {
+  isDocument,
+  isHtmlFile,
+  isOtherArchive,
+  isSavedRunFile,
+  isZip,
+  stemOf,
+} from "./file-types.ts";
+import type { Upload } from "./marked-submission.ts";
+import { extractStudentNames } from "./student-names.ts";
+import { parseCourseSiteFileNames, type CourseSiteFileName } from "./course-site-file-names.ts";
 
 /** A file, folder or link directly in the folder of a class. */
-export interface ClassEntry {
+export interface ClassFolderEntry {
   readonly name: string;
   readonly kind: "folder" | "file" | "link";
   /** True for a file whose content shows that it is a student's work: a lab report, or moves and answers. */
   readonly isWork?: boolean;
 }
 
-/** Everything that one person handed in. */
+/** Everything that one person submitted. */
 export interface SubmissionInput {
   /** The name of the person. */
   readonly name: string;
@@ -23,7 +30,7 @@ export interface SubmissionInput {
   readonly uploads: readonly Upload[];
 }
 
-export interface SortedClass {
+export interface GroupedSubmissions {
   readonly inputs: readonly SubmissionInput[];
   /** The names of the entries that belong to nobody. */
   readonly strays: readonly string[];
@@ -34,10 +41,10 @@ export interface SortedClass {
  * entry ends up in one submission, or among the strays.
  */
 export function groupSubmissions(
-  entries: readonly ClassEntry[],
+  entries: readonly ClassFolderEntry[],
   listed: ReadonlyMap<string, string> = new Map(),
-): SortedClass {
-  const sites = siteNamesIn(
+): GroupedSubmissions {
+  const sites = parseCourseSiteFileNames(
     entries.map(({ name }) => name),
     new Set(entries.flatMap(({ name, kind }) => (kind === "file" ? [] : name))),
   );
@@ -49,10 +56,10 @@ export function groupSubmissions(
     addToGroup(groups, key, { ...entry, site });
   }
   const isOfPerson = (parts: readonly Part[]) =>
-    parts.some((part) => isHandedIn(part, sites.size > 0));
+    parts.some((part) => isSubmitted(part, sites.size > 0));
   const all = [...groups.values()];
   const uploads = all.filter(isOfPerson).map(uploadsOf);
-  const people = peopleIn(
+  const people = extractStudentNames(
     uploads.map(([first]) => first?.name ?? ""),
     listed,
     sites,
@@ -73,17 +80,17 @@ function keyOf(stem: string): string {
   return besideReport.has(stem) ? "lab-report" : stem.normalize("NFC");
 }
 
-interface Part extends ClassEntry {
-  readonly site: SiteName | undefined;
+interface Part extends ClassFolderEntry {
+  readonly site: CourseSiteFileName | undefined;
 }
 
 const { compare } = new Intl.Collator(undefined, { numeric: true });
 
 /** If a course site has named the uploads, a document without such a name is the site's or the teacher's. */
-function isHandedIn({ name, kind, site, isWork = false }: Part, isOfSite: boolean): boolean {
+function isSubmitted({ name, kind, site, isWork = false }: Part, isOfSite: boolean): boolean {
   if (site !== undefined || kind !== "file") return true;
-  if (isZip(name) || isOtherArchive(name) || isRun(name)) return true;
-  if (isPage(name)) return !isOfSite || name !== "index.html";
+  if (isZip(name) || isOtherArchive(name) || isSavedRunFile(name)) return true;
+  if (isHtmlFile(name)) return !isOfSite || name !== "index.html";
   return !isOfSite && (isWork || isDocument(name));
 }
 
@@ -126,7 +133,7 @@ function isPack({ name, kind }: Part): boolean {
 function rankOf(part: Part): number {
   const { name, site } = part;
   if (site?.site === "Moodle" && !name.includes("_assignsubmission_file")) return 3;
-  return isPack(part) ? 0 : isRun(name) || isPage(name) ? 1 : 2;
+  return isPack(part) ? 0 : isSavedRunFile(name) || isHtmlFile(name) ? 1 : 2;
 }
 
 /** Canvas calls a file `node1-2.log` if the student has uploaded a `node1.log` before. */

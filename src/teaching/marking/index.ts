@@ -1,26 +1,20 @@
 export {
-  isFull,
-  isFinding,
+  hasAllPoints,
+  showsRuleViolation,
   type MarkedClass,
   type MarkedRequirement,
   type MarkedSubmission,
-} from "./marked.ts";
-export { submissionsJob } from "./node/mark-apart.ts";
+} from "./marked-submission.ts";
+export { markSubmissionsJob } from "./node/mark-in-worker.ts";
 export { markClass, markSubmission } from "./node/mark-class.ts";
 export { lineOfPuzzle, readTask, type TaskProblem } from "./read-task.ts";
-export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
+export { listSubmissionPaths, pathOnDisk, readSubmissionFile } from "./reading/browse.ts";
 export type { StoredSubmission } from "./reading/listing.ts";
 export { UnreadableSubmission } from "./reading/submission-file.ts";
-export { markReport } from "./mark-one.ts";
+export { markReport } from "./mark-one-submission.ts";
 export { checkPracticeAnswers } from "./mark-practice.ts";
 export { checkSubmission } from "./check-submission.ts";
-export {
-  defaultTask,
-  exampleTask,
-  isPracticeAlone,
-  type RequirementId,
-  type Task,
-} from "./task.ts";
+export { defaultTask, exampleTask, isPracticeOnly, type RequirementId, type Task } from "./task.ts";
 export { classroom50Text, gradescopeText, missingForClassroom50 } from "./results/autograders.ts";
 export { answerSheetOf } from "./results/answer-sheet.ts";
 export { answersCsvText, csvText } from "./results/csv.ts";

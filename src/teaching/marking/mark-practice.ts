@@ -6,20 +6,20 @@ import {
   isAnswersFile,
   readAnswers,
   type PracticeTask,
-  type ReadAnswers,
+  type ReadAnswersResult,
 } from "../answers/index.ts";
 import { markPracticeEvidence, missingPracticeResult } from "./evidence/practice.ts";
 import { isJsonName } from "./file-types.ts";
-import type { MarkedRequirement } from "./marked.ts";
+import type { MarkedRequirement } from "./marked-submission.ts";
 import {
   submissionFileName,
   UnreadableSubmission,
   type SubmissionFile,
 } from "./reading/submission-file.ts";
-import type { Listing } from "./reading/listing.ts";
-import { filesOfReport, pagesAmong } from "./reading/reports.ts";
+import type { SubmissionListing } from "./reading/listing.ts";
+import { extractReportFiles, findReportCandidates } from "./reading/reports.ts";
 
-export interface PracticeOfSubmission {
+export interface PracticeMarkingResult {
   readonly requirement: MarkedRequirement;
   /** Whether the submission has a file with answers at all, and whether one could be read. */
   readonly file: "none" | "unreadable" | "read";
@@ -33,13 +33,13 @@ const maxFiles = 5;
 /** So many files with other names are opened, to see whether they hold answers. */
 const maxRenamed = 20;
 
-/** Checks each file with answers by itself, also those that reports carry. The best of them counts. */
+/** Checks each file with answers by itself, also those that reports embed. The best of them counts. */
 export async function markPractice(
-  listing: Listing,
+  listing: SubmissionListing,
   task: PracticeTask,
-): Promise<PracticeOfSubmission> {
+): Promise<PracticeMarkingResult> {
   const unread: string[] = [];
-  let best: Omit<PracticeOfSubmission, "file"> | undefined;
+  let best: Omit<PracticeMarkingResult, "file"> | undefined;
   let count = 0;
   for await (const file of answersFilesIn(listing)) {
     if (++count > maxFiles) {
@@ -68,7 +68,7 @@ export async function markPractice(
 
 /** Checks one file with answers. `file` is its path inside the submission. */
 export function checkPracticeAnswers(
-  read: ReadAnswers,
+  read: ReadAnswersResult,
   task: PracticeTask,
   file: string = answersFileName,
 ): MarkedRequirement {
@@ -78,7 +78,7 @@ export function checkPracticeAnswers(
 }
 
 /** Whether the submission has answers at all. Nothing is played. */
-export async function hasPractice(listing: Listing): Promise<boolean> {
+export async function hasPractice(listing: SubmissionListing): Promise<boolean> {
   let count = 0;
   for await (const file of answersFilesIn(listing)) {
     if (++count > maxFiles) break;
@@ -89,31 +89,35 @@ export async function hasPractice(listing: Listing): Promise<boolean> {
 }
 
 /** The reports that were written without a cluster. Nobody needs to read them to look for one. */
-export async function reportsOfPracticeIn({
+export async function findPracticeOnlyReports({
   files,
   budget,
-}: Listing): Promise<readonly SubmissionFile[]> {
+}: SubmissionListing): Promise<readonly SubmissionFile[]> {
   const reports: SubmissionFile[] = [];
-  for (const page of pagesAmong(files)) {
+  for (const page of findReportCandidates(files)) {
     const content = await ifReadable(page.read());
     if (content === undefined || hasOmittedFiles(content)) continue;
-    const embedded = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
+    const embedded =
+      (await ifReadable(extractReportFiles(withContent(page, content), budget))) ?? [];
     if (embedded.map(submissionFileName).join() === answersFileName) reports.push(page);
   }
   return reports;
 }
 
 /** A report is opened only when its turn comes. Files near the top come first: earlier attempts lie deeper. */
-async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<SubmissionFile> {
+async function* answersFilesIn({
+  files,
+  budget,
+}: SubmissionListing): AsyncGenerator<SubmissionFile> {
   const isWanted = (file: SubmissionFile) => isAnswersFile(submissionFileName(file));
   const inOrder = files.toSorted((one, other) => one.path.length - other.path.length);
   yield* inOrder.filter(isWanted);
-  for (const page of pagesAmong(files)) {
+  for (const page of findReportCandidates(files)) {
     try {
-      yield* (await filesOfReport(page, budget)).filter(isWanted);
+      yield* (await extractReportFiles(page, budget)).filter(isWanted);
     } catch (error) {
       if (!(error instanceof UnreadableSubmission)) throw error;
-      // The page may carry answers. So it counts as such a file that cannot be read.
+      // The page may embed answers. So it counts as such a file that cannot be read.
       yield { ...page, read: () => Promise.reject(error) };
     }
   }

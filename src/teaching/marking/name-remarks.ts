@@ -1,8 +1,8 @@
 import { addToGroup } from "../../platform/index.ts";
 import { answersFileName, nameKey, wordsOfName } from "../answers/index.ts";
-import { practiceOf, type MarkedSubmission } from "./marked.ts";
-import { someOf } from "./reading/unmarkable-reason.ts";
-import { namesIn } from "./results/summary.ts";
+import { practiceOf, type MarkedSubmission } from "./marked-submission.ts";
+import { formatTruncatedList } from "./reading/unmarkable-reason.ts";
+import { uniqueSubmissionNames } from "./results/summary.ts";
 
 /**
  * Tells the teacher where the names in the files with answers are not as expected. That changes no points:
@@ -12,7 +12,7 @@ import { namesIn } from "./results/summary.ts";
 export function withNameRemarks(
   submissions: readonly MarkedSubmission[],
 ): readonly MarkedSubmission[] {
-  const people = namesIn(submissions);
+  const people = uniqueSubmissionNames(submissions);
   const foldersBy = new Map<string, string[]>();
   for (const submission of submissions) {
     for (const key of keysOf(submission)) addToGroup(foldersBy, key, submission.folder);
@@ -20,7 +20,9 @@ export function withNameRemarks(
   return submissions.map((submission) => {
     const others = new Set(keysOf(submission).flatMap((key) => foldersBy.get(key) ?? []));
     others.delete(submission.folder);
-    const sharing = someOf(Array.from(others, (folder) => people.get(folder) ?? folder));
+    const sharing = formatTruncatedList(
+      Array.from(others, (folder) => people.get(folder) ?? folder),
+    );
     const remarks = [
       ...submission.remarks,
       ...remarksOnNames(submission, submission.name),
@@ -41,7 +43,9 @@ export function remarksOnNames(
   const under = others.map((each) => (each === "" ? "no name" : `"${each}"`));
   return [
     ...(isExpected ? [] : [`The name in ${answersFileName} is "${name}".`]),
-    ...(others.length === 0 ? [] : [`Some answers were given under ${someOf(under)}.`]),
+    ...(others.length === 0
+      ? []
+      : [`Some answers were given under ${formatTruncatedList(under)}.`]),
   ];
 }
 

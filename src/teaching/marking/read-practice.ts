@@ -8,7 +8,7 @@ const maxPuzzles = 50;
 const maxRightAnswers = 20;
 
 /** Reads the part `practice` of a task file. */
-export function practiceIn(setting: Setting): PracticeTask {
+export function parsePracticeTask(setting: Setting): PracticeTask {
   if (setting.members.every((part) => part.isObject && part.members.length === 0)) {
     setting.refuse(
       `"practice" must name "puzzles" or "questions", as in {"questions": {"election": 3}}.`,
@@ -20,7 +20,7 @@ export function practiceIn(setting: Setting): PracticeTask {
 }
 
 /** The points for a puzzle or a requirement. */
-export function pointsIn(setting: Setting): number | undefined {
+export function parsePoints(setting: Setting): number | undefined {
   const expected = `a whole number from 0 to ${maxPoints}`;
   return setting.read(wholeNumberSchema(0, maxPoints), expected, `The points for "${setting.key}"`);
 }
@@ -35,7 +35,7 @@ function puzzlesIn(setting: Setting): PracticeTask["puzzles"] {
   for (const each of setting.requireMembers(shape)) {
     const id = puzzleIdOf(each.key);
     const mistake = puzzles.has(id) ? `"${each.key}" is named twice.` : mistakeInId(id);
-    const points = mistake === undefined ? pointsIn(each) : each.refuse(mistake);
+    const points = mistake === undefined ? parsePoints(each) : each.refuse(mistake);
     if (points !== undefined) puzzles.set(id, points);
   }
   if (puzzles.size > maxPuzzles) setting.refuse(`A task may have ${maxPuzzles} puzzles.`);

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { parseSettings, wholeNumberSchema, type Setting } from "../../sources/settings/index.ts";
 import { customPuzzleId } from "../answers/index.ts";
-import { itemsOf } from "./evidence/practice.ts";
-import { pointsIn, practiceIn, quotedIds } from "./read-practice.ts";
+import { listPracticeItems } from "./evidence/practice.ts";
+import { parsePoints, parsePracticeTask, quotedIds } from "./read-practice.ts";
 import { defaultTask, requirementIds, type Requirement, type Task } from "./task.ts";
 
 /** A mistake in a task file. */
@@ -13,7 +13,7 @@ export interface TaskProblem {
   readonly text: string;
 }
 
-export type ReadTask =
+export type ReadTaskResult =
   | { readonly kind: "task"; readonly task: Task }
   | { readonly kind: "problems"; readonly problems: readonly TaskProblem[] };
 
@@ -21,7 +21,7 @@ export type ReadTask =
  * Reads a task file, which is JSON with comments. What the file leaves out is taken from the default task. But a
  * file that has `practice`, and says nothing about a cluster, asks for no cluster.
  */
-export function readTask(text: string): ReadTask {
+export function readTask(text: string): ReadTaskResult {
   const { root, syntaxError, mistakes } = parseSettings(text);
   const example = "raft-lab mark --example prints";
   if (syntaxError?.isTooDeep === true) {
@@ -42,7 +42,7 @@ export function lineOfPuzzle(text: string, id: string): number {
   return puzzles.members.find(({ key }) => customPuzzleId(key) === id)?.line ?? 1;
 }
 
-function problemsOf(mistakes: readonly { line: number; sentence: string }[]): ReadTask {
+function problemsOf(mistakes: readonly { line: number; sentence: string }[]): ReadTaskResult {
   const problems = mistakes.map(({ line, sentence }) => ({ line, text: sentence }));
   return { kind: "problems", problems: problems.toSorted((one, other) => one.line - other.line) };
 }
@@ -59,7 +59,7 @@ const taskKeys = [
 
 function taskIn(root: Setting): Task {
   const top = root.object(taskKeys);
-  const practice = top("practice").isGiven ? practiceIn(top("practice")) : undefined;
+  const practice = top("practice").isGiven ? parsePracticeTask(top("practice")) : undefined;
   const asksForCluster = practice === undefined || top("nodes").isGiven || top("entries").isGiven;
   const defaults = asksForCluster ? defaultTask.requirements : [];
   const requirements = top("points").isGiven
@@ -75,7 +75,7 @@ function taskIn(root: Setting): Task {
     questions: questionsIn(top("questions")) ?? defaultTask.questions,
   };
   if (practice === undefined) return task;
-  const points = itemsOf(practice).reduce((sum, { most: max }) => sum + max, 0);
+  const points = listPracticeItems(practice).reduce((sum, { most: max }) => sum + max, 0);
   return { ...task, practice, requirements: [...requirements, { id: "practice", points }] };
 }
 
@@ -111,7 +111,7 @@ function requirementsIn(setting: Setting, mayBeEmpty: boolean): readonly Require
   }
   const points = new Map<string, number | undefined>();
   for (const each of named) {
-    if (requirementIds.some((id) => id === each.key)) points.set(each.key, pointsIn(each));
+    if (requirementIds.some((id) => id === each.key)) points.set(each.key, parsePoints(each));
     else each.refuse(`"${each.key}" is not a requirement. The requirements are ${known}.`);
   }
   return requirementIds.flatMap((id) => {

@@ -56,7 +56,7 @@ export const defaultTask: Task = {
 };
 
 /** Whether a task asks for no cluster. */
-export function isPracticeAlone({ requirements }: Task): boolean {
+export function isPracticeOnly({ requirements }: Task): boolean {
   return requirements.every(({ id }) => id === "practice");
 }
 

@@ -6,7 +6,7 @@ import {
   readAnswers,
   serializeAnswers,
   type PracticeAnswers,
-  type ReadAnswers,
+  type ReadAnswersResult,
 } from "../answers/index.ts";
 import { mergedAnswers } from "./merged-answers.ts";
 
@@ -43,7 +43,7 @@ export type AnswersChange = (answers: PracticeAnswers) => PracticeAnswers;
  */
 export class AnswerStorage {
   readonly #backend: AnswerStorageBackend;
-  readonly #spare: FallbackStorageBackend;
+  readonly #fallback: FallbackStorageBackend;
   readonly #t: Translate;
   readonly #warnings: StorageWarnings;
   #answers = noAnswers;
@@ -52,16 +52,16 @@ export class AnswerStorage {
   /** Says where the damaged file went, until the next change. */
   #copyNote: string | null = null;
   /** The text that was last read or written, what it holds, and the name of its copy once there is one. */
-  #last: { readonly text: string; readonly read: ReadAnswers; copy?: string } | undefined;
+  #last: { readonly text: string; readonly read: ReadAnswersResult; copy?: string } | undefined;
 
   constructor(
     backend: AnswerStorageBackend,
-    spare: FallbackStorageBackend,
+    fallback: FallbackStorageBackend,
     t: Translate,
     warnings = warningsOfFile(t),
   ) {
     this.#backend = backend;
-    this.#spare = spare;
+    this.#fallback = fallback;
     this.#t = t;
     this.#warnings = warnings;
   }
@@ -99,7 +99,7 @@ export class AnswerStorage {
     const mustWrite = unsaved !== undefined || this.#answers !== before;
     if (found.kind === "unreadable") {
       this.#problem = this.#warnings.unreadable(found.problem);
-      if (mustWrite) await this.#spare.write(serializeAnswers(this.#answers));
+      if (mustWrite) await this.#fallback.write(serializeAnswers(this.#answers));
       return;
     }
     const [damage] = found.problems;
@@ -107,7 +107,7 @@ export class AnswerStorage {
     this.#problem = damage === undefined ? null : this.#warnings.damaged(damage);
   }
 
-  async #read(): Promise<ReadAnswers> {
+  async #read(): Promise<ReadAnswersResult> {
     try {
       const content = await this.#backend.read();
       this.#isNew = content === null;
@@ -124,7 +124,7 @@ export class AnswerStorage {
   }
 
   #unsaved(): PracticeAnswers | undefined {
-    const text = this.#spare.read();
+    const text = this.#fallback.read();
     const read = text === undefined ? undefined : readAnswers(text);
     return read?.kind === "answers" ? read.answers : undefined;
   }
@@ -139,12 +139,12 @@ export class AnswerStorage {
       await this.#backend.write(text);
     } catch (error) {
       this.#problem = this.#warnings.unwritten(reasonOf(error));
-      return await this.#spare.write(text);
+      return await this.#fallback.write(text);
     }
     this.#last = { text, read: { kind: "answers", answers: this.#answers, problems: [] } };
     this.#isNew = false;
     this.#problem = null;
-    if (this.#spare.read() !== undefined) await this.#spare.write(undefined);
+    if (this.#fallback.read() !== undefined) await this.#fallback.write(undefined);
   }
 }
 

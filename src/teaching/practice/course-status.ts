@@ -1,12 +1,12 @@
 import { invariant, unreachable } from "../../raft/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import type { PracticeAnswers, PracticeTask } from "../answers/index.ts";
-import { isPuzzleId, levelOf, type Level } from "../puzzles/index.ts";
+import { builtInLevel, isPuzzleId, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
 import { courseExercises, isSameItem, type CourseItem, type CourseExercise } from "./course.ts";
 
 /** What the workspace and the editor say, apart from the answers. */
-export interface PracticeSetting {
+export interface PracticeEnvironment {
   /** The teacher's own puzzles come with their texts. */
   readonly task: PracticeTask | null;
   /** What is wrong with the task, with its file and line. */
@@ -14,7 +14,7 @@ export interface PracticeSetting {
   readonly hasTakenTour: boolean;
 }
 
-/** What the answers reach. */
+/** What the answers score. */
 export interface PracticeScore {
   /** The teacher's own puzzles, by their ids. */
   readonly customLevels: ReadonlyMap<string, Level>;
@@ -31,21 +31,21 @@ export function rightAnswersNeeded(kind: QuestionKind, task: PracticeTask | null
 
 /** How far a student is at one moment. */
 export class CourseStatus {
-  readonly setting: PracticeSetting;
+  readonly environment: PracticeEnvironment;
   readonly answers: PracticeAnswers;
   /** What the task asks for, in its order. */
   readonly asked: readonly CourseExercise[];
-  readonly #reached: PracticeScore;
+  readonly #score: PracticeScore;
 
-  constructor(setting: PracticeSetting, answers: PracticeAnswers, reached: PracticeScore) {
-    const { puzzles = [], questions = [] } = setting.task ?? {};
-    this.setting = setting;
+  constructor(environment: PracticeEnvironment, answers: PracticeAnswers, score: PracticeScore) {
+    const { puzzles = [], questions = [] } = environment.task ?? {};
+    this.environment = environment;
     this.answers = answers;
     this.asked = [
       ...puzzles.map(({ id }) => ({ kind: "puzzle", id }) as const),
       ...questions.map(({ kind: id }) => ({ kind: "questions", id }) as const),
     ];
-    this.#reached = reached;
+    this.#score = score;
   }
 
   /** All exercises, each once: those of the task, and then the rest of the course. */
@@ -87,12 +87,12 @@ export class CourseStatus {
   isDone(item: CourseItem): boolean {
     switch (item.kind) {
       case "lesson":
-        if (item.id === "tour" && this.setting.hasTakenTour) return true;
+        if (item.id === "tour" && this.environment.hasTakenTour) return true;
         return this.answers.lessons.includes(item.id);
       case "puzzle":
-        return this.#reached.won.has(item.id);
+        return this.#score.won.has(item.id);
       case "questions":
-        return this.#rightOf(item.id) >= rightAnswersNeeded(item.id, this.setting.task);
+        return this.#rightOf(item.id) >= rightAnswersNeeded(item.id, this.environment.task);
       default:
         return unreachable(item);
     }
@@ -100,11 +100,11 @@ export class CourseStatus {
 
   /** Undefined if neither we nor the task have such a puzzle. */
   level(id: string): Level | undefined {
-    return isPuzzleId(id) ? levelOf(id) : this.#reached.customLevels.get(id);
+    return isPuzzleId(id) ? builtInLevel(id) : this.#score.customLevels.get(id);
   }
 
   progressIn(kind: QuestionKind): { readonly earned: number; readonly needed: number } {
-    return { earned: this.#rightOf(kind), needed: rightAnswersNeeded(kind, this.setting.task) };
+    return { earned: this.#rightOf(kind), needed: rightAnswersNeeded(kind, this.environment.task) };
   }
 
   tally(kind: QuestionKind, t: Translate): string {
@@ -114,7 +114,7 @@ export class CourseStatus {
 
   /** The points that the task gives for an item which it asks for. */
   maxPointsFor(item: CourseItem): number {
-    const { task } = this.setting;
+    const { task } = this.environment;
     if (item.kind === "questions") return rightAnswersNeeded(item.id, task);
     return task?.puzzles.find(({ id }) => id === item.id)?.points ?? 0;
   }
@@ -125,6 +125,6 @@ export class CourseStatus {
   }
 
   #rightOf(kind: QuestionKind): number {
-    return this.#reached.right.get(kind) ?? 0;
+    return this.#score.right.get(kind) ?? 0;
   }
 }

@@ -10,9 +10,9 @@ import {
   type PracticeAnswers,
 } from "../answers/index.ts";
 import {
+  checkPartAnswer,
+  generateQuestion,
   isRightAnswer,
-  outcomeOf,
-  questionOf,
   questionTitleOf,
   type Question,
   type QuestionKind,
@@ -42,7 +42,7 @@ export class CurrentQuestion {
     t: Translate,
   ) {
     this.kind = kind;
-    this.question = questionOf(kind, questionSeed(name, kind, number), t);
+    this.question = generateQuestion(kind, questionSeed(name, kind, number), t);
     this.#number = number;
     this.#name = name;
   }
@@ -85,7 +85,7 @@ export class CurrentQuestion {
     const shown = parts.slice(0, picks.length + 1).map((part, at): ShownPart => {
       const { prompt, picks: howMany, options, marked } = part;
       const picked = picks[at];
-      const outcome = picked === undefined ? null : outcomeOf(part, picked);
+      const outcome = picked === undefined ? null : checkPartAnswer(part, picked);
       return { prompt, picks: howMany, options, marked, outcome };
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;

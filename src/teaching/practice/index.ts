@@ -1,9 +1,9 @@
 export { AnswerStorage, type FallbackStorageBackend } from "./answer-storage.ts";
 export type { CourseItem, CourseExercise } from "./course.ts";
 export { isLessonId, type LessonId } from "./lessons.ts";
-export { areOfTwoStudents, withLoaded } from "./loaded-answers.ts";
+export { areFromDifferentStudents, mergeLoadedAnswers } from "./merge-loaded-answers.ts";
 export { courseOutlineOf, rowOfItem, type OutlineRow } from "./outline.ts";
-export { filesOfTask, taskOfFiles, type PackedTask } from "./packed-task.ts";
+export { packTask, unpackTask, type PackedTask } from "./packed-task.ts";
 export {
   PracticeSession,
   type PracticeOptions,

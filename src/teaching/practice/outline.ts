@@ -16,14 +16,14 @@ export interface OutlineRow {
   /** A codicon, and the id of a colour of the theme. */
   readonly icon: { readonly id: string; readonly colour: string | null } | null;
   /** What a click passes to the command Practise; null for a chapter. */
-  readonly argument: PractiseArgument | null;
+  readonly argument: PracticeCommandArgument | null;
   /** Whether the row shows its children at first. */
   readonly isOpen: boolean;
   readonly children: readonly OutlineRow[];
 }
 
 /** The id of a puzzle or of a kind of question, or what else a row can stand for. */
-export type PractiseArgument =
+export type PracticeCommandArgument =
   | string
   | { readonly lesson: LessonId }
   | { readonly changesName: true }
@@ -71,7 +71,10 @@ const doneIcon = { id: "pass-filled", colour: "testing.iconPassed" };
 const kindIcons = { lesson: "play-circle", puzzle: "extensions", questions: "question" };
 const leaf = { isOpen: false, children: [] };
 
-function mistakeRows({ setting: { mistake } }: CourseStatus, t: Translate): readonly OutlineRow[] {
+function mistakeRows(
+  { environment: { mistake } }: CourseStatus,
+  t: Translate,
+): readonly OutlineRow[] {
   if (mistake === null) return [];
   return [
     {

@@ -4,7 +4,7 @@ import type { PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, readLevel } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
 
-/** A teacher's task as a web page carries it. docs/formats.md describes its files. */
+/** A teacher's task as a web page embeds it. docs/formats.md describes its files. */
 export interface PackedTask {
   /** The same for the same task, and another one for any other. */
   readonly id: string;
@@ -26,7 +26,7 @@ const listSchema = v.object({
 });
 
 /** The list of the exercises, and the text of each of the teacher's own puzzles under its id. */
-export function filesOfTask({
+export function packTask({
   id,
   task: { puzzles, questions },
 }: PackedTask): ReadonlyMap<string, string> {
@@ -42,7 +42,7 @@ export function filesOfTask({
 }
 
 /** Undefined if a file is missing or damaged. */
-export function taskOfFiles(files: ReadonlyMap<string, string>): PackedTask | undefined {
+export function unpackTask(files: ReadonlyMap<string, string>): PackedTask | undefined {
   const list = v.safeParse(v.pipe(v.string(), v.parseJson(), listSchema), files.get(listName));
   if (!list.success) return undefined;
   const { id, questions } = list.output;

@@ -3,16 +3,16 @@ import { invariant, unreachable } from "../../raft/index.ts";
 import type { Film, PracticeScreen, PracticeAction } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
-import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
+import { isPuzzleId, PuzzleAttempt, puzzleIds, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
 import type { AnswersChange, AnswerStorage } from "./answer-storage.ts";
 import { chapterOf, lessonFor, type CourseItem, type CourseExercise } from "./course.ts";
-import { Examiner } from "./examiner.ts";
+import { PracticeChecker } from "./practice-checker.ts";
 import { lessonTitle } from "./lessons.ts";
 import { mergedAnswers } from "./merged-answers.ts";
 import { itemTitle } from "./outline.ts";
 import { CurrentQuestion } from "./current-question.ts";
-import type { CourseStatus, PracticeSetting } from "./course-status.ts";
+import type { CourseStatus, PracticeEnvironment } from "./course-status.ts";
 
 export interface PracticeOptions {
   readonly t: Translate;
@@ -21,7 +21,7 @@ export interface PracticeOptions {
   /** True if students hand in a download. A finished task then leads to that, and not on through the course. */
   readonly hasDownload?: boolean;
   /** Looks at the workspace. `storage` is null unless the answers belong there. */
-  readonly look: () => Promise<PracticeSetting & { readonly storage: AnswerStorage | null }>;
+  readonly look: () => Promise<PracticeEnvironment & { readonly storage: AnswerStorage | null }>;
   /** Called after each step. The screen is the same object as before unless the page needs it. */
   readonly changed: (status: CourseStatus, screen: PracticeScreen | null) => void;
 }
@@ -34,7 +34,7 @@ export interface SavedPracticeState {
 
 interface OpenPuzzle {
   readonly level: Level;
-  readonly attempt: Attempt;
+  readonly attempt: PuzzleAttempt;
 }
 
 type OpenExercise =
@@ -46,7 +46,7 @@ type OpenExercise =
 /** Takes the actions of the practice page, stores what they achieve, and makes its screens. One step runs at a time. */
 export class PracticeSession {
   readonly #options: PracticeOptions;
-  readonly #examiner = new Examiner();
+  readonly #checker = new PracticeChecker();
   /** The attempts in progress, by the id of the puzzle. */
   readonly #plays = new Map<string, OpenPuzzle>();
   /** The question that was last shown of each kind. It stays until the user asks for another one. */
@@ -139,7 +139,7 @@ export class PracticeSession {
   openFile(name: string, text: string, level: Level): Promise<void> {
     return this.#inTurn(async () => {
       await this.#look();
-      const asked = this.#status.setting.task?.puzzles.find((each) => each.text === text);
+      const asked = this.#status.environment.task?.puzzles.find((each) => each.text === text);
       const shown = asked && this.#shownFor({ kind: "puzzle", id: asked.id });
       await this.#show(shown ?? { kind: "file", name, ...this.#newPlay(level) });
     });
@@ -185,11 +185,11 @@ export class PracticeSession {
 
   async #look(): Promise<void> {
     const { look, ownStorage } = this.#options;
-    const { storage, ...setting } = await look();
+    const { storage, ...environment } = await look();
     const hasMoved = this.#storage !== (storage ?? ownStorage);
     this.#storage = storage ?? ownStorage;
     await this.#storage.refresh();
-    await this.#examine(setting);
+    await this.#check(environment);
     // A task has arrived while the user was practising.
     if (hasMoved && this.#shown !== undefined) await this.#carryOver();
   }
@@ -229,7 +229,7 @@ export class PracticeSession {
   }
 
   #newPlay(level: Level): OpenPuzzle {
-    return { level, attempt: new Attempt(level, this.#options.t) };
+    return { level, attempt: new PuzzleAttempt(level, this.#options.t) };
   }
 
   async #show(shown: OpenExercise): Promise<void> {
@@ -275,7 +275,7 @@ export class PracticeSession {
       case "hint":
         return attempt.hint();
       case "play":
-        if (action.film === "ruleBack") this.#film = await attempt.ruleBackFilm();
+        if (action.film === "ruleBack") this.#film = await attempt.ruleRestoredFilm();
         if (action.film === "solution" && attempt.isWon) this.#film = await attempt.solutionFilm();
         return;
       case "answer":
@@ -294,7 +294,7 @@ export class PracticeSession {
   async #storeWin(id: string, moves: readonly string[]): Promise<void> {
     await this.#carryOver();
     await this.#storage.refresh();
-    const status = await this.#examine();
+    const status = await this.#check();
     const stored = status.isDone({ kind: "puzzle", id })
       ? status.answers.puzzles.get(id)
       : undefined;
@@ -302,13 +302,13 @@ export class PracticeSession {
     await this.#storage.change((answers) => withSolution(answers, id, moves));
   }
 
-  async #examine(setting = this.#status.setting): Promise<CourseStatus> {
-    this.#latest = await this.#examiner.examine(setting, this.#storage.answers);
+  async #check(environment = this.#status.environment): Promise<CourseStatus> {
+    this.#latest = await this.#checker.check(environment, this.#storage.answers);
     return this.#latest;
   }
 
   async #notify(): Promise<CourseStatus> {
-    const status = await this.#examine();
+    const status = await this.#check();
     this.#followFiles();
     const screen = this.#shown && this.#screenOf(this.#shown);
     if (screen !== undefined && !isSameScreen(screen, this.#screen)) {
@@ -345,7 +345,7 @@ export class PracticeSession {
       lesson: lesson === undefined ? null : lessonTitle(lesson, t),
       next: next === undefined ? null : itemTitle(next, status, t),
       offersDownload,
-      warning: this.#storage.warning ?? status.setting.mistake,
+      warning: this.#storage.warning ?? status.environment.mistake,
       exercise: shown.kind === "questions" ? shown.asked.screen(status, t) : shown.attempt.screen,
       film: this.#film,
     };

@@ -2,14 +2,14 @@ import { runInTimeSlices } from "../../platform/index.ts";
 import { Game, serializeMove } from "../../sources/scenario/index.ts";
 import type { Film, PuzzleScreen } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
-import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
-import { deadEndOf } from "./dead-end.ts";
+import { createBoardFrame, describeWin, lastMoveText, listMoveOffers } from "../board/index.ts";
+import { explainDeadEnd } from "./dead-end.ts";
 import { describeIgnoredRules } from "./ignored-rules.ts";
 import type { Level } from "./level.ts";
-import { ruleBackFilm } from "./rule-back-film.ts";
+import { ruleRestoredFilm } from "./rule-restored-film.ts";
 
 /** A player at work on one puzzle. What plays many moves does so in slices: await it before the next call. */
-export class Attempt {
+export class PuzzleAttempt {
   readonly #level: Level;
   readonly #t: Translate;
   #game: Game;
@@ -35,7 +35,7 @@ export class Attempt {
   get screen(): PuzzleScreen {
     const [game, t] = [this.#game, this.#t];
     const { title, shows, ignoring, puzzle } = this.#level;
-    const win = winOf(game, t);
+    const win = describeWin(game, t);
     // A file without a line `shows` has its goal in that place.
     const lesson: readonly CitedSentence[] =
       shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
@@ -45,15 +45,15 @@ export class Attempt {
       story: puzzle.story,
       goal: puzzle.goal,
       without: ignoring.length === 0 ? null : describeIgnoredRules(ignoring, t),
-      frame: boardFrameOf(game, t),
+      frame: createBoardFrame(game, t),
       made: this.#made,
-      offers: offersOf(game, t),
+      offers: listMoveOffers(game, t),
       hasWideMoves: puzzle.allowed.some(({ kind }) => ["submit", "read", "sync"].includes(kind)),
       hints: puzzle.hints.slice(0, this.#hints),
       hintsLeft: puzzle.hints.length - this.#hints,
       shortest: puzzle.solution.length,
       win: win && [...win, ...lesson],
-      deadEnd: deadEndOf(game, t),
+      deadEnd: explainDeadEnd(game, t),
     };
   }
 
@@ -85,9 +85,9 @@ export class Attempt {
   }
 
   /** The player's moves with the rule back in. Null before a win, and if the puzzle keeps every rule. */
-  async ruleBackFilm(): Promise<Film | null> {
+  async ruleRestoredFilm(): Promise<Film | null> {
     if (!this.isWon || this.#level.ignoring.length === 0) return null;
-    return await runInTimeSlices(ruleBackFilm(this.#level, this.lines, this.#t));
+    return await runInTimeSlices(ruleRestoredFilm(this.#level, this.lines, this.#t));
   }
 
   /** Null if the file has no solution, or one that does not win. */
@@ -112,12 +112,12 @@ export class Attempt {
 /** Plays the solution in the puzzle's file. Null if there is none, or if it does not win. */
 function* solutionFilm(level: Level, t: Translate): Generator<void, Film | null> {
   const game = new Game(level, { isQuick: true });
-  const frames = [boardFrameOf(game, t)];
+  const frames = [createBoardFrame(game, t)];
   for (const { move } of level.puzzle.solution) {
     yield;
     if (game.make(move) !== undefined) return null;
-    frames.push(boardFrameOf(game, t));
+    frames.push(createBoardFrame(game, t));
   }
-  const conclusion = winOf(game, t);
+  const conclusion = describeWin(game, t);
   return conclusion && { title: t("The shortest solution that we know"), frames, conclusion };
 }

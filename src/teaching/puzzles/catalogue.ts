@@ -7,7 +7,7 @@ import { puzzleTexts } from "./puzzle-texts.ts";
 const known = new Map<PuzzleId, Level>();
 
 /** One of our puzzles. It needs no file, so the command line has it, too. */
-export function levelOf(id: PuzzleId): Level {
+export function builtInLevel(id: PuzzleId): Level {
   let level = known.get(id);
   if (level !== undefined) return level;
   const parsed = parseScenario(puzzleTexts[id]);

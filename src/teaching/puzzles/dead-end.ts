@@ -12,7 +12,7 @@ import { formatShortCommand } from "../../views/wording/narrator/index.ts";
 // does not mean that the puzzle can still be won.
 
 /** Why the goal can no longer be reached. Null unless that is certain. */
-export function deadEndOf(game: Game, t: Translate): string | null {
+export function explainDeadEnd(game: Game, t: Translate): string | null {
   if (game.isWon) return null;
   const [reason = game.moves().length === 0 ? t("No move is left.") : undefined] =
     game.unmet.flatMap((condition) => reasonAgainst(condition, game, t) ?? []);

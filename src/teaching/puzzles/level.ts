@@ -12,14 +12,14 @@ export interface Level extends Scenario {
   readonly puzzle: Puzzle;
 }
 
-export type ReadLevel =
+export type ReadLevelResult =
   | { readonly kind: "level"; readonly level: Level }
   /** The text is a right scenario, but it has no goal. */
   | { readonly kind: "noGoal" }
   | { readonly kind: "problems"; readonly problems: readonly ScenarioProblem[] };
 
 /** Reads the text of a .raft file, such as a teacher's own puzzle. */
-export function readLevel(text: string): ReadLevel {
+export function readLevel(text: string): ReadLevelResult {
   const parsed = parseScenario(text);
   if (parsed.kind === "problems") return parsed;
   const { scenario } = parsed;

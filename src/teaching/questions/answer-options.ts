@@ -2,7 +2,7 @@ import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Option } from "../../views/practice/index.ts";
 import { joined, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { isSamePick } from "./outcome.ts";
+import { isSamePick } from "./check-answer.ts";
 import type { PartWithAnswer } from "./question.ts";
 
 export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], t: Translate): string {
@@ -36,7 +36,7 @@ export function indexesAfter(before: LogIndex, last: LogIndex): readonly LogInde
 }
 
 /** Keeps the mistakes that lead to a wrong answer on this board, and of those with the same answer the first. */
-export function mistakesBeside(
+export function distinctWrongAnswers(
   right: readonly string[],
   all: PartWithAnswer["mistakes"],
 ): PartWithAnswer["mistakes"] {

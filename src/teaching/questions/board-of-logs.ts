@@ -2,7 +2,7 @@ import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Board, BoardNode } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import type { GeneratedLog } from "./reachable.ts";
+import type { GeneratedLog } from "./reachable-states.ts";
 
 /** Only the logs. With a leader, the board also has the roles and the current terms. */
 export function boardOfLogs(generated: readonly GeneratedLog[], leader?: NodeId): Board {

@@ -2,7 +2,7 @@ import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { logComparisons, type LogComparison } from "../../trace/index.ts";
 import { nodeNamesOf } from "./answer-options.ts";
-import { compareGeneratedLogs, type GeneratedLog } from "./reachable.ts";
+import { compareGeneratedLogs, type GeneratedLog } from "./reachable-states.ts";
 
 /** What these nodes do if they are free to vote. Voters with the same reason share a sentence. */
 export function explainVotes(

@@ -4,10 +4,15 @@ import type { CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./answer-options.ts";
-import { agreedLength, isAsUpToDate, votersFor, type GeneratedLog } from "./reachable.ts";
+import {
+  commonPrefixLength,
+  isAsUpToDate,
+  votersFor,
+  type GeneratedLog,
+} from "./reachable-states.ts";
 import { QuestionGame } from "./question-game.ts";
-import { reachedIn, type GeneratedLeadership } from "./leaderships.ts";
-import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
+import { updatedFollowers, type GeneratedLeadership } from "./leaderships.ts";
+import { entryCopySpots, entryNameOf, holdsEntry, type LogPrefix } from "./entry-survival.ts";
 import { explainVotes } from "./explain-votes.ts";
 
 /** A leader needs a few messages for each entry; with so many, something has gone wrong. */
@@ -75,7 +80,7 @@ export class FilmRecorder extends QuestionGame {
     const name = nodeName(leader);
     const first = this.diskOf(leader).log.length;
     this.fill(leader, log.length);
-    const reached = reachedIn(leadership);
+    const reached = updatedFollowers(leadership);
     for (const node of reached) {
       yield;
       this.#sendUpTo(leader, node.id, node.log.length);
@@ -136,7 +141,7 @@ export class FilmRecorder extends QuestionGame {
     );
     this.show([...crashes, asks].join(" "), effects, [
       { kind: "node", node: id },
-      ...copiesOf(entry, disks),
+      ...entryCopySpots(entry, disks),
     ]);
   }
 
@@ -144,7 +149,7 @@ export class FilmRecorder extends QuestionGame {
   *showLoss(rival: NodeId, entry: LogPrefix): Generator<void, void> {
     const { disks, t } = this;
     const [name, lost] = [nodeName(rival), entryNameOf(entry, t)];
-    const copies = () => copiesOf(entry, this.disks);
+    const copies = () => entryCopySpots(entry, this.disks);
     const crashes = this.#depose();
     this.#stand(rival, this.#nextTerm);
     const asks = t("{0} lacks {1}. It times out, and asks for votes.", name, lost);
@@ -159,7 +164,7 @@ export class FilmRecorder extends QuestionGame {
     invariant(first !== undefined, "some node has the entry");
     yield;
     const { log } = this.diskOf(rival);
-    const conflict = agreedLength(log, first.log) + 1;
+    const conflict = commonPrefixLength(log, first.log) + 1;
     const holder = nodeName(first.id);
     this.#sendUpTo(rival, first.id, conflict);
     this.show(
@@ -236,7 +241,7 @@ export class FilmRecorder extends QuestionGame {
     for (let sent = 0; ; sent++) {
       const { message } = this.newest(leader, follower);
       invariant(message.kind === "AppendEntries" && sent < maxMessages, "a repair is short");
-      const agreed = agreedLength(this.diskOf(leader).log, this.diskOf(follower).log);
+      const agreed = commonPrefixLength(this.diskOf(leader).log, this.diskOf(follower).log);
       const { prevLogIndex, entries } = message;
       if (prevLogIndex <= agreed && prevLogIndex + entries.length >= index) return;
       this.play(`deliver ${leader} to ${follower}`, `deliver ${follower} to ${leader}`);

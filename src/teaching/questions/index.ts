@@ -1,5 +1,5 @@
-export { questionOf, questionTitleOf } from "./kinds.ts";
-export { isRightAnswer, outcomeOf } from "./outcome.ts";
+export { generateQuestion, questionTitleOf } from "./generate-question.ts";
+export { checkPartAnswer, isRightAnswer } from "./check-answer.ts";
 export {
   questionKinds,
   type PartWithAnswer,

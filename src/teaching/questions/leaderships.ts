@@ -1,14 +1,14 @@
 import { majorityOf, type NodeId, type Term } from "../../raft/index.ts";
 import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import {
-  agreedLength,
   canWin,
-  oneOf,
+  commonPrefixLength,
+  pickRandom,
   shuffled,
   votersFor,
   type GeneratedLog,
-} from "./reachable.ts";
-import { holdsEntry } from "./survival.ts";
+} from "./reachable-states.ts";
+import { holdsEntry } from "./entry-survival.ts";
 
 /** The time of one leader: it is elected, appends entries, copies some of them, and crashes. */
 export interface GeneratedLeadership {
@@ -58,7 +58,11 @@ export function generateLeaderships(
 }
 
 /** The followers that get new entries from this leader, with their logs at the end. */
-export function reachedIn({ leader, before, after }: GeneratedLeadership): readonly GeneratedLog[] {
+export function updatedFollowers({
+  leader,
+  before,
+  after,
+}: GeneratedLeadership): readonly GeneratedLog[] {
   return after.filter(
     ({ id, log }) => id !== leader && before.some((old) => old.id === id && !holdsEntry(old, log)),
   );
@@ -71,7 +75,7 @@ function generateLeader(
 ): GeneratedLog {
   const able = nodes.filter((node) => canWin(node, nodes));
   const behind = able.filter((node) => !holdsEntry(node, newest));
-  return oneOf(random, behind.length > 0 && random.happens(0.85) ? behind : able);
+  return pickRandom(random, behind.length > 0 && random.happens(0.85) ? behind : able);
 }
 
 function generateLeadership(
@@ -91,7 +95,7 @@ function generateLeadership(
     if (node === leader) return { ...node, currentTerm: term, log };
     if (reached.includes(node)) {
       const sent = random.within({ min: Math.max(1, leader.log.length), max: log.length });
-      const hasNewEntries = sent > agreedLength(log, node.log);
+      const hasNewEntries = sent > commonPrefixLength(log, node.log);
       if (hasNewEntries) return { ...node, currentTerm: term, log: log.slice(0, sent) };
     }
     return voters.includes(node) ? { ...node, currentTerm: term } : node;

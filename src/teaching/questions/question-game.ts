@@ -2,8 +2,8 @@ import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../
 import { Game, parseScenario, type MessageEnvelope } from "../../sources/scenario/index.ts";
 import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { boardMessageOf, boardOf, playFrame, type FrameScript } from "../board/index.ts";
-import type { GeneratedLog, GeneratedNode } from "./reachable.ts";
+import { boardMessageOf, createBoard, playFrame, type FrameScript } from "../board/index.ts";
+import type { GeneratedLog, GeneratedNode } from "./reachable-states.ts";
 
 interface QuestionGameOptions {
   /** A node that only helps to elect a leader. The board shows neither that node nor any vote. */
@@ -33,7 +33,7 @@ export class QuestionGame {
   }
 
   get board(): Board {
-    return this.#shown(boardOf(this.#game, this.t, { isTermsOnly: true }));
+    return this.#shown(createBoard(this.#game, this.t, { isTermsOnly: true }));
   }
 
   /** Plays steps of the scenario language, without frames. */
@@ -56,7 +56,7 @@ export class QuestionGame {
   /** Delivers only the newest message on this link, and returns it. */
   deliver(from: NodeId, to: NodeId): MessageEnvelope {
     const letter = this.newest(from, to);
-    this.play(deliveryOf(letter));
+    this.play(deliverMoveLine(letter));
     return letter;
   }
 
@@ -129,7 +129,7 @@ function gameFrom(nodes: readonly GeneratedLog[], more: readonly string[]): Game
   return new Game(parsed.scenario, { isQuick: true });
 }
 
-export function deliveryOf({ message: { from, to }, number }: MessageEnvelope): string {
+export function deliverMoveLine({ message: { from, to }, number }: MessageEnvelope): string {
   return `deliver ${from} to ${to} number ${number}`;
 }
 

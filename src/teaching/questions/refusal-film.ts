@@ -2,8 +2,8 @@ import { invariant, type NodeId, type Term } from "../../raft/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { explainLogInvariant, type Flaw } from "./flaws.ts";
-import { agreedLength, type GeneratedLog } from "./reachable.ts";
+import { explainLogInvariant, type LogFlaw } from "./log-flaws.ts";
+import { commonPrefixLength, type GeneratedLog } from "./reachable-states.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 
 /**
@@ -12,7 +12,7 @@ import { FilmRecorder } from "./film-recorder.ts";
  */
 export function* refusalFilm(
   nodes: readonly GeneratedLog[],
-  flaw: Flaw,
+  flaw: LogFlaw,
   t: Translate,
 ): Generator<void, Film> {
   const { node, index, term, witness } = flaw;
@@ -28,7 +28,10 @@ export function* refusalFilm(
   const start = nodes.map(({ id, log }) => {
     if (id === node.id) return { id, log: kept, currentTerm: Math.max(term - 1, ...kept) };
     // The voter keeps only what both others have, so that it could have elected all their leaders.
-    const shared = base.slice(0, Math.min(agreedLength(base, log), agreedLength(base, kept)));
+    const shared = base.slice(
+      0,
+      Math.min(commonPrefixLength(base, log), commonPrefixLength(base, kept)),
+    );
     return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
   });
   const recorder = new FilmRecorder(start, t);
@@ -45,7 +48,7 @@ export function* refusalFilm(
 
 interface RefusalScene {
   readonly recorder: FilmRecorder;
-  readonly flaw: Flaw;
+  readonly flaw: LogFlaw;
   readonly leader: NodeId;
   readonly voter: NodeId;
 }

@@ -2,12 +2,12 @@ import { invariant } from "../../raft/index.ts";
 import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import {
   isAsUpToDate,
-  oneOf,
+  pickRandom,
   reachableStates,
   type GeneratedNode,
-  type HistoryShape,
+  type HistoryGeneratorOptions,
   type ReachedState,
-} from "./reachable.ts";
+} from "./reachable-states.ts";
 import type { QuestionGame } from "./question-game.ts";
 
 /** With longer logs, a student would need more than a minute for a question. */
@@ -23,13 +23,13 @@ export interface RequestNodes {
 /** Draws states that can occur until one fits, with its nodes in any order. */
 export function generateRequestNodes(
   random: RandomGenerator,
-  history: Omit<HistoryShape, "size" | "terms">,
+  history: Omit<HistoryGeneratorOptions, "size" | "terms">,
   fits: (nodes: RequestNodes) => boolean,
 ): RequestNodes {
   for (;;) {
     const states = reachableStates(random, { ...history, size: 3, terms: 6 });
     const trios = states.slice(2).flatMap(triosIn).filter(fits);
-    if (trios.length > 0) return oneOf(random, trios);
+    if (trios.length > 0) return pickRandom(random, trios);
   }
 }
 

@@ -8,7 +8,7 @@ import {
   maxQuestionLogLength,
   type RequestNodes,
 } from "./request-nodes.ts";
-import { agreedLength, isAsUpToDate, oneOf } from "./reachable.ts";
+import { commonPrefixLength, isAsUpToDate, pickRandom } from "./reachable-states.ts";
 import type { QuestionGame } from "./question-game.ts";
 
 /** How real nodes come to a request that waits for its receiver. */
@@ -39,7 +39,7 @@ export function generateRequestScript(random: RandomGenerator, t: Translate): Re
     replacedEntries,
     delayedEntries,
   ];
-  return oneOf(random, [...votes, ...entries])(random, t);
+  return pickRandom(random, [...votes, ...entries])(random, t);
 }
 
 /** All three nodes begin in the same term, so that every vote of the receiver is given in the game. */
@@ -169,7 +169,8 @@ function submit(game: QuestionGame, { sender }: RequestNodes, commands: number):
   for (let i = 0; i < commands; i++) game.play(`submit 1 command to ${sender.id}`);
 }
 
-const agreedIn = ({ sender, receiver }: RequestNodes) => agreedLength(sender.log, receiver.log);
+const agreedIn = ({ sender, receiver }: RequestNodes) =>
+  commonPrefixLength(sender.log, receiver.log);
 
 /** The first request of a new leader. */
 function firstRequest(random: RandomGenerator, nodes: RequestNodes) {

@@ -11,11 +11,11 @@ import {
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
-import { leaderFallText } from "./fall-texts.ts";
+import { leaderDownText } from "./node-down-texts.ts";
 import { formatNodeList } from "./node-lists.ts";
-import { type KnownCommit } from "./parts.ts";
-import { connectedComponents } from "./reach.ts";
-import type { Election, ReportDetails, Succession } from "./report-details.ts";
+import { type KnownCommit } from "./run-parts.ts";
+import { connectedComponents } from "./connected-components.ts";
+import type { Election, ReportDetails, ReportedLeaderChange } from "./report-details.ts";
 
 // Captions for the pictures of a report. Their sentences are made from the events of the run.
 
@@ -165,22 +165,22 @@ export function electionSince(from: Millis, election: Election): Election {
 }
 
 /** Says how one leader replaced another, as far as a picture that begins at `from` shows it. */
-export function successionText(
+export function leaderChangeText(
   details: ReportDetails,
-  change: Succession,
+  change: ReportedLeaderChange,
   from: Millis,
   format: FormatContext,
 ): string {
-  const { before, next, fall } = change;
+  const { before, next, downEvent } = change;
   const name = format.nameOf(before.leader.node);
   const all = details.elections.filter(({ term }) => term > before.term && term < next.term);
-  const start = fall ?? all[0]?.candidates[0];
+  const start = downEvent ?? all[0]?.candidates[0];
   const isCut = start !== undefined && start.time < from;
   const first = isCut
     ? format.t("The picture begins at {0}.", timeText(from, 10))
-    : fall === null
+    : downEvent === null
       ? format.t("{0} was the leader of term {1}.", name, before.term)
-      : leaderFallText(fall, before.term, timeText(fall.time, 10), format);
+      : leaderDownText(downEvent, before.term, timeText(downEvent.time, 10), format);
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);

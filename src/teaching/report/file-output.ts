@@ -1,7 +1,7 @@
 import { analyseLeaders, clustersIn } from "../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../sources/files/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
-import { inColumns, type ReportOutputLine } from "./node-output.ts";
+import { toOutputColumns, type ReportOutputLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -9,20 +9,24 @@ import { withoutPaths } from "./without-paths.ts";
  * The node output in the files of a folder, with a column for each file. If its lines have times, it is divided
  * at the first crash of a leader. The scripts of the lab print no times.
  */
-export function outputIn(view: FolderView, format: FormatContext): readonly OutputColumns[] {
+export function nodeOutputColumns(
+  view: FolderView,
+  format: FormatContext,
+): readonly OutputColumns[] {
   const { t } = format;
   const { nodes, lines, crash } = readOutput(view, format);
-  if (crash === undefined) return inColumns(nodes, lines, t("The output of each node"), format);
+  if (crash === undefined)
+    return toOutputColumns(nodes, lines, t("The output of each node"), format);
   const before = lines.filter(({ date }) => date <= crash.date);
   const after = lines.filter(({ date }) => date > crash.date);
   return [
-    ...inColumns(nodes, before, t("Before {0} crashes", crash.node), format),
-    ...inColumns(nodes, after, t("After {0} crashes", crash.node), format),
+    ...toOutputColumns(nodes, before, t("Before {0} crashes", crash.node), format),
+    ...toOutputColumns(nodes, after, t("After {0} crashes", crash.node), format),
   ];
 }
 
 /** Whether the node output in a folder shows the crash of a leader. */
-export function showsCrash(view: FolderView, format: FormatContext): boolean {
+export function showsLeaderCrash(view: FolderView, format: FormatContext): boolean {
   return readOutput(view, format).crash !== undefined;
 }
 
@@ -32,7 +36,9 @@ function readOutput({ nodeOutputs }: FolderView, format: FormatContext) {
     return linesOf(nodeOutput, hasOneEach ? nodeOutput.node : nodeOutput.file, format);
   });
   const nodes = [...new Set(lines.map(({ node }) => node))];
-  const crashes = lines.some(({ date }) => date === "") ? [] : lines.filter(({ isFall }) => isFall);
+  const crashes = lines.some(({ date }) => date === "")
+    ? []
+    : lines.filter(({ isDownEvent }) => isDownEvent);
   const [crash] = crashes.toSorted((one, other) => (one.date < other.date ? -1 : 1));
   return { nodes, lines, crash };
 }
@@ -52,7 +58,7 @@ interface DatedLine extends ReportOutputLine {
   /** Date and time, copied from the file; empty if the file has none. */
   readonly date: string;
   /** Whether a leader crashes in this line. */
-  readonly isFall: boolean;
+  readonly isDownEvent: boolean;
 }
 
 function linesOf(
@@ -64,7 +70,7 @@ function linesOf(
     const line = lineOf(nodeOutput, at).trim();
     if (line === "") return [];
     const isImportant = importantKinds.has(said.kind) || line.endsWith("becomes candidate");
-    const about = { node, isImportant, isFall: said.kind === "stopped" && role === "leader" };
+    const about = { node, isImportant, isDownEvent: said.kind === "stopped" && role === "leader" };
     if (role === null) {
       return [{ ...about, date: "", time: "", status: "", text: line }];
     }
@@ -107,7 +113,7 @@ export function leadersTable({ nodeOutputs }: FolderView, { t }: FormatContext):
 }
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
-export function leadersInLogs(
+export function leaderTablesFromLogs(
   { labLogs }: FolderView,
   { t }: Pick<FormatContext, "t">,
 ): readonly Table[] {

@@ -1,10 +1,10 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
-import type { ReportedPart } from "./parts.ts";
+import type { ReportedPart } from "./run-parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 
 /** An entry that a client asked for, and the events that brought it to every node. */
-export interface Write {
+export interface ClientWrite {
   readonly index: LogIndex;
   readonly part: ReportedPart;
   /** The numbers (`seq`) of the events about this entry, oldest first. */
@@ -18,7 +18,7 @@ const pieceSize = 1024;
 const timeoutMillis = 20_000;
 
 /** Finds the first entry that a client asked for and that was committed; undefined if there is none. */
-export function firstWrite({ parts }: ReportDetails): Write | undefined {
+export function firstWrite({ parts }: ReportDetails): ClientWrite | undefined {
   for (const part of parts) {
     const write = firstWriteIn(part);
     if (write !== undefined) return write;
@@ -26,7 +26,7 @@ export function firstWrite({ parts }: ReportDetails): Write | undefined {
   return undefined;
 }
 
-function firstWriteIn(part: ReportedPart): Write | undefined {
+function firstWriteIn(part: ReportedPart): ClientWrite | undefined {
   const { history, from, to } = part;
   let asked: Requested | undefined;
   for (let at = from; at < to; at += pieceSize) {

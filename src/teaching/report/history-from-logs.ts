@@ -16,7 +16,7 @@ import type { TraceEvent } from "../../trace/index.ts";
  * run. In this run each node starts with its log and learns what is committed; nothing else happens. The
  * times mean nothing.
  */
-export function historyOf(logs: readonly StoredLog[]): History {
+export function historyFromStoredLogs(logs: readonly StoredLog[]): History {
   const members = logs.map(({ node }) => node);
   // A log may begin after a snapshot. Its missing entries are taken from a node that has started before. So
   // the nodes whose logs begin earliest start first.

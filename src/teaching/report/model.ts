@@ -17,12 +17,12 @@ export interface Report {
   readonly date: string | null;
   /** A few short sentences about the run; empty if the source does not tell enough. */
   readonly summary: string;
-  readonly labels: Labels;
+  readonly labels: ReportLabels;
   readonly sections: readonly Section[];
 }
 
 /** Fixed words that the HTML or Markdown needs in addition, such as “Figure”. */
-export interface Labels {
+export interface ReportLabels {
   readonly language: string;
   readonly name: string;
   readonly date: string;

@@ -6,7 +6,7 @@ import { logLine, storageText } from "../../sources/live/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
-import { listedNames } from "./node-lists.ts";
+import { formatNodeNameList } from "./node-lists.ts";
 import type { ReportDetails } from "./report-details.ts";
 
 /** The files of nodes that a report shows, in this order. */
@@ -35,7 +35,7 @@ const maxRows = 20;
 const maxCharacters = 400;
 
 /** The files of each node in a folder. */
-export function filesIn(view: FolderView): readonly StoredNodeFiles[] {
+export function storedNodeFiles(view: FolderView): readonly StoredNodeFiles[] {
   const nodes = new Set([...view.logs, ...view.storages, ...view.states].map(({ node }) => node));
   return [...nodes].toSorted().map((node) => {
     const [log, state, storage] = [view.logOf, view.stateOf, view.storageOf].map((of) =>
@@ -58,7 +58,7 @@ export function nameOfNode(stem: string, { names }: FolderView): string {
 }
 
 /** Makes the files that our nodes would write, from the state of each node at the end of the last run. */
-export function filesOfRun(
+export function nodeFilesFromRun(
   details: ReportDetails,
   members: readonly Member[],
 ): readonly StoredNodeFiles[] {
@@ -87,7 +87,7 @@ export function filesOfRun(
 }
 
 /** Compares the files of all nodes: one comparison for each kind of file. */
-export function comparisonsOf(
+export function compareNodeFiles(
   all: readonly StoredNodeFiles[],
   format: FormatContext,
 ): readonly FileComparison[] {
@@ -128,7 +128,7 @@ function comparisonOf(
     );
   }
   if (without.length > 0) {
-    const names = listedNames(without, t);
+    const names = formatNodeNameList(without, t);
     sentences.push(
       without.length === 1
         ? t("{0} has no {1} file.", names, ending)
@@ -137,7 +137,7 @@ function comparisonOf(
   }
   const hidden = all.slice(maxFiles).map(({ node }) => node);
   if (hidden.length > 0)
-    sentences.push(t("The files of {0} are left out.", listedNames(hidden, t)));
+    sentences.push(t("The files of {0} are left out.", formatNodeNameList(hidden, t)));
   const files = [...groupBy(all.slice(0, maxFiles), versionOf).values()].flatMap((equal) => {
     const [first] = equal;
     if (first === undefined) return [];
@@ -164,7 +164,7 @@ function comparedText(all: readonly Stored[], ending: Ending, t: FormatContext["
       ? t("Each node stores its own term and vote, so these files may differ.")
       : t("The {0} files differ: there are {1} versions.", ending, versions);
   }
-  const names = listedNames(
+  const names = formatNodeNameList(
     all.map(({ node }) => node),
     t,
   );

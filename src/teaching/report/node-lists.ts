@@ -7,11 +7,11 @@ const maxNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
 export function formatNodeList(nodes: readonly NodeId[], { t, nameOf }: FormatContext): string {
-  return listedNames(nodes.map(nameOf).toSorted(inOrder), t);
+  return formatNodeNameList(nodes.map(nameOf).toSorted(inOrder), t);
 }
 
 /** Like `formatNodeList`, for names instead of the ids of nodes. */
-export function listedNames(names: readonly string[], t: FormatContext["t"]): string {
+export function formatNodeNameList(names: readonly string[], t: FormatContext["t"]): string {
   return names.length > maxNames ? t("{0} nodes", names.length) : joined(names, t);
 }
 

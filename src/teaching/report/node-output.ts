@@ -25,7 +25,7 @@ const importantSigns: ReadonlySet<OutputLineCategory> = new Set<OutputLineCatego
 ]);
 
 /** True for the lines that decide a run: elections, crashes, and responses to clients. */
-export function isImportant({ sign }: Pick<NodeOutputLine, "sign">): boolean {
+export function isImportantLine({ sign }: Pick<NodeOutputLine, "sign">): boolean {
   return sign !== null && importantSigns.has(sign);
 }
 
@@ -70,7 +70,7 @@ const maxNodes = 2 * maxColumns;
  * Gives each node a column with its lines. Of a large cluster, only the nodes with the most important lines
  * are shown.
  */
-export function inColumns(
+export function toOutputColumns(
   nodes: readonly string[],
   lines: readonly ReportOutputLine[],
   caption: string,

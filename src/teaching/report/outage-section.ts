@@ -1,15 +1,15 @@
 import { ballotsOf, findFirstOutage, type HistoryMoment } from "../../run/history/index.ts";
 import { invariant, type NodeId } from "../../raft/index.ts";
-import { leaderFallText } from "./fall-texts.ts";
+import { leaderDownText } from "./node-down-texts.ts";
 import type { Section } from "./model.ts";
 import { formatNodeList } from "./node-lists.ts";
-import { formatTimeInRun, momentSortKey, type PartMoment } from "./parts.ts";
-import { clusterFigure, paragraph, type Telling } from "./run-sections.ts";
-import { isUnbroken, type ReportDetails } from "./report-details.ts";
+import { formatTimeInRun, momentSortKey, type PartMoment } from "./run-parts.ts";
+import { clusterFigure, paragraph, type ReportContext } from "./run-sections.ts";
+import { areContiguousParts, type ReportDetails } from "./report-details.ts";
 
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
-export function outageSection(telling: Telling): Section {
-  const { details, format } = telling;
+export function outageSection(context: ReportContext): Section {
+  const { details, format } = context;
   const { t, nameOf } = format;
   const heading = t("No majority, no leader");
   const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
@@ -22,7 +22,7 @@ export function outageSection(telling: Telling): Section {
     life.kind === "running" ? id : [],
   );
   const texts = [
-    ...crashTexts(last, telling),
+    ...crashTexts(last, context),
     t("Of the {0} nodes, that leaves only {1}.", nodes.size, formatNodeList(running, format)),
     t(
       "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
@@ -36,7 +36,7 @@ export function outageSection(telling: Telling): Section {
       ? t("The report shows no leader after that.")
       : t(
           "After a restart, a majority is running again. At {0}, {1} is the leader of term {2}.",
-          timeOf(toPartMoment(recovery, details), telling),
+          timeOf(toPartMoment(recovery, details), context),
           nameOf(recovery.leader),
           recovery.term,
         );
@@ -44,7 +44,7 @@ export function outageSection(telling: Telling): Section {
     heading,
     blocks: [
       paragraph(texts.join(" ")),
-      clusterFigure(telling, withOwnVote(node, last)),
+      clusterFigure(context, withOwnVote(node, last)),
       paragraph(end),
     ],
   };
@@ -61,21 +61,23 @@ function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
 const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
-function crashTexts(moment: PartMoment, { details, format }: Telling): string[] {
+function crashTexts(moment: PartMoment, { details, format }: ReportContext): string[] {
   const { t, nameOf } = format;
-  const fall = details.falls.findLast((each) => momentSortKey(each) < momentSortKey(moment));
-  if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
+  const downEvent = details.downEvents.findLast(
+    (each) => momentSortKey(each) < momentSortKey(moment),
+  );
+  if (downEvent === undefined || !areContiguousParts(downEvent.part, moment.part)) {
     return [t("Too many nodes have crashed.")];
   }
-  const [name, when] = [nameOf(fall.node), formatTimeInRun(fall, t)];
+  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent, t)];
   return [
-    fall.term === undefined
+    downEvent.term === undefined
       ? t("{0} goes down at {1}.", name, when)
-      : leaderFallText(fall, fall.term, when, format),
+      : leaderDownText(downEvent, downEvent.term, when, format),
   ];
 }
 
-function timeOf({ part, seq }: PartMoment, { format }: Telling): string {
+function timeOf({ part, seq }: PartMoment, { format }: ReportContext): string {
   return formatTimeInRun({ part, time: part.history.timeAt(seq) }, format.t);
 }
 

@@ -3,20 +3,20 @@ import type { Translate } from "../../views/wording/index.ts";
 import {
   answersFileName,
   isGarbledName,
-  playedAgain,
   questionSeed,
+  replayPuzzle,
   type AssignedPuzzle,
   type GivenAnswer,
   type PracticeAnswers,
   type PracticeTask,
-  type ReadAnswers,
+  type ReadAnswersResult,
 } from "../answers/index.ts";
 import { puzzleIds } from "../puzzles/index.ts";
 import {
+  checkPartAnswer,
+  generateQuestion,
   isRightAnswer,
-  outcomeOf,
   questionKinds,
-  questionOf,
   questionTitleOf,
   type Question,
   type QuestionKind,
@@ -36,7 +36,7 @@ export interface PracticeSection {
  * student has done.
  */
 export function practiceSection(
-  read: ReadAnswers,
+  read: ReadAnswersResult,
   task: PracticeTask | undefined,
   t: Translate,
 ): PracticeSection {
@@ -64,7 +64,7 @@ function puzzleBlocks(
   t: Translate,
 ): readonly Block[] {
   const moves = answers.puzzles.get(puzzle.id);
-  const { title, goal, made, result } = playedAgain(puzzle, moves ?? [], t);
+  const { title, goal, made, result } = replayPuzzle(puzzle, moves ?? [], t);
   const heading = { kind: "heading", text: title } as const;
   if (moves === undefined) return [heading, paragraph(t("This puzzle is not solved yet."))];
   const list = { kind: "list", items: made, isNumbered: true } as const;
@@ -87,7 +87,7 @@ function questionBlocks(
   const given = answers.questions.get(kind) ?? [];
   if (given.length === 0) return [heading, paragraph(t("No question is answered yet."))];
   const checked = given.map((answer) => {
-    const question = questionOf(kind, questionSeed(answer.name, kind, answer.number), t);
+    const question = generateQuestion(kind, questionSeed(answer.name, kind, answer.number), t);
     return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, t) };
   });
   const garbled = given.find(
@@ -122,7 +122,7 @@ function rowsOf({ parts }: Question, { number, picks }: GivenAnswer, t: Translat
     const labels = picked.slice(0, part.options.length).map((id) => {
       return part.options.find((option) => option.id === id)?.label ?? visible(id.slice(0, 20));
     });
-    const verdict = outcomeOf(part, picked).isRight ? t("right") : t("wrong");
+    const verdict = checkPartAnswer(part, picked).isRight ? t("right") : t("wrong");
     const result = at < picks.length ? verdict : t("not answered");
     return [at === 0 ? String(number) : "", part.prompt, labels.join(", "), result];
   });

@@ -4,9 +4,14 @@ import { addedLinePrefix, type TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
-import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
+import {
+  isImportantLine,
+  outputExcerptOf,
+  toOutputColumns,
+  type ReportOutputLine,
+} from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
-import { momentSortKey, type PartMoment, type ReportedPart } from "./parts.ts";
+import { momentSortKey, type PartMoment, type ReportedPart } from "./run-parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -87,7 +92,7 @@ export class QuotedOutput {
         (each) => each.run === run && each.order >= first && each.order < end && !each.isOfCrowd,
       )
       .map(({ line }) => line);
-    const blocks = inColumns(nodes, lines, caption, this.#format);
+    const blocks = toOutputColumns(nodes, lines, caption, this.#format);
     for (const { columns } of blocks) for (const column of columns) this.#count(column.lines);
     return blocks;
   }
@@ -126,7 +131,7 @@ function linesOf(
     const status = format.t("term {0}, {1}", term, roleText(role, format.t));
     const text = sign === "down" || hasOwnLines ? withoutPaths(outputLine.text) : outputLine.text;
     const said = { time: bareTimeText(time, 1), node: format.nameOf(node), status, text };
-    const line = { ...said, isImportant: isImportant(outputLine) };
+    const line = { ...said, isImportant: isImportantLine(outputLine) };
     return [{ order: momentSortKey({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
   });
 }

@@ -16,14 +16,14 @@ import {
   type TraceEvent,
 } from "../../trace/index.ts";
 import {
-  isKeptDown,
+  isKeptDownOnResume,
   momentSortKey,
   toReportedParts,
   type PartMoment,
   type ReportedPart,
   type RunPart,
-} from "./parts.ts";
-import { connectedComponents } from "./reach.ts";
+} from "./run-parts.ts";
+import { connectedComponents } from "./connected-components.ts";
 
 /** Something that happened at a node; `seq` is the first moment that shows it. */
 export interface NodeMoment extends PartMoment {
@@ -44,7 +44,7 @@ export interface Election {
 }
 
 /** Candidates of one term and one run that are part of no `Election`. */
-export interface OtherElection {
+export interface ElectionAttempt {
   readonly term: Term;
   readonly candidates: readonly NodeMoment[];
   /** True if these candidates surely lost. If false, a gap may hide a winner. */
@@ -52,7 +52,7 @@ export interface OtherElection {
 }
 
 /** A node went down. */
-export interface Fall extends NodeMoment {
+export interface NodeDownEvent extends NodeMoment {
   readonly wasLeader: boolean;
   /** The term of the node, if it was leader. */
   readonly term: Term | undefined;
@@ -83,8 +83,8 @@ export interface ReportDetails extends Pick<ReportedPart, "history" | "from" | "
   readonly test: TestSpan | undefined;
   /** In order of their terms. If a node leads already when the history begins, its term comes first. */
   readonly elections: readonly Election[];
-  readonly attempts: readonly OtherElection[];
-  readonly falls: readonly Fall[];
+  readonly attempts: readonly ElectionAttempt[];
+  readonly downEvents: readonly NodeDownEvent[];
   /** Each start of a node, in order. */
   readonly starts: readonly NodeMoment[];
   /** Faults, restarts and changes of the members, in order. */
@@ -159,7 +159,7 @@ class Reader {
   readonly #candidacies = new Map<Term, NodeMoment[]>();
   /** For a term that certainly had no leader in an earlier gap: the number of those gaps. */
   readonly #openAfter = new Map<Term, number>();
-  readonly #falls: Fall[] = [];
+  readonly #downEvents: NodeDownEvent[] = [];
   readonly #starts: NodeMoment[] = [];
   readonly #incidents: Incident[] = [];
   readonly #installed = new Map<NodeId, LogIndex>();
@@ -250,7 +250,7 @@ class Reader {
       const winner = this.#elections.get(term)?.leader?.node;
       // If a gap lies within the winner's election, its own candidacy is left over, too.
       const losers = others.filter(({ node }) => node !== winner);
-      return [...new Set(losers.map(({ part }) => part.run))].map((run): OtherElection => {
+      return [...new Set(losers.map(({ part }) => part.run))].map((run): ElectionAttempt => {
         const candidates = losers.filter(({ part }) => part.run === run);
         return { term, candidates, isLost: winner !== undefined || gaps === 0 };
       });
@@ -258,7 +258,7 @@ class Reader {
     return {
       elections,
       attempts,
-      falls: this.#falls,
+      downEvents: this.#downEvents,
       starts: this.#starts,
       incidents: this.#incidents,
       parted: this.#parted,
@@ -272,7 +272,7 @@ class Reader {
       this.#takeOfCluster(event);
       return;
     }
-    if (isKeptDown(this.#part.history, event)) return this.#keepDown(event.node, event);
+    if (isKeptDownOnResume(this.#part.history, event)) return this.#keepDown(event.node, event);
     const nodeMoment = { node: event.node, time: event.time, seq: event.seq + 1, part: this.#part };
     switch (event.kind) {
       case "received":
@@ -294,7 +294,7 @@ class Reader {
         const failure = event.kind === "failed" ? event.failure : null;
         const term = wasLeader ? this.#led.get(event.node) : undefined;
         const isScriptEnd = event.action === scriptEndAction;
-        this.#falls.push({ ...nodeMoment, wasLeader, term, failure, isScriptEnd });
+        this.#downEvents.push({ ...nodeMoment, wasLeader, term, failure, isScriptEnd });
         this.#roles.set(event.node, "follower");
         this.#addIncident(event);
         return;
@@ -377,9 +377,10 @@ class Reader {
     // Otherwise an election could begin with a node that went down long before the others stood.
     election.candidates = election.candidates.filter(
       (each) =>
-        isUnbroken(each.part, part) &&
-        !this.#falls.some(
-          (fall) => fall.node === each.node && momentSortKey(fall) > momentSortKey(each),
+        areContiguousParts(each.part, part) &&
+        !this.#downEvents.some(
+          (downEvent) =>
+            downEvent.node === each.node && momentSortKey(downEvent) > momentSortKey(each),
         ),
     );
     // If the election began in a gap, some of its votes may have arrived there.
@@ -426,35 +427,35 @@ const incidentKinds: ReadonlySet<TraceEvent["kind"]> = new Set<TraceEvent["kind"
 ]);
 
 /** The elections that have a winner, in order of their terms. */
-export function wonElections({ elections }: ReportDetails): readonly Won[] {
-  return elections.filter((each): each is Won => each.leader !== null);
+export function wonElections({ elections }: ReportDetails): readonly ElectionWithWinner[] {
+  return elections.filter((each): each is ElectionWithWinner => each.leader !== null);
 }
 
-export interface Won extends Election {
+export interface ElectionWithWinner extends Election {
   readonly leader: NodeMoment;
 }
 
 /** Whether two parts are of the same run, and nothing is missing between them. */
-export function isUnbroken(one: ReportedPart, other: ReportedPart): boolean {
+export function areContiguousParts(one: ReportedPart, other: ReportedPart): boolean {
   return one.run === other.run && one.gaps === other.gaps;
 }
 
 /** Whether this node led already when its part begins. Its election is then not part of the recording. */
-export function leadsAlready({ leader }: Won): boolean {
+export function wasElectedBeforeRecording({ leader }: ElectionWithWinner): boolean {
   return leader.seq === leader.part.from;
 }
 
 /** Whether the history shows this election, and no leader can have been elected before it. */
-export function isFirstElection(won: Won): boolean {
-  return !leadsAlready(won) && (won.leader.part.gaps === 0 || won.term === 1);
+export function isFirstElection(won: ElectionWithWinner): boolean {
+  return !wasElectedBeforeRecording(won) && (won.leader.part.gaps === 0 || won.term === 1);
 }
 
 /** A change of the leader: another node leads, or the same node was elected again. */
-export interface Succession {
-  readonly before: Won;
-  readonly next: Won;
+export interface ReportedLeaderChange {
+  readonly before: ElectionWithWinner;
+  readonly next: ElectionWithWinner;
   /** The crash that ended the time of the earlier leader; null if it did not crash. */
-  readonly fall: Fall | null;
+  readonly downEvent: NodeDownEvent | null;
   /** What lies between the two: a start of the whole cluster, or a gap, which may hide other leaders. */
   readonly across: "nothing" | "start" | "gap";
 }
@@ -463,11 +464,11 @@ export interface Succession {
  * The first crash of a leader that another election followed. Without one, the first change of the leader. A
  * change within one run comes before one that is interrupted.
  */
-export function findLeaderChangeToReport(details: ReportDetails): Succession | undefined {
+export function findLeaderChangeToReport(details: ReportDetails): ReportedLeaderChange | undefined {
   const won = wonElections(details);
-  const successions = won.slice(1).map((next, index): Succession => {
+  const successions = won.slice(1).map((next, index): ReportedLeaderChange => {
     const before = won[index] ?? next;
-    const fall = details.falls.find((each) => {
+    const downEvent = details.downEvents.find((each) => {
       const isSameLeader =
         each.node === before.leader.node &&
         (details.parts.length === 1 || each.term === before.term);
@@ -477,30 +478,35 @@ export function findLeaderChangeToReport(details: ReportDetails): Succession | u
       return each.wasLeader && isSameLeader && isBetween;
     });
     const { gaps, run } = next.leader.part;
-    const isSameRun = (fall ?? before.leader).part.run === run;
+    const isSameRun = (downEvent ?? before.leader).part.run === run;
     const across = before.gaps !== gaps ? "gap" : isSameRun ? "nothing" : "start";
-    return { before, next, fall: fall ?? null, across };
+    return { before, next, downEvent: downEvent ?? null, across };
   });
   const direct = successions.filter(({ across }) => across === "nothing");
-  const crashed = [...direct, ...successions].find(({ fall }) => fall !== null);
+  const crashed = [...direct, ...successions].find(({ downEvent }) => downEvent !== null);
   // A leader that only a new start has replaced says less than a crash after which none was elected yet.
-  const other = fallWithoutHeir(details) === undefined ? successions[0] : undefined;
+  const other = findCrashWithoutSuccessor(details) === undefined ? successions[0] : undefined;
   return crashed ?? direct[0] ?? other;
 }
 
 /** The crash of a leader after which the history shows no election; undefined if there is none. */
-export function fallWithoutHeir(details: ReportDetails): Fall | undefined {
+export function findCrashWithoutSuccessor(details: ReportDetails): NodeDownEvent | undefined {
   const last = wonElections(details).at(-1);
-  return details.falls.find(
-    (fall) =>
-      fall.wasLeader && last !== undefined && momentSortKey(fall) > momentSortKey(last.leader),
+  return details.downEvents.find(
+    (downEvent) =>
+      downEvent.wasLeader &&
+      last !== undefined &&
+      momentSortKey(downEvent) > momentSortKey(last.leader),
   );
 }
 
 /** The first start of a node after it went down. */
-export function restartAfter(fall: Fall, { starts }: ReportDetails): NodeMoment | undefined {
+export function restartAfter(
+  downEvent: NodeDownEvent,
+  { starts }: ReportDetails,
+): NodeMoment | undefined {
   return starts.find(
-    (each) => each.node === fall.node && momentSortKey(each) > momentSortKey(fall),
+    (each) => each.node === downEvent.node && momentSortKey(each) > momentSortKey(downEvent),
   );
 }
 
@@ -517,7 +523,7 @@ export function findingsOf({ parts }: ReportDetails) {
  * The first moment at which all other running nodes know the new leader. If a fault or another election comes
  * before that, it is the moment at which the leader was elected.
  */
-export function settledAt({ leader }: Won): number {
+export function leaderKnownToAllAt({ leader }: ElectionWithWinner): number {
   const { history, to } = leader.part;
   const { view } = history.moment(leader.seq);
   const others = [...view.nodes.values()].filter(

@@ -10,13 +10,13 @@ import type { Problem } from "../../sources/text/index.ts";
 import { formatProblemMessage } from "../../sources/files/node/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
-import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
-import { historyOf } from "./history-from-logs.ts";
+import { leadersTable, leaderTablesFromLogs, nodeOutputColumns } from "./file-output.ts";
+import { historyFromStoredLogs } from "./history-from-logs.ts";
 import type { Block, Report, Section, Table } from "./model.ts";
-import { filesIn, nameOfNode as nameOf } from "./node-files.ts";
-import { Figures } from "./pictures.ts";
+import { nameOfNode as nameOf, storedNodeFiles } from "./node-files.ts";
+import { FigureRenderer } from "./figure-renderer.ts";
 import { questionsSection } from "./questions.ts";
-import { labelsIn, type ReportOptions, type RunToReport } from "./report-of-run.ts";
+import { reportLabels, type ReportOptions, type RunToReport } from "./report-of-run.ts";
 import { filesSection, omissionsSection, paragraph } from "./run-sections.ts";
 import { entriesTable } from "./tables.ts";
 
@@ -25,8 +25,8 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
   const { title, name, t, draw, questions = [], leftOut = [] } = options;
   const format: FormatContext = { t, nameOf: (id) => id };
   const view = lab.view();
-  const figures = new Figures({
-    history: historyOf(lab.logs()),
+  const figures = new FigureRenderer({
+    history: historyFromStoredLogs(lab.logs()),
     members: rowsOf(lab),
     format,
     draw,
@@ -42,12 +42,12 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
       heading: t("Node output"),
       blocks: [
         ...leadersTable(view, format),
-        ...leadersInLogs(view, format),
-        ...outputIn(view, format),
+        ...leaderTablesFromLogs(view, format),
+        ...nodeOutputColumns(view, format),
       ],
     },
     { heading: t("The entries"), blocks: entriesBlocks(lab, figures, format) },
-    filesSection(filesIn(view), format),
+    filesSection(storedNodeFiles(view), format),
     contradictionsSection(lab, format),
     ...(options.practice === undefined ? [] : [options.practice]),
     omissionsSection(leftOut, format),
@@ -57,7 +57,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     name: name ?? null,
     date: null,
     summary: "",
-    labels: labelsIn(t),
+    labels: reportLabels(t),
     sections: sections.filter(({ blocks }) => blocks.length > 0),
   };
 }
@@ -104,7 +104,11 @@ function rowsOf(lab: LabFolder): readonly Member[] {
   return logs.map(({ node }) => ({ id: node, name: shortName(node), address: "" }));
 }
 
-function entriesBlocks(lab: LabFolder, figures: Figures, format: FormatContext): readonly Block[] {
+function entriesBlocks(
+  lab: LabFolder,
+  figures: FigureRenderer,
+  format: FormatContext,
+): readonly Block[] {
   if (lab.logs().length === 0) return [];
   const { history } = figures;
   const seq = history.count;
@@ -123,7 +127,7 @@ export function contradictionsSection(lab: LabFolder, { t }: Pick<FormatContext,
 }
 
 /** The messages of own nodes say nothing about their files, so the report says how those compare. */
-export function ownContradictions(
+export function ownNodesContradictionSections(
   { about }: Pick<RunToReport, "about">,
   lab: LabFolder,
   format: Pick<FormatContext, "t">,

@@ -1,6 +1,6 @@
 import type { Report } from "./model.ts";
 import { questionsSection } from "./questions.ts";
-import { labelsIn, type ReportOptions } from "./report-of-run.ts";
+import { reportLabels, type ReportOptions } from "./report-of-run.ts";
 
 /** Makes the report of a student who has only solved puzzles and answered questions. */
 export function reportOfPractice(options: ReportOptions): Report {
@@ -15,7 +15,7 @@ export function reportOfPractice(options: ReportOptions): Report {
     name: name ?? null,
     date: null,
     summary: "",
-    labels: labelsIn(t),
+    labels: reportLabels(t),
     sections: sections.filter(({ blocks }) => blocks.length > 0),
   };
 }

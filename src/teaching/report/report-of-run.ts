@@ -6,12 +6,17 @@ import type { FolderView } from "../../sources/files/index.ts";
 import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
 import type { TraceMetadata } from "../../trace/index.ts";
 import { timeText, unobservedStateNote } from "../../views/wording/index.ts";
-import { catchUpSection } from "./catch-up.ts";
-import type { Labels, Report, Section } from "./model.ts";
-import { filesIn, filesOfRun } from "./node-files.ts";
+import { catchUpSection } from "./catch-up-section.ts";
+import type { Report, ReportLabels, Section } from "./model.ts";
+import { nodeFilesFromRun, storedNodeFiles } from "./node-files.ts";
 import { outageSection } from "./outage-section.ts";
-import { formatTimeInRun, startsWithSavedState, type ReportedPart, type RunPart } from "./parts.ts";
-import { Figures, type Draw } from "./pictures.ts";
+import {
+  formatTimeInRun,
+  startsWithSavedState,
+  type ReportedPart,
+  type RunPart,
+} from "./run-parts.ts";
+import { FigureRenderer, type DrawPicture } from "./figure-renderer.ts";
 import { questionsSection } from "./questions.ts";
 import {
   clusterSection,
@@ -19,16 +24,16 @@ import {
   filesSection,
   firstElectionSection,
   historySection,
+  leaderChangeSection,
   omissionsSection,
   outputSection,
-  successionSection,
-  type Telling,
+  type ReportContext,
 } from "./run-sections.ts";
 import { scriptSections } from "./script-sections.ts";
 import { collectReportDetails, type ReportDetails } from "./report-details.ts";
-import { summaryOf } from "./summary.ts";
+import { formatRunSummary } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
-import { reportContentByTask, type RunReportContent } from "./tasks.ts";
+import { reportContentByTask, type RunReportContent } from "./content-by-task.ts";
 import { QuotedOutput } from "./quoted-output.ts";
 
 /** A run, and the other data that its report needs. */
@@ -67,10 +72,10 @@ export interface ReportOptions {
   readonly questions?: readonly string[];
   /** The section with the student's puzzles and practice questions. */
   readonly practice?: Section;
-  /** Sentences about files that the report should carry, but cannot. */
+  /** Sentences about files that the report should embed, but cannot. */
   readonly leftOut?: readonly string[];
   readonly t: FormatContext["t"];
-  readonly draw: Draw;
+  readonly draw: DrawPicture;
 }
 
 /** Makes the report of a run that was recorded event by event. */
@@ -91,7 +96,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     name: name ?? null,
     date: about === null || about.date === null ? null : dateText(about.date),
     summary: content.summary,
-    labels: labelsIn(t),
+    labels: reportLabels(t),
     sections: sections.filter(({ blocks }) => blocks.length > 0),
   };
 }
@@ -107,34 +112,35 @@ function runContent(
   const format = { t, nameOf: namesIn(details) };
   const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
-  const figures = new Figures(
+  const figures = new FigureRenderer(
     { history, members: first, format, draw, about: isOfScripts ? about.run : null },
     drawn,
   );
   const nodeOutputs = new QuotedOutput(details, format, isOfScripts);
-  const telling: Telling = { details, members, nodeOutputs, figures, format };
-  const onDisk = run.files === null ? [] : filesIn(run.files);
-  const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(details, members);
+  const context: ReportContext = { details, members, nodeOutputs, figures, format };
+  const onDisk = run.files === null ? [] : storedNodeFiles(run.files);
+  const files =
+    onDisk.length > 0 || history.isObserved ? onDisk : nodeFilesFromRun(details, members);
   const sections = [
-    clusterSection(telling, about?.run ?? null, saved !== undefined),
-    firstElectionSection(telling),
-    successionSection(telling),
-    outageSection(telling),
-    catchUpSection(telling),
-    outputSection(telling, run.files),
+    clusterSection(context, about?.run ?? null, saved !== undefined),
+    firstElectionSection(context),
+    leaderChangeSection(context),
+    outageSection(context),
+    catchUpSection(context),
+    outputSection(context, run.files),
     ...(about?.run?.kind === "ownNodes" && run.files !== null
-      ? scriptSections(run.files, telling)
+      ? scriptSections(run.files, context)
       : []),
-    historySection(telling),
-    entriesSection(telling),
+    historySection(context),
+    entriesSection(context),
     filesSection(files, format),
     { heading: t("The rules of Raft"), blocks: findingsBlocks(details, run.verdicts, format) },
     ...(run.contradictions ?? []),
   ];
   return {
     sections,
-    summary: summaryOf(details, about?.run ?? null, run.missing ?? [], format),
-    leftOut: leftOutTexts(run, telling),
+    summary: formatRunSummary(details, about?.run ?? null, run.missing ?? [], format),
+    leftOut: leftOutTexts(run, context),
   };
 }
 
@@ -194,7 +200,7 @@ function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): 
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [], contradictions = [] }: RunToReport,
-  { details, nodeOutputs, format }: Telling,
+  { details, nodeOutputs, format }: ReportContext,
 ): readonly string[] {
   const { t } = format;
   const { shown, all } = nodeOutputs.counts;
@@ -236,7 +242,7 @@ function leftOutTexts(
   return texts;
 }
 
-export function labelsIn(t: FormatContext["t"]): Labels {
+export function reportLabels(t: FormatContext["t"]): ReportLabels {
   return {
     language: t("en"),
     name: t("Name"),

@@ -10,14 +10,14 @@ import {
   clusterCaption,
   electionSince,
   electionText,
+  leaderChangeText,
   logsCaption,
-  successionText,
 } from "./captions.ts";
-import { fallHeading, fallText, leaderFallText } from "./fall-texts.ts";
-import { outputIn, showsCrash } from "./file-output.ts";
+import { leaderDownText, nodeDownHeading, nodeDownText } from "./node-down-texts.ts";
+import { nodeOutputColumns, showsLeaderCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Figure, Section } from "./model.ts";
-import { comparisonsOf, type StoredNodeFiles } from "./node-files.ts";
+import { compareNodeFiles, type StoredNodeFiles } from "./node-files.ts";
 import {
   captionWithRun,
   commitAt,
@@ -25,32 +25,32 @@ import {
   momentSortKey,
   type PartMoment,
   type ReportedPart,
-} from "./parts.ts";
-import type { Figures, PictureSpan, PictureToDraw } from "./pictures.ts";
+} from "./run-parts.ts";
+import type { FigureRenderer, PictureSpan, PictureToDraw } from "./figure-renderer.ts";
 import {
-  fallWithoutHeir,
+  findCrashWithoutSuccessor,
   findLeaderChangeToReport,
   isFirstElection,
-  leadsAlready,
-  settledAt,
+  leaderKnownToAllAt,
+  wasElectedBeforeRecording,
   wonElections,
+  type ElectionWithWinner,
   type Incident,
   type NodeMoment,
   type ReportDetails,
-  type Succession,
-  type Won,
+  type ReportedLeaderChange,
 } from "./report-details.ts";
-import { electionsTable, entriesTable, membersTable, withRuns } from "./tables.ts";
+import { electionsTable, entriesTable, membersTable, withRunColumn } from "./tables.ts";
 import type { QuotedOutput } from "./quoted-output.ts";
 import { withoutPaths } from "./without-paths.ts";
 
 /** The data from which the sections of a run's report are made. */
-export interface Telling {
+export interface ReportContext {
   readonly details: ReportDetails;
   /** The members of the cluster at the end of the history. */
   readonly members: readonly Member[];
   readonly nodeOutputs: QuotedOutput;
-  readonly figures: Figures;
+  readonly figures: FigureRenderer;
   readonly format: FormatContext;
 }
 
@@ -61,7 +61,7 @@ export interface Telling {
 const maxSpanMillis = 18_000;
 
 export function clusterSection(
-  { details, members, format }: Telling,
+  { details, members, format }: ReportContext,
   run: TraceMetadata["run"],
   isSaved: boolean,
 ): Section {
@@ -129,7 +129,7 @@ function sourceText(
 
 /** Draws a moment of a part. */
 export function figureOf(
-  { figures, format }: Telling,
+  { figures, format }: ReportContext,
   part: ReportedPart,
   picture: PictureToDraw,
 ): Figure {
@@ -137,31 +137,31 @@ export function figureOf(
   return figures.of(part).draw({ ...picture, caption });
 }
 
-export function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figure {
-  const caption = clusterCaption(part.history.moment(seq), telling.format);
-  return figureOf(telling, part, { kind: "cluster", seq, caption });
+export function clusterFigure(context: ReportContext, { part, seq }: PartMoment): Figure {
+  const caption = clusterCaption(part.history.moment(seq), context.format);
+  return figureOf(context, part, { kind: "cluster", seq, caption });
 }
 
 /** The messages of an election from `start` on, if the history has them, and the cluster after it. */
 function electionFigures(
-  telling: Telling,
-  won: Won,
+  context: ReportContext,
+  won: ElectionWithWinner,
   start: NodeMoment = won.candidates[0] ?? won.leader,
-  captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), telling.format),
+  captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), context.format),
 ): readonly Figure[] {
-  if (leadsAlready(won)) return [clusterFigure(telling, won.leader)];
+  if (wasElectedBeforeRecording(won)) return [clusterFigure(context, won.leader)];
   const { part } = won.leader;
-  const seq = settledAt(won);
-  const whole = reportSpanOf(part.history, start.part === part ? start : part.history.start, seq);
-  const span = telling.figures.of(part).shownSpan(whole, seq);
+  const seq = leaderKnownToAllAt(won);
+  const whole = figureTimeSpan(part.history, start.part === part ? start : part.history.start, seq);
+  const span = context.figures.of(part).shownSpan(whole, seq);
   return [
-    figureOf(telling, part, { kind: "time", seq, span, caption: captionOf(span) }),
-    clusterFigure(telling, { part, seq }),
+    figureOf(context, part, { kind: "time", seq, span, caption: captionOf(span) }),
+    clusterFigure(context, { part, seq }),
   ];
 }
 
-export function firstElectionSection(telling: Telling): Section {
-  const { details, format } = telling;
+export function firstElectionSection(context: ReportContext): Section {
+  const { details, format } = context;
   const { t } = format;
   const heading = t("The first election");
   const [first] = wonElections(details);
@@ -172,10 +172,10 @@ export function firstElectionSection(telling: Telling): Section {
         : t("No leader is elected in the part of the cluster's history that was kept.");
     return { heading, blocks: [paragraph(text)] };
   }
-  const figures = electionFigures(telling, first);
+  const figures = electionFigures(context, first);
   if (isFirstElection(first)) return { heading, blocks: figures };
   const text =
-    leadsAlready(first) && details.parts.length === 1
+    wasElectedBeforeRecording(first) && details.parts.length === 1
       ? t("The beginning of the run was not kept, so the first election is missing.")
       : t(
           "An earlier part of the cluster's history is missing, and it may have had other leaders.",
@@ -187,24 +187,26 @@ export function firstElectionSection(telling: Telling): Section {
  * Tells what happened after the first leader: its crash and the next election, or that no other node was
  * elected.
  */
-export function successionSection(telling: Telling): Section {
-  const { details, format } = telling;
+export function leaderChangeSection(context: ReportContext): Section {
+  const { details, format } = context;
   const { t, nameOf } = format;
   const change = findLeaderChangeToReport(details);
-  if (change === undefined) return withoutSuccession(telling);
-  if (change.across !== "nothing") return interruptedSuccession(telling, change);
-  const { before, next, fall } = change;
+  if (change === undefined) return withoutLeaderChange(context);
+  if (change.across !== "nothing") return interruptedLeaderChange(context, change);
+  const { before, next, downEvent } = change;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const start =
-    fall ?? details.elections.find(({ term }) => term > before.term)?.candidates[0] ?? next.leader;
+    downEvent ??
+    details.elections.find(({ term }) => term > before.term)?.candidates[0] ??
+    next.leader;
   const took = timeText(next.leader.time - start.time, 10);
   const terms = next.term - before.term;
   const heading =
-    fall === null
+    downEvent === null
       ? t("The next leader")
-      : t("{0} and the next election", fallHeading(fall, format));
+      : t("{0} and the next election", nodeDownHeading(downEvent, format));
   const first =
-    fall === null
+    downEvent === null
       ? t(
           "{0} becomes leader in term {1}. It replaces {2}, the leader of term {3}.",
           heir,
@@ -212,7 +214,7 @@ export function successionSection(telling: Telling): Section {
           name,
           before.term,
         )
-      : t("{0} at {1}.", fallText(fall, format), formatTimeInRun(fall, t));
+      : t("{0} at {1}.", nodeDownText(downEvent, format), formatTimeInRun(downEvent, t));
   const second = t("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
@@ -220,54 +222,54 @@ export function successionSection(telling: Telling): Section {
       : terms === 2
         ? t("No candidate wins the term in between.")
         : t("No candidate wins the {0} terms in between.", terms - 1);
-  const reasons = whyTexts(telling, before.leader, next.leader);
+  const reasons = whyTexts(context, before.leader, next.leader);
   return {
     heading,
     blocks: [
-      paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
+      paragraph([first, ...(downEvent === null ? [] : [second]), lost].join(" ").trim()),
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
-      ...electionFigures(telling, next, start, ({ from }) =>
-        successionText(details, change, from, format),
+      ...electionFigures(context, next, start, ({ from }) =>
+        leaderChangeText(details, change, from, format),
       ),
     ],
   };
 }
 
 /** A change of the leader across a start of the cluster, or across a gap. Its duration means nothing. */
-function interruptedSuccession(
-  telling: Telling,
-  { before, next, fall, across }: Succession,
+function interruptedLeaderChange(
+  context: ReportContext,
+  { before, next, downEvent, across }: ReportedLeaderChange,
 ): Section {
-  const { t, nameOf } = telling.format;
+  const { t, nameOf } = context.format;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const texts = [
-    fall === null
+    downEvent === null
       ? t("{0} was the leader of term {1}.", name, before.term)
-      : leaderFallText(fall, before.term, formatTimeInRun(fall, t), telling.format),
+      : leaderDownText(downEvent, before.term, formatTimeInRun(downEvent, t), context.format),
     across === "gap"
       ? t("A part of what happens next is missing.")
       : t("The cluster is stopped before another leader is elected, and is started again."),
-    leadsAlready(next)
+    wasElectedBeforeRecording(next)
       ? t("Later, {0} is the leader of term {1}.", heir, next.term)
       : t("{0} is elected in term {1}, at {2}.", heir, next.term, formatTimeInRun(next.leader, t)),
   ];
-  const ofFall = fall === null ? "" : fallHeading(fall, telling.format);
+  const ofDownEvent = downEvent === null ? "" : nodeDownHeading(downEvent, context.format);
   const headings =
     across === "gap"
-      ? [t("A later leader"), t("{0} and a later leader", ofFall)]
-      : [t("The next leader"), t("{0} and the next election", ofFall)];
+      ? [t("A later leader"), t("{0} and a later leader", ofDownEvent)]
+      : [t("The next leader"), t("{0} and the next election", ofDownEvent)];
   return {
-    heading: headings[fall === null ? 0 : 1] ?? "",
-    blocks: [paragraph(texts.join(" ")), ...electionFigures(telling, next)],
+    heading: headings[downEvent === null ? 0 : 1] ?? "",
+    blocks: [paragraph(texts.join(" ")), ...electionFigures(context, next)],
   };
 }
 
-function withoutSuccession(telling: Telling): Section {
-  const { details, format } = telling;
+function withoutLeaderChange(context: ReportContext): Section {
+  const { details, format } = context;
   const { t, nameOf } = format;
-  const fall = fallWithoutHeir(details);
+  const downEvent = findCrashWithoutSuccessor(details);
   const last = wonElections(details).at(-1);
-  if (fall === undefined) {
+  if (downEvent === undefined) {
     const text =
       details.gaps > 0
         ? t("The part of the cluster's history that was kept shows no other leader.")
@@ -276,19 +278,19 @@ function withoutSuccession(telling: Telling): Section {
           : t("The leader does not change for the rest of the run.");
     return { heading: t("After the election"), blocks: last ? [paragraph(text)] : [] };
   }
-  const [name, when] = [nameOf(fall.node), formatTimeInRun(fall, t)];
+  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent, t)];
   const texts = [
-    fall.isScriptEnd
+    downEvent.isScriptEnd
       ? t("The leader, {0}, finishes its script at {1}.", name, when)
       : t("The leader, {0}, crashes at {1}.", name, when),
     last?.gaps === details.gaps
       ? t("No new leader is elected after that.")
       : t("A part of what happens next is missing."),
   ];
-  const part = details.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
+  const part = details.parts.findLast(({ run }) => run === downEvent.part.run) ?? downEvent.part;
   return {
-    heading: fallHeading(fall, format),
-    blocks: [paragraph(texts.join(" ")), clusterFigure(telling, { part, seq: part.to })],
+    heading: nodeDownHeading(downEvent, format),
+    blocks: [paragraph(texts.join(" ")), clusterFigure(context, { part, seq: part.to })],
   };
 }
 
@@ -297,7 +299,7 @@ function withoutSuccession(telling: Telling): Section {
  * disk may have it.
  */
 export function outputSection(
-  { details, members, nodeOutputs, format }: Telling,
+  { details, members, nodeOutputs, format }: ReportContext,
   files: FolderView | null,
 ): Section {
   const { t, nameOf } = format;
@@ -307,30 +309,30 @@ export function outputSection(
     ...new Set([...members.map(({ id }) => id), ...details.history.moment(to).view.nodes.keys()]),
   ].map(nameOf);
   const change = findLeaderChangeToReport(details);
-  const fall = change?.fall ?? fallWithoutHeir(details);
+  const downEvent = change?.downEvent ?? findCrashWithoutSuccessor(details);
   const ofRun = (part: ReportedPart) =>
     nodeOutputs.columns(nodes, part.run, captionWithRun(part, t("The output of each node"), t));
-  if (fall !== undefined) {
-    const { part } = fall;
+  if (downEvent !== undefined) {
+    const { part } = downEvent;
     const captioned = (text: string) => captionWithRun(part, text, t);
     const [before, after] = [
-      t("Before {0}", fallText(fall, format)),
-      t("After {0}", fallText(fall, format)),
+      t("Before {0}", nodeDownText(downEvent, format)),
+      t("After {0}", nodeDownText(downEvent, format)),
     ];
-    const heir = change?.fall === fall ? change.next.leader.part : part;
+    const heir = change?.downEvent === downEvent ? change.next.leader.part : part;
     const blocks = [
-      ...nodeOutputs.columns(nodes, part.run, captioned(before), { to: fall }),
-      ...nodeOutputs.columns(nodes, part.run, captioned(after), { from: fall }),
+      ...nodeOutputs.columns(nodes, part.run, captioned(before), { to: downEvent }),
+      ...nodeOutputs.columns(nodes, part.run, captioned(after), { from: downEvent }),
       ...(heir.run === part.run ? [] : ofRun(heir)),
     ];
     return { heading, blocks };
   }
-  if (files !== null && !details.history.isObserved && showsCrash(files, format)) {
+  if (files !== null && !details.history.isObserved && showsLeaderCrash(files, format)) {
     const text =
       parts.length === 1 && details.gaps === details.last.gaps
         ? t("This output comes from the node files, which go further back than the run.")
         : t("This output comes from the node files, which show more than the runs that were kept.");
-    return { heading, blocks: [paragraph(text), ...outputIn(files, format)] };
+    return { heading, blocks: [paragraph(text), ...nodeOutputColumns(files, format)] };
   }
   const [first = details.last] = parts;
   return {
@@ -343,7 +345,7 @@ const maxReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */
 function whyTexts(
-  { details, format }: Telling,
+  { details, format }: ReportContext,
   from: NodeMoment,
   to: NodeMoment,
 ): readonly string[] {
@@ -369,8 +371,8 @@ function whyTexts(
 const maxIncidents = 16;
 
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
-export function historySection(telling: Telling): Section {
-  const { details, format } = telling;
+export function historySection(context: ReportContext): Section {
+  const { details, format } = context;
   const { t } = format;
   const { parted } = details;
   const groups = inGroups(details.incidents);
@@ -378,7 +380,7 @@ export function historySection(telling: Telling): Section {
   const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, format)]);
   const parts = shown.map(([{ part }]) => part);
   const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
-  const caption = details.falls.some(({ isScriptEnd }) => isScriptEnd)
+  const caption = details.downEvents.some(({ isScriptEnd }) => isScriptEnd)
     ? t("Stops, restarts and network changes")
     : t("Crashes, restarts and network changes");
   const left = groups.length - rows.length;
@@ -388,9 +390,9 @@ export function historySection(telling: Telling): Section {
       ...electionsTable(details, format),
       ...(rows.length === 0
         ? []
-        : [withRuns({ kind: "table", caption, columns, rows }, parts, format)]),
+        : [withRunColumn({ kind: "table", caption, columns, rows }, parts, format)]),
       ...(left > 0 ? [paragraph(t("The table leaves out {0} later events.", left))] : []),
-      ...(parted === null ? [] : [clusterFigure(telling, parted)]),
+      ...(parted === null ? [] : [clusterFigure(context, parted)]),
     ],
   };
 }
@@ -423,8 +425,8 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
   return groups;
 }
 
-export function entriesSection(telling: Telling): Section {
-  const { details, nodeOutputs, format } = telling;
+export function entriesSection(context: ReportContext): Section {
+  const { details, nodeOutputs, format } = context;
   const { t } = format;
   const { history, to, last } = details;
   const commit = commitAt({ part: last, seq: to });
@@ -435,7 +437,7 @@ export function entriesSection(telling: Telling): Section {
   return {
     heading: t("The entries"),
     blocks: [
-      figureOf(telling, last, { kind: "logs", seq: to, caption }),
+      figureOf(context, last, { kind: "logs", seq: to, caption }),
       ...entriesTable(details, commit, format),
       ...(write && about ? nodeOutputs.of(write.part, write.events, about) : []),
     ],
@@ -453,7 +455,7 @@ export function filesSection(files: readonly StoredNodeFiles[], format: FormatCo
           "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
         ),
       ),
-      ...comparisonsOf(files, format),
+      ...compareNodeFiles(files, format),
     ],
   };
 }
@@ -463,7 +465,7 @@ export function omissionsSection(texts: readonly string[], { t }: FormatContext)
   return { heading: t("What this report leaves out"), blocks };
 }
 
-export function reportSpanOf(
+export function figureTimeSpan(
   history: History,
   { time }: Pick<NodeMoment, "time">,
   until: number,

@@ -1,14 +1,14 @@
 import { groupBy } from "../../platform/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { taskNumberOfOutputFile } from "../../sources/text/index.ts";
-import { outputIn } from "./file-output.ts";
+import { nodeOutputColumns } from "./file-output.ts";
 import type { Section } from "./model.ts";
-import { paragraph, type Telling } from "./run-sections.ts";
+import { paragraph, type ReportContext } from "./run-sections.ts";
 
 /** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
 export function scriptSections(
   files: FolderView,
-  { nodeOutputs, format }: Telling,
+  { nodeOutputs, format }: ReportContext,
 ): readonly Section[] {
   const { t } = format;
   const byTask = groupBy(files.nodeOutputs, ({ file }) => taskNumberOfOutputFile(file) ?? Infinity);
@@ -26,7 +26,7 @@ export function scriptSections(
         ...(isEarlier
           ? [paragraph(t("These files are from another run, which the figures do not show."))]
           : []),
-        ...outputIn({ ...files, nodeOutputs: ofTask }, format),
+        ...nodeOutputColumns({ ...files, nodeOutputs: ofTask }, format),
       ],
     };
   });

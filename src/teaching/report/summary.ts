@@ -4,19 +4,19 @@ import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { submittedCount } from "../../cluster/index.ts";
 import { termAt, type LogIndex } from "../../raft/index.ts";
-import { fallText } from "./fall-texts.ts";
-import { commitAt } from "./parts.ts";
+import { nodeDownText } from "./node-down-texts.ts";
+import { commitAt } from "./run-parts.ts";
 import {
   findingsOf,
   findLeaderChangeToReport,
   isFirstElection,
-  leadsAlready,
+  wasElectedBeforeRecording,
   wonElections,
   type ReportDetails,
 } from "./report-details.ts";
 
 /** A summary of the run, for teachers who read many reports. `missing` says what was not checked. */
-export function summaryOf(
+export function formatRunSummary(
   details: ReportDetails,
   about: RunOrigin | null,
   missing: readonly string[],
@@ -42,16 +42,16 @@ function leaderTexts(details: ReportDetails, format: FormatContext): readonly st
   const texts = [
     isFirstElection(first)
       ? t("{0} wins the first election.", name)
-      : leadsAlready(first) && details.parts.length === 1
+      : wasElectedBeforeRecording(first) && details.parts.length === 1
         ? t("{0} is the leader when the run begins.", name)
         : t("{0} is the leader of term {1}.", name, first.term),
   ];
   const change = findLeaderChangeToReport(details);
-  if (change?.fall === null || change === undefined) return texts;
-  const { before, next, fall } = change;
-  const took = timeText(next.leader.time - fall.time, 10);
+  if (change?.downEvent === null || change === undefined) return texts;
+  const { before, next, downEvent } = change;
+  const took = timeText(next.leader.time - downEvent.time, 10);
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
-  const goesDown = fallText(fall, format);
+  const goesDown = nodeDownText(downEvent, format);
   if (change.across !== "nothing") {
     return [
       ...texts,

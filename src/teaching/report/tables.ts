@@ -9,10 +9,10 @@ import { formatNodeList } from "./node-lists.ts";
 import {
   formatTimeInRun,
   momentSortKey,
-  runCell,
+  runNumberCell,
   type KnownCommit,
   type ReportedPart,
-} from "./parts.ts";
+} from "./run-parts.ts";
 import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
@@ -80,7 +80,7 @@ export function electionsTable(
   const won = held.filter(({ leader }) => leader !== null);
   const shown = held.length <= maxRows ? held : won.slice(-maxRows);
   if (shown.length === 0) return [];
-  const table = withRuns(
+  const table = withRunColumn(
     {
       kind: "table",
       caption: t("Elections"),
@@ -107,12 +107,12 @@ export function electionsTable(
 }
 
 /** Adds a first column with the run of each row, if the report covers several runs. */
-export function withRuns(
+export function withRunColumn(
   table: Table,
   parts: readonly (ReportedPart | undefined)[],
   { t }: FormatContext,
 ): Table {
-  const cells = parts.map((part) => (part === undefined ? "" : runCell(part)));
+  const cells = parts.map((part) => (part === undefined ? "" : runNumberCell(part)));
   if (cells.every((cell) => cell === "")) return table;
   return {
     ...table,

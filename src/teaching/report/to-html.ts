@@ -1,18 +1,18 @@
 import { unreachable } from "../../raft/index.ts";
 import type {
-  OutputExcerpt,
   Block,
   ExcerptLine,
   Figure,
   FileComparison,
-  Labels,
   OutputColumns,
+  OutputExcerpt,
   Report,
+  ReportLabels,
   Section,
   Table,
 } from "./model.ts";
 import { fieldHtml, questionHtml } from "./page/fields.ts";
-import { htmlText as text } from "./page/escape-html.ts";
+import { escapeHtmlText as text } from "./page/escape-html.ts";
 import { pageHtml } from "./page/page-html.ts";
 
 /**
@@ -47,12 +47,12 @@ function field(label: string, value: string | null): string {
   return `<div><dt>${text(label)}</dt><dd>${fieldHtml(label, value ?? "")}</dd></div>`;
 }
 
-function sectionHtml({ heading, blocks }: Section, labels: Labels): string {
+function sectionHtml({ heading, blocks }: Section, labels: ReportLabels): string {
   const parts = blocks.map((block) => blockHtml(block, labels));
   return `<section>\n<h2>${text(heading)}</h2>\n${parts.join("\n")}\n</section>`;
 }
 
-function blockHtml(block: Block, labels: Labels): string {
+function blockHtml(block: Block, labels: ReportLabels): string {
   switch (block.kind) {
     case "paragraph":
       return `<p>${prose(block.text)}</p>`;
@@ -84,7 +84,10 @@ function blockHtml(block: Block, labels: Labels): string {
   }
 }
 
-function figureHtml({ number, caption, alternative, picture }: Figure, labels: Labels): string {
+function figureHtml(
+  { number, caption, alternative, picture }: Figure,
+  labels: ReportLabels,
+): string {
   const { svg, width, height } = picture;
   // As an image, the picture cannot run scripts, and its styles and ids do not clash with those of other
   // pictures.
@@ -113,7 +116,7 @@ function tableHtml({ caption, columns, rows }: Table): string {
   return scrolled(table, caption);
 }
 
-function nodeOutputHtml({ caption, lines }: OutputExcerpt, labels: Labels): string {
+function nodeOutputHtml({ caption, lines }: OutputExcerpt, labels: ReportLabels): string {
   const textLines = lines.filter((line) => line.kind === "line");
   // Some output has no times or no terms. The table then has no column for them.
   const parts = (["time", "node", "status"] as const).filter((part) => {

@@ -3,13 +3,13 @@ import { unreachable } from "../../raft/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 import type { DrawnPicture } from "../../views/pictures/index.ts";
 import type {
-  OutputExcerpt,
   Block,
   FileComparison,
-  Labels,
   OutputColumns,
+  OutputExcerpt,
   Questions,
   Report,
+  ReportLabels,
   Table,
 } from "./model.ts";
 import { sanitizeStudentInput } from "./page/escape-html.ts";
@@ -46,7 +46,7 @@ function fileOf(figure: number): string {
   return `figure-${figure}.svg`;
 }
 
-function blockText(block: Block, folder: string, labels: Labels): readonly string[] {
+function blockText(block: Block, folder: string, labels: ReportLabels): readonly string[] {
   switch (block.kind) {
     case "paragraph":
       return [inline(block.text)];
@@ -77,7 +77,10 @@ function blockText(block: Block, folder: string, labels: Labels): readonly strin
   }
 }
 
-function questionsText({ questions, answers = [] }: Questions, labels: Labels): readonly string[] {
+function questionsText(
+  { questions, answers = [] }: Questions,
+  labels: ReportLabels,
+): readonly string[] {
   return questions.flatMap((question, at) => {
     const number = `${at + 1}. `;
     const indent = " ".repeat(number.length);
@@ -87,7 +90,7 @@ function questionsText({ questions, answers = [] }: Questions, labels: Labels): 
   });
 }
 
-function answerMark({ answer }: Labels): string {
+function answerMark({ answer }: ReportLabels): string {
   return `**${inline(answer)}:**`;
 }
 

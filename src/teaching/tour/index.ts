@@ -1,4 +1,4 @@
 export { paperTourSource } from "./paper-tour-source.ts";
-export { tourPoints } from "./tour-points.ts";
+export { tourTakeaways } from "./tour-takeaways.ts";
 export { tourSources } from "./tour-source.ts";
 export { tourTexts } from "./tour-texts.ts";

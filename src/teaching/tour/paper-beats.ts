@@ -1,20 +1,20 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
 import type { Beat } from "../../run/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { stopsOf } from "./paper-stops.ts";
-import type { RecordedTour, StopId } from "./record-paper-tour.ts";
+import { paperTourStops } from "./paper-stops.ts";
+import type { RecordedTour, TourStopId } from "./record-paper-tour.ts";
 
 /** How long it takes to play from one stop to the next, in real time. */
 const playMillis = { min: 3000, max: 6000 };
 
 /** One beat for each stop, so that the stops keep the numbers that links have. */
-export function paperBeats(
+export function paperTourBeats(
   recorded: RecordedTour,
   nameOf: (id: NodeId) => string,
   t: Translate,
   hasRealCluster: boolean,
 ): readonly Beat[] {
-  const stops = stopsOf(recorded, nameOf, t, hasRealCluster);
+  const stops = paperTourStops(recorded, nameOf, t, hasRealCluster);
   const questions = paperQuestions(recorded, nameOf, t);
   const timeAt = (seq = 0) => recorded.events[seq - 1]?.time ?? 0;
   return stops.map(({ id, seq, watch, title, text, section, focus }, at): Beat => {
@@ -44,18 +44,18 @@ type PaperQuestion = NonNullable<Beat["question"]> & {
 
 /** The next stop answers each. Every answer must be true in the recorded run: see test/unit/teaching/tour. */
 function paperQuestions(
-  { cast, members }: RecordedTour,
+  { participants, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
   t: Translate,
-): Partial<Record<StopId, PaperQuestion>> {
-  const first = nameOf(cast.first);
+): Partial<Record<TourStopId, PaperQuestion>> {
+  const first = nameOf(participants.first);
   const size = members.length;
   const counts = [1, majorityOf(size), size];
   return {
     start: {
       text: t("Whose timeout runs out first?"),
       choices: members.map(({ id }) => ({ text: nameOf(id), node: id })),
-      right: members.findIndex(({ id }) => id === cast.first),
+      right: members.findIndex(({ id }) => id === participants.first),
       why: t("{0} had the shortest ring: the least time left.", first),
     },
     copies: {
@@ -67,10 +67,10 @@ function paperQuestions(
     goesOn: {
       text: t("{0} crashed as the leader. What is it right after its restart?", first),
       choices: textChoices([
-        t("Leader in term {0}", cast.firstTerm),
+        t("Leader in term {0}", participants.firstTerm),
         t("Follower in term 0"),
-        t("Follower in term {0}", cast.firstTerm),
-        t("Follower in term {0}", cast.secondTerm),
+        t("Follower in term {0}", participants.firstTerm),
+        t("Follower in term {0}", participants.secondTerm),
       ]),
       right: 2,
       why: t("A node saves its term to disk, but not its role."),

@@ -1,10 +1,15 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { stopIds, type Cast, type RecordedTour, type StopId } from "./record-paper-tour.ts";
+import {
+  tourStopIds,
+  type RecordedTour,
+  type TourParticipants,
+  type TourStopId,
+} from "./record-paper-tour.ts";
 
 /** One stop of the lesson in the paper's words, with its texts. */
 export interface TourStop {
-  readonly id: StopId;
+  readonly id: TourStopId;
   /** The number of events before this stop. */
   readonly seq: number;
   /** The text while the run moves to this stop: it says what to look at. */
@@ -19,33 +24,33 @@ export interface TourStop {
 }
 
 /** The stops of a recorded run, in order. */
-export function stopsOf(
-  { seqs, cast, members }: RecordedTour,
+export function paperTourStops(
+  { seqs, participants, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
   t: Translate,
   hasRealCluster = true,
 ): readonly TourStop[] {
   const size = members.length;
   const people: People = {
-    ...cast,
-    first: nameOf(cast.first),
-    firstAsked: nameOf(cast.firstAsked),
-    firstVoter: nameOf(cast.firstVoter),
-    firstCopy: nameOf(cast.firstCopy),
-    second: nameOf(cast.second),
+    ...participants,
+    first: nameOf(participants.first),
+    firstAsked: nameOf(participants.firstAsked),
+    firstVoter: nameOf(participants.firstVoter),
+    firstCopy: nameOf(participants.firstCopy),
+    second: nameOf(participants.second),
     size,
     majority: majorityOf(size),
     hasRealCluster,
   };
-  return stopIds.map((id) => ({
+  return tourStopIds.map((id) => ({
     id,
     seq: seqs[id],
     ...pages[id](people, t),
   }));
 }
 
-/** The cast, with the names that the user sees in place of the ids. */
-type People = Cast & {
+/** The participants, with the names that the user sees in place of the ids. */
+type People = TourParticipants & {
   readonly size: number;
   readonly majority: number;
   /** Whether the user can start nodes with sockets and files after the tour. */
@@ -55,7 +60,7 @@ type People = Cast & {
 type Page = (people: People, t: Translate) => Omit<TourStop, "id" | "seq">;
 
 /** The texts of each stop. Every sentence must be true in the recorded run: see test/unit/teaching/tour. */
-const pages: Readonly<Record<StopId, Page>> = {
+const pages: Readonly<Record<TourStopId, Page>> = {
   start: ({ size }, t) => ({
     watch: t("The nodes start."),
     title: t("{0} nodes, and no leader yet", size),

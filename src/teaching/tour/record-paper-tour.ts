@@ -17,12 +17,12 @@ export interface RecordedTour {
   readonly timing: Timing;
   readonly events: readonly TraceEvent[];
   /** For each stop, the number of events before it. */
-  readonly seqs: Readonly<Record<StopId, number>>;
-  readonly cast: Cast;
+  readonly seqs: Readonly<Record<TourStopId, number>>;
+  readonly participants: TourParticipants;
 }
 
 /** The stops, in order. */
-export const stopIds = [
+export const tourStopIds = [
   "start",
   "candidate",
   "votes",
@@ -39,10 +39,10 @@ export const stopIds = [
   "end",
 ] as const;
 
-export type StopId = (typeof stopIds)[number];
+export type TourStopId = (typeof tourStopIds)[number];
 
 /** The nodes and entries of the run that the texts of the tour name. */
-export interface Cast {
+export interface TourParticipants {
   /** The first leader. It crashes and returns. */
   readonly first: NodeId;
   readonly firstTerm: Term;
@@ -88,7 +88,7 @@ export function* recordTour(seed = tourSeed): Generator<void, RecordedTour> {
 }
 
 /** What happens in the tour, in order. */
-function* play(run: Recording): Generator<void, Pick<RecordedTour, "seqs" | "cast">> {
+function* play(run: Recording): Generator<void, Pick<RecordedTour, "seqs" | "participants">> {
   const start = run.until(({ nodes }) => nodes.size === size);
   yield;
 
@@ -147,7 +147,7 @@ function* play(run: Recording): Generator<void, Pick<RecordedTour, "seqs" | "cas
       returns,
       end,
     },
-    cast: {
+    participants: {
       first,
       firstTerm,
       firstAsked,

@@ -9,7 +9,7 @@ import {
   withStudentName,
 } from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
-import { carry } from "../../../src/teaching/report/node/carry.ts";
+import { embedAttachments } from "../../../src/teaching/report/node/embed-attachments.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
 import {
   folderWith,
@@ -208,7 +208,10 @@ function pointsIn(out: string): readonly string[] {
 test("a report with only practice earns its points, unless a person must look for the cluster", async (t) => {
   const report = (name: string) => reportWith({ [file]: fileOf(name) });
   const originals = { files: new Map(), run: () => Promise.resolve(null), hasOtherLogs: false };
-  const ofLongRun = await carry({ ...originals, answers: fileOf("Cem") }, createTranslator({}));
+  const ofLongRun = await embedAttachments(
+    { ...originals, answers: fileOf("Cem") },
+    createTranslator({}),
+  );
   const folder = await folderWith(t, {
     ...practiceTask({ leader: 2 }),
     "Anna.html": await report("Anna"),

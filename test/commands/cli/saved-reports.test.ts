@@ -8,7 +8,7 @@ import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { LabFolder } from "../../../src/sources/files/index.ts";
 import { embeddedFiles, embedFileAsHtml, openRun } from "../../../src/sources/saved/index.ts";
 import { defaultTask, markClass } from "../../../src/teaching/marking/index.ts";
-import { carry } from "../../../src/teaching/report/node/carry.ts";
+import { embedAttachments } from "../../../src/teaching/report/node/embed-attachments.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
 import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-with.ts";
 
@@ -133,7 +133,7 @@ test("the files of a report unpack to at most 200 MB together", async () => {
 
 test("a report does not pack more lines than its readers take", async () => {
   const files = new Map([["node1.log", "\n".repeat(1_000_001)]]);
-  const { elements, leftOut } = await carry(
+  const { elements, leftOut } = await embedAttachments(
     { files, run: null, hasOtherLogs: false },
     createTranslator({}),
   );

@@ -16,7 +16,7 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
-import { Budget } from "../../../src/teaching/marking/reading/submission-file.ts";
+import { SubmissionReadBudget } from "../../../src/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../src/teaching/marking/reading/zip-files.ts";
 import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
 
@@ -70,7 +70,11 @@ test("vsce builds the extension, and packs exactly the files that it uses, witho
     /\]\(https:\/\/git\.example\/raft-lab\/raw\/HEAD\/media\/readme\/lab\.gif\)/,
   );
 
-  const zip = await openZip(await readFile(join(project, "raft-lab.vsix")), "", new Budget());
+  const zip = await openZip(
+    await readFile(join(project, "raft-lab.vsix")),
+    "",
+    new SubmissionReadBudget(),
+  );
   const files = zip.files.flatMap(({ path }) => /^extension\/(.*)/.exec(path)?.[1] ?? []);
   zip.close();
   const { icon, contributes } = JSON.parse(text);

@@ -12,12 +12,12 @@ import { runInThread } from "../../../platform/node/index.ts";
 import { setupName } from "../../../sources/own-nodes/index.ts";
 import {
   areLogsWorthSeeing,
-  checklistOf,
+  createChecklist,
   needsRecheck,
   type LabChecklist,
   type LabProgress,
+  type LabWindowState,
   type ProjectKind,
-  type WindowSituation,
 } from "../../../teaching/checklist/index.ts";
 import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
@@ -68,7 +68,7 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
 
 interface CheckedLab {
   readonly progress: LabProgress;
-  readonly situation: WindowSituation;
+  readonly situation: LabWindowState;
   readonly paths: LabWorkPaths;
 }
 
@@ -265,7 +265,7 @@ export class ChecklistView implements Disposable {
       ? this.#seenLogs.among(paths.folder, progress.logs)
       : [];
     const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
-    this.#shown = { ...checked, situation: now, ...checklistOf(progress, now, t) };
+    this.#shown = { ...checked, situation: now, ...createChecklist(progress, now, t) };
     this.#post(this.#shown.checklist);
     this.#walkthrough.tick(doneIn(this.#shown.checklist));
   }
@@ -276,9 +276,9 @@ export class ChecklistView implements Disposable {
     this.refresh();
   }
 
-  #situation(): WindowSituation {
+  #situation(): LabWindowState {
     const { lab, extension } = this.#context;
-    const situation = (cluster: WindowSituation["cluster"]) => ({
+    const situation = (cluster: LabWindowState["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
       lacksFolder: workspaceOnDisk() === undefined,
@@ -291,7 +291,7 @@ export class ChecklistView implements Disposable {
     return situation(currentClusterStatus(running.watch.view, running.format.nameOf));
   }
 
-  async #projects(): Promise<Pick<WindowSituation, "projects" | "scripts" | "hasFinishedFiles">> {
+  async #projects(): Promise<Pick<LabWindowState, "projects" | "scripts" | "hasFinishedFiles">> {
     const { extension } = this.#context;
     const scripts = await labScripts(extension);
     const hasOwnNodes =

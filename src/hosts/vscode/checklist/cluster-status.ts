@@ -1,12 +1,12 @@
 import { isQuorum, type NodeId } from "../../../raft/index.ts";
-import type { ClusterNow } from "../../../teaching/checklist/index.ts";
+import type { LiveClusterStatus } from "../../../teaching/checklist/index.ts";
 import { leaderIn, type ClusterView } from "../../../trace/index.ts";
 
 /** The state of a running cluster, as far as it decides what the student can do next. */
 export function currentClusterStatus(
   view: ClusterView,
   nameOf: (node: NodeId) => string,
-): ClusterNow {
+): LiveClusterStatus {
   const nodes = [...view.nodes.values()];
   const isUp = (node: NodeId): boolean => view.nodes.get(node)?.life.kind === "running";
   const leader = leaderIn(view);

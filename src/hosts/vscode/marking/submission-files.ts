@@ -1,8 +1,8 @@
 import { l10n, Uri, workspace, type Disposable } from "vscode";
 import {
+  listSubmissionPaths,
   pathOnDisk,
-  pathsIn,
-  readFileIn,
+  readSubmissionFile,
   UnreadableSubmission,
   type StoredSubmission,
 } from "../../../teaching/marking/index.ts";
@@ -49,7 +49,7 @@ export class SubmissionFiles implements Disposable {
   async #read(asked: InZip | undefined): Promise<string> {
     if (asked === undefined) return "";
     try {
-      return await readFileIn(asked.submission, asked.file);
+      return await readSubmissionFile(asked.submission, asked.file);
     } catch (error) {
       if (error instanceof UnreadableSubmission) return error.message;
       throw error;
@@ -62,7 +62,7 @@ export async function pickSubmissionFile(
   submission: StoredSubmission,
   name: string,
 ): Promise<string | undefined> {
-  const paths = await pathsIn(submission);
+  const paths = await listSubmissionPaths(submission);
   const chosen = await pickOne({
     title: l10n.t("Files of {0}", name),
     placeholder: l10n.t("Choose a file to open"),

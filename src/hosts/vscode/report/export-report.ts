@@ -1,5 +1,5 @@
 import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
-import { findBrowser, printPdf, safePage } from "../../../teaching/report/index.ts";
+import { findBrowser, printPdf, sanitizeReportPage } from "../../../teaching/report/index.ts";
 import { notify, notifyWithButtons, refuse } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
@@ -52,7 +52,7 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
 /** Gives the user's own browser the harmless part of the report, because the file may be somebody else's. */
 export async function printInBrowser(html: string, report: OpenReport): Promise<void> {
   const name = `print-${stemOf(report.uri)}.html`;
-  const page = Buffer.from(safePage(html));
+  const page = Buffer.from(sanitizeReportPage(html));
   if (env.remoteName !== undefined) return report.download(name, page);
   const folder = Uri.joinPath(report.uri, "..").fsPath;
   const fallback = Uri.joinPath(report.extension.globalStorageUri, "print").fsPath;

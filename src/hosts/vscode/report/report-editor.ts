@@ -18,7 +18,7 @@ import {
   findBrowser,
   ReportFile,
   reportStyles,
-  safeBody,
+  sanitizeReportBody,
 } from "../../../teaching/report/index.ts";
 import {
   decodeReportRequest,
@@ -157,7 +157,7 @@ export class ReportEditor {
     const embedded = embeddedFiles(Buffer.from(html));
     this.#post({
       kind: "report",
-      body: safeBody(html),
+      body: sanitizeReportBody(html),
       styles: reportStyles,
       fields: fieldsIn(html).map(({ kind, label, repeats, text }) => {
         return { key: { kind, label, repeats }, text };

@@ -1,6 +1,6 @@
 import { pathExists, type Job } from "../../../platform/node/index.ts";
 import { reportScorer } from "../../../teaching/checklist/node/index.ts";
-import { findTask, isPracticeAlone, openTask } from "../../../teaching/marking/index.ts";
+import { findTask, isPracticeOnly, openTask } from "../../../teaching/marking/index.ts";
 import {
   writeReport,
   type ReportOutcome,
@@ -38,7 +38,7 @@ export const reportJob: Job<ReportTask, number, ReportResult> = async (request, 
     const { questions, practice } = read.task;
     const { answers } = request;
     // The student may have played with a cluster, too. But the task does not ask for that.
-    const isAlone = isPracticeAlone(read.task) && request.isOfLab === true;
+    const isAlone = isPracticeOnly(read.task) && request.isOfLab === true;
     const source =
       isAlone && answers !== undefined && (await pathExists(answers)) ? answers : request.source;
     const score = reportScorer(t, read.task);

@@ -1,6 +1,6 @@
 import { l10n, Uri, window, workspace } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
-import { reportExtensions, type ReportLoss } from "../../../teaching/report/index.ts";
+import { reportExtensions, type ScoreRegression } from "../../../teaching/report/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { reportArgument } from "../ui/arguments.ts";
@@ -123,7 +123,7 @@ async function writeAfterAsking(
 }
 
 async function confirmLoss(
-  loss: ReportLoss,
+  loss: ScoreRegression,
   out: Uri,
   { editors }: WriteContext,
 ): Promise<boolean> {

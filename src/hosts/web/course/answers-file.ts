@@ -10,7 +10,7 @@ import {
   serializeAnswers,
   type PracticeAnswers,
 } from "../../../teaching/answers/index.ts";
-import { areOfTwoStudents, withLoaded } from "../../../teaching/practice/index.ts";
+import { areFromDifferentStudents, mergeLoadedAnswers } from "../../../teaching/practice/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import type { WebHost } from "../ui/host.ts";
@@ -89,11 +89,11 @@ export class AnswersFile {
     if (read.kind === "unreadable")
       return void host.refuse(host.t("Nothing was loaded. {0}", read.problem));
     const status = await this.#guide.session.refresh();
-    if (areOfTwoStudents(status.answers, read.answers))
+    if (areFromDifferentStudents(status.answers, read.answers))
       return this.#refuseOther(status.answers, read.answers);
     const isWon = (id: string) => status.isDone({ kind: "puzzle", id });
-    await this.#guide.session.store((answers) => withLoaded(answers, read.answers, isWon));
-    this.#inFile = withLoaded(this.#inFile, read.answers, isWon);
+    await this.#guide.session.store((answers) => mergeLoadedAnswers(answers, read.answers, isWon));
+    this.#inFile = mergeLoadedAnswers(this.#inFile, read.answers, isWon);
     const [damage] = read.problems;
     if (damage === undefined)
       host.showDoneStatus(host.t("The answers in {0} are loaded.", file.name));

@@ -1,9 +1,9 @@
 import { Emitter, PracticeGuide } from "../../../commands/index.ts";
 import { CannotUnpack } from "../../../sources/saved/packed/index.ts";
 import {
-  areOfTwoStudents,
-  taskOfFiles,
-  withLoaded,
+  areFromDifferentStudents,
+  mergeLoadedAnswers,
+  unpackTask,
   type OutlineRow,
   type PackedTask,
 } from "../../../teaching/practice/index.ts";
@@ -91,7 +91,9 @@ export class WebCourse {
     const earlier = this.#answers.open(own?.id ?? null);
     if (earlier !== undefined) {
       await this.#answers.storage.change((answers) =>
-        areOfTwoStudents(answers, earlier) ? answers : withLoaded(answers, earlier, () => true),
+        areFromDifferentStudents(answers, earlier)
+          ? answers
+          : mergeLoadedAnswers(answers, earlier, () => true),
       );
     }
     this.#answers.watch(() => void this.guide.session.refresh());
@@ -106,7 +108,7 @@ export class WebCourse {
     );
     try {
       const files = await (await readEmbeddedPageData()).course?.();
-      return files && (taskOfFiles(files) ?? damaged);
+      return files && (unpackTask(files) ?? damaged);
     } catch (error) {
       if (error instanceof CannotUnpack) return `${error.message} ${damaged}`;
       throw error;

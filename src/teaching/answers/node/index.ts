@@ -1,1 +1,1 @@
-export { readAnswersAt, type AnswersFileContents } from "./read-answers-at.ts";
+export { readAnswersFile, type AnswersFileContents } from "./read-answers-file.ts";

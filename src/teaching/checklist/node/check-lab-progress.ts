@@ -12,18 +12,18 @@ import {
   openRun,
 } from "../../../sources/saved/index.ts";
 import { answersFileName, noAnswers } from "../../answers/index.ts";
-import { readAnswersAt } from "../../answers/node/index.ts";
+import { readAnswersFile } from "../../answers/node/index.ts";
 import {
   checkPracticeAnswers,
   checkSubmission,
   findTask,
-  isFinding,
   markSubmission,
   openTask,
+  showsRuleViolation,
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
-import { isDraftReport, normalizeQuestion, readSource, typedIn } from "../../report/index.ts";
+import { isDraftReport, normalizeQuestion, readReportSource, typedIn } from "../../report/index.ts";
 import { isFindingInFiles } from "../files-step-status.ts";
 import type { FileError, LabProgress } from "../progress.ts";
 import { defaultLabTask } from "../steps.ts";
@@ -68,7 +68,7 @@ export async function checkLabProgress(paths: LabWorkPaths): Promise<LabProgress
   const isRaftosAtFault = [opened, ...earlierTasks.map((each) => each.opened)].some(
     (each) => each?.kind === "run" && hasRaftosViolation(each.about?.run, each.history.findings),
   );
-  const edited = ofFiles.some(isFinding) ? await findEditedFiles(paths.folder) : [];
+  const edited = ofFiles.some(showsRuleViolation) ? await findEditedFiles(paths.folder) : [];
   const requirements = [
     ...checkSubmission({ lab, folder: "", run, clusterHistory, earlierTasks, edited }, task)
       .requirements,
@@ -111,7 +111,7 @@ async function practiceIn(
   { practice }: Task,
 ): Promise<readonly MarkedRequirement[]> {
   if (workspace === null || practice === undefined) return [];
-  const file = await readAnswersAt(join(workspace, answersFileName));
+  const file = await readAnswersFile(join(workspace, answersFileName));
   const read = file?.read ?? { kind: "answers", answers: noAnswers, problems: [] };
   return [checkPracticeAnswers(read, practice)];
 }
@@ -119,7 +119,7 @@ async function practiceIn(
 /** Reads the same files that a report would carry; null if there are none. */
 async function labIn(folder: string): Promise<LabFolder | null> {
   if ((await stat(folder).catch(unlessAbsent))?.isDirectory() !== true) return null;
-  const found = await readSource(folder, null, {});
+  const found = await readReportSource(folder, null, {});
   if (found.kind === "unreadable") throw new Error(found.reason);
   return found.kind === "source" && found.lab.checked.length > 0 ? found.lab : null;
 }

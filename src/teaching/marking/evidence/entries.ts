@@ -1,9 +1,13 @@
 import { type FolderView, type LogDocument } from "../../../sources/files/index.ts";
-import { checkEntryCount, type LackingNodes } from "./count.ts";
-import { partly, untold, type RequirementEvidence } from "./requirement-evidence.ts";
+import { checkEntryCount, type LackingNodes } from "./entry-count.ts";
+import {
+  requirementPartlyMet,
+  requirementUnchecked,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
 
 /** The minimum numbers of nodes and entries that a task requires. */
-export interface Wanted {
+export interface RequiredCounts {
   readonly nodes: number;
   readonly entries: number;
 }
@@ -12,19 +16,27 @@ export interface Wanted {
  * Checks whether every node holds the required number of entries from clients. An entry that every node holds
  * is committed for good, because every later leader has it.
  */
-export function entriesIn(view: FolderView, { nodes, entries }: Wanted): RequirementEvidence {
+export function checkReplicatedEntries(
+  view: FolderView,
+  { nodes, entries }: RequiredCounts,
+): RequirementEvidence {
   const gone = goneFrom(view);
   const logs = view.logs.filter(({ node }) => !gone.has(node));
-  const packed = packedIn(view);
+  const packed = unreadableLogFormatEvidence(view);
   if (packed !== undefined) return packed;
   const [first] = logs;
-  if (first === undefined) return untold("There is no node log, such as 127.0.0.1_8000.log.");
+  if (first === undefined)
+    return requirementUnchecked("There is no node log, such as 127.0.0.1_8000.log.");
   const missing = missingLogs(view, gone, nodes);
   if (missing !== undefined) return missing;
   const shortest = logs.reduce((one, other) => (endOf(other) < endOf(one) ? other : one));
   const place = { file: shortest.file, line: null };
   if (shortest.shape.entries.length === 0 && shortest.text.trim() !== "") {
-    return partly(0, `${shortest.file} is damaged: no line of it is an entry.`, place);
+    return requirementPartlyMet(
+      0,
+      `${shortest.file} is damaged: no line of it is an entry.`,
+      place,
+    );
   }
   const { count, areEqual } = entriesOnAll(logs);
   const state = areEqual ? "committed" : "differing";
@@ -35,12 +47,12 @@ export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Require
  * Says that the logs cannot be read, because raftos wrote them in its default format; undefined for other
  * logs.
  */
-export function packedIn({ logs }: FolderView): RequirementEvidence | undefined {
+export function unreadableLogFormatEvidence({ logs }: FolderView): RequirementEvidence | undefined {
   const packed = logs.find(({ shape }) => shape.isPacked);
   if (packed === undefined) return undefined;
   const { file } = packed;
   const reason = `${file} is written with MessagePack, the default of raftos, and cannot be read.`;
-  return untold(reason, { file, line: null });
+  return requirementUnchecked(reason, { file, line: null });
 }
 
 /**
@@ -56,12 +68,12 @@ function missingLogs(
   for (const address of members?.addresses.values() ?? []) known.push(fileStem(address));
   const without = known.find((node) => !logOf.has(node) && !gone.has(node));
   if (without !== undefined) {
-    return partly(0, `${without}.log is missing, though other files name that node.`);
+    return requirementPartlyMet(0, `${without}.log is missing, though other files name that node.`);
   }
   // The log of a node that has left the cluster counts, too.
   if (logs.length >= nodes) return undefined;
   const reason = `The logs of only ${logs.length} of ${nodes} nodes are here.`;
-  return { ...partly(0, reason), shortfall: { kind: "fewNodes" } };
+  return { ...requirementPartlyMet(0, reason), shortfall: { kind: "fewNodes" } };
 }
 
 /** The nodes that left the cluster. They need not hold entries that were written later. */

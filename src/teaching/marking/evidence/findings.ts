@@ -1,8 +1,13 @@
 import { leaderHistoriesIn } from "../../../sources/logs/index.ts";
 import type { FolderView } from "../../../sources/files/index.ts";
 import type { Problem } from "../../../sources/text/index.ts";
-import { packedIn } from "./entries.ts";
-import { met, missed, untold, type RequirementEvidence } from "./requirement-evidence.ts";
+import { unreadableLogFormatEvidence } from "./entries.ts";
+import {
+  requirementMet,
+  requirementMissed,
+  requirementUnchecked,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
 
 /** Which requirement loses its points because of a problem, and when the problem does not count. */
 interface Counting {
@@ -23,7 +28,7 @@ interface Counting {
  * The rules whose problems cost points. All others may be the result of a crash, or of copying a file while its node
  * wrote to it: incomplete lines, empty files, and logs that differ only in uncommitted entries.
  */
-export const countedProblems: Partial<Record<Problem["rule"], Counting>> = {
+export const penalizedRules: Partial<Record<Problem["rule"], Counting>> = {
   "log-matching": { against: "agree" },
   "malformed-line": { against: "agree" },
   "state-not-from-log": { against: "agree", notOfRaftos: true, unlessCutOff: true },
@@ -46,37 +51,41 @@ export interface FolderProblems {
 }
 
 /** Whether the files of the nodes agree with each other. */
-export function agreementIn(view: FolderView, problems: FolderProblems): RequirementEvidence {
-  const found = countedIn(view, problems, "agree") ?? packedIn(view);
+export function checkFilesAgree(view: FolderView, problems: FolderProblems): RequirementEvidence {
+  const found = countedIn(view, problems, "agree") ?? unreadableLogFormatEvidence(view);
   if (found !== undefined) return found;
   const logs = view.logs.filter(({ shape }) => shape.entries.length > 0);
-  if (view.logs.length < 2) return untold("There are fewer than two logs to compare.");
-  if (logs.length === 0) return untold("All logs are empty, so there is nothing to compare.");
-  return met("The files of the nodes agree.");
+  if (view.logs.length < 2)
+    return requirementUnchecked("There are fewer than two logs to compare.");
+  if (logs.length === 0)
+    return requirementUnchecked("All logs are empty, so there is nothing to compare.");
+  return requirementMet("The files of the nodes agree.");
 }
 
 /** Whether the files show that a rule of Raft was broken. */
-export function rulesIn(view: FolderView, problems: FolderProblems): RequirementEvidence {
-  const found = countedIn(view, problems, "rules") ?? packedIn(view);
+export function checkRulesInFiles(view: FolderView, problems: FolderProblems): RequirementEvidence {
+  const found = countedIn(view, problems, "rules") ?? unreadableLogFormatEvidence(view);
   if (found !== undefined) return found;
   const hint = problems.findings.find(({ rule, at }) => {
     const isOfLabLog = view.labLogs.some(({ file }) => file === at.file);
-    return isOfLabLog && countedProblems[rule]?.against === "rules";
+    return isOfLabLog && penalizedRules[rule]?.against === "rules";
   });
   if (hint !== undefined) {
     const { file, range } = hint.at;
-    return untold(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
+    return requirementUnchecked(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
   }
   if (leaderHistoriesIn(view.labLogs).length > 0)
-    return met("No line shows that a rule was broken.");
+    return requirementMet("No line shows that a rule was broken.");
   if (view.logs.every(({ shape }) => shape.entries.length === 0)) {
-    return untold("No log contains an entry, so nothing shows whether a rule was broken.");
+    return requirementUnchecked(
+      "No log contains an entry, so nothing shows whether a rule was broken.",
+    );
   }
-  return met("No file shows that a rule was broken.");
+  return requirementMet("No file shows that a rule was broken.");
 }
 
 /** Problems that cost no points, but that the teacher may want to know. */
-export function uncountedIn(
+export function listUnpenalizedProblems(
   view: FolderView,
   { findings, causes }: FolderProblems,
 ): readonly string[] {
@@ -97,11 +106,11 @@ function countedIn(
   against: Counting["against"],
 ): RequirementEvidence | undefined {
   const costsPoints = (problem: Problem) =>
-    isCounted(view, problem) && countedProblems[problem.rule]?.against === against;
+    isCounted(view, problem) && penalizedRules[problem.rule]?.against === against;
   const finding = findings.find(costsPoints);
   if (finding === undefined) return undefined;
   const { at, fact } = causes.find((cause) => explains(cause, costsPoints)) ?? finding;
-  return missed(`${at.file}: ${fact}`, { file: at.file, line: at.range.start.line + 1 });
+  return requirementMissed(`${at.file}: ${fact}`, { file: at.file, line: at.range.start.line + 1 });
 }
 
 /** Whether the cause is such a problem, or has one as a consequence. */
@@ -110,7 +119,7 @@ function explains(cause: Problem, matches: (problem: Problem) => boolean): boole
 }
 
 function isCounted(view: FolderView, { rule, severity, at: { file }, because }: Problem): boolean {
-  const counting = countedProblems[rule];
+  const counting = penalizedRules[rule];
   if (severity !== "error" || counting === undefined) return false;
   if (counting.unlessCutOff === true && (because.length > 0 || hasCutLog(view, file))) return false;
   const isOfOther = view.labLogs.some((log) => log.file === file);

@@ -1,7 +1,13 @@
 import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../../sources/files/index.ts";
-import type { SubmissionLocation } from "../marked.ts";
-import { met, missed, partly, untold, type RequirementEvidence } from "./requirement-evidence.ts";
+import type { SubmissionLocation } from "../marked-submission.ts";
+import {
+  requirementMet,
+  requirementMissed,
+  requirementPartlyMet,
+  requirementUnchecked,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
 
 /** A node became leader, or crashed while it was leader. */
 interface Turn {
@@ -16,34 +22,34 @@ const noNodeOutputs =
   "No file shows who was leader: the node output is missing, such as node1.log or task2_node1.txt.";
 
 /** Whether a leader was elected. */
-export function leaderEvidenceIn(view: FolderView): RequirementEvidence {
+export function checkLeaderElected(view: FolderView): RequirementEvidence {
   const [first] = turnsIn(view);
-  if (first !== undefined) return met(`${first.node} was leader.`, first.place);
+  if (first !== undefined) return requirementMet(`${first.node} was leader.`, first.place);
   const [change] = changesIn(view);
-  if (change !== undefined) return met(`${change.leader} was leader.`, change.place);
+  if (change !== undefined) return requirementMet(`${change.leader} was leader.`, change.place);
   const [leadership] = leadershipsIn(view);
   if (leadership !== undefined)
-    return met(`${leadership.leader} was leader.`, locationOf(leadership));
+    return requirementMet(`${leadership.leader} was leader.`, locationOf(leadership));
   const log = view.logs.find(({ shape }) => shape.entries.length > 0);
   if (log !== undefined) {
-    return met("The logs hold entries, and only a leader appends them.", {
+    return requirementMet("The logs hold entries, and only a leader appends them.", {
       file: log.file,
       line: 1,
     });
   }
   const [nodeOutput] = view.nodeOutputs;
-  if (nodeOutput === undefined) return untold(noNodeOutputs);
-  return missed("No leader was elected.", { file: nodeOutput.file, line: null });
+  if (nodeOutput === undefined) return requirementUnchecked(noNodeOutputs);
+  return requirementMissed("No leader was elected.", { file: nodeOutput.file, line: null });
 }
 
 /** Whether a leader crashed, and another node became leader after it. */
-export function crashIn(view: FolderView): RequirementEvidence {
+export function checkLeaderFailover(view: FolderView): RequirementEvidence {
   const own = crashInNodeOutput(view);
   if (own !== undefined) return own;
   const changes = changesIn(view);
   const followed = changes.find(({ next }) => next !== null);
   if (followed !== undefined) {
-    return met(
+    return requirementMet(
       `${followed.leader} was leader first, and ${followed.next} was elected next.`,
       followed.place,
     );
@@ -51,20 +57,26 @@ export function crashIn(view: FolderView): RequirementEvidence {
   const lost = changes.find(({ isLost }) => isLost);
   if (lost !== undefined) {
     const reason = `${lost.leader} was leader and disappeared, but no other node became leader after it.`;
-    return partly(1 / 2, reason, lost.place);
+    return requirementPartlyMet(1 / 2, reason, lost.place);
   }
   const [only] = changes;
   if (only !== undefined) {
-    return missed(`${only.leader} was the only leader, and it never disappeared.`, only.place);
+    return requirementMissed(
+      `${only.leader} was the only leader, and it never disappeared.`,
+      only.place,
+    );
   }
   const changed = leaderChangeInLogs(view);
   if (changed !== undefined) return changed;
-  if (view.nodeOutputs.length > 0) return missed("No leader was elected, so none could crash.");
+  if (view.nodeOutputs.length > 0)
+    return requirementMissed("No leader was elected, so none could crash.");
   const log = view.logs.find(({ shape }) => shape.lastTerm > (shape.entries[0]?.term ?? Infinity));
-  if (log === undefined) return untold(noNodeOutputs);
+  if (log === undefined) return requirementUnchecked(noNodeOutputs);
   const reason =
     "The logs show several elections, but not whether a leader crashed: the node output is missing, such as node1.log or task2_node1.txt.";
-  return { ...partly(1 / 2, reason, { file: log.file, line: log.shape.lastTermLine + 1 }) };
+  return {
+    ...requirementPartlyMet(1 / 2, reason, { file: log.file, line: log.shape.lastTermLine + 1 }),
+  };
 }
 
 /** Checks the logs of other programs. They tell which nodes led, but not why a leader was replaced. */
@@ -74,20 +86,20 @@ function leaderChangeInLogs(view: FolderView): RequirementEvidence | undefined {
   if (first === undefined) return undefined;
   const next = leaderships.find(({ leader }) => leader !== first.leader);
   if (next === undefined) {
-    return missed(`${first.leader} was the only leader.`, locationOf(first));
+    return requirementMissed(`${first.leader} was the only leader.`, locationOf(first));
   }
   const reason = `${next.leader} became leader after ${first.leader}, but no line says that a leader crashed.`;
-  return partly(1 / 2, reason, locationOf(next));
+  return requirementPartlyMet(1 / 2, reason, locationOf(next));
 }
 
 /**
  * The leaders of one cluster. Each test has its own cluster, and we check only the one with the most leaders.
  */
 function leadershipsIn({ labLogs }: FolderView): readonly Leadership[] {
-  const [most] = leaderHistoriesIn(labLogs).toSorted(
+  const [withMostLeaders] = leaderHistoriesIn(labLogs).toSorted(
     (one, other) => other.leaderships.length - one.leaderships.length,
   );
-  return most?.leaderships ?? [];
+  return withMostLeaders?.leaderships ?? [];
 }
 
 function locationOf({ file, line }: Leadership): SubmissionLocation {
@@ -108,19 +120,25 @@ function crashInNodeOutput(view: FolderView): RequirementEvidence | undefined {
       ({ kind, node, time }) => kind === "leads" && node !== crash.node && time > crash.time,
     );
     if (next === undefined) continue;
-    return met(`${crash.node} crashed as leader, and ${next.node} was elected next.`, crash.place);
+    return requirementMet(
+      `${crash.node} crashed as leader, and ${next.node} was elected next.`,
+      crash.place,
+    );
   }
   const [crash] = crashes;
   if (crash !== undefined) {
     const reason = `${crash.node} crashed as leader, but no other node became leader after it.`;
-    return partly(1 / 2, reason, crash.place);
+    return requirementPartlyMet(1 / 2, reason, crash.place);
   }
   const next = turns.find(({ node }) => node !== first.node);
   if (next === undefined) {
-    return missed(`${first.node} was the only leader, and it never crashed.`, first.place);
+    return requirementMissed(
+      `${first.node} was the only leader, and it never crashed.`,
+      first.place,
+    );
   }
   const reason = `${next.node} became leader after ${first.node}, but no node crashed while it was leader.`;
-  return partly(1 / 2, reason, next.place);
+  return requirementPartlyMet(1 / 2, reason, next.place);
 }
 
 /** The turns of all nodes, oldest first. */

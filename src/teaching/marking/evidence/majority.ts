@@ -1,6 +1,11 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { Outage } from "../../../run/history/index.ts";
-import { met, missed, partly, type RequirementEvidence } from "./requirement-evidence.ts";
+import {
+  requirementMet,
+  requirementMissed,
+  requirementPartlyMet,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
 
 /** Whether an election failed because too many nodes were down, and a leader was elected after their restart. */
 export function checkMajorityOutage(
@@ -8,12 +13,16 @@ export function checkMajorityOutage(
   named: (node: NodeId) => string,
 ): RequirementEvidence {
   if (outage === undefined) {
-    return missed("The run shows no election that failed because too many nodes were down.");
+    return requirementMissed(
+      "The run shows no election that failed because too many nodes were down.",
+    );
   }
   const failed = `Without a majority, ${named(outage.node)} could not be elected`;
   if (outage.recovery !== null) {
-    return met(`${failed}, and after a restart ${named(outage.recovery.leader)} was leader.`);
+    return requirementMet(
+      `${failed}, and after a restart ${named(outage.recovery.leader)} was leader.`,
+    );
   }
   const reason = `${failed}, and the cluster never got a leader again.`;
-  return { ...partly(1 / 2, reason), shortfall: { kind: "noRecovery" } };
+  return { ...requirementPartlyMet(1 / 2, reason), shortfall: { kind: "noRecovery" } };
 }

@@ -1,6 +1,11 @@
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { healthyLinks, isSplit, linksAfter, type Links } from "../../../trace/index.ts";
-import { met, missed, partly, type RequirementEvidence } from "./requirement-evidence.ts";
+import {
+  requirementMet,
+  requirementMissed,
+  requirementPartlyMet,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
 
 type History = Extract<OpenedRun, { readonly kind: "run" }>["history"];
 
@@ -8,17 +13,17 @@ type History = Extract<OpenedRun, { readonly kind: "run" }>["history"];
  * Whether the nodes were once split into sides without a link between them, and were then joined again. A cluster
  * that is started again has all its links, so that heals it, too. `histories` are of one cluster, oldest first.
  */
-export function partitionIn(histories: readonly History[]): RequirementEvidence {
+export function checkPartitionHealed(histories: readonly History[]): RequirementEvidence {
   const found = histories.map(partitionOf);
   const first = found.findIndex((each) => each !== "none");
   if (first === -1) {
     const where = histories.length > 1 ? "these runs" : "this run";
-    return missed(`The network was not partitioned in ${where}.`);
+    return requirementMissed(`The network was not partitioned in ${where}.`);
   }
   return found.slice(first).every((each) => each === "split") &&
     !histories.slice(first + 1).some(isFromStart)
-    ? partly(1 / 2, "The network was partitioned, but not healed.")
-    : met("The network was partitioned and then healed.");
+    ? requirementPartlyMet(1 / 2, "The network was partitioned, but not healed.")
+    : requirementMet("The network was partitioned and then healed.");
 }
 
 function partitionOf(history: History): "none" | "split" | "healed" {

@@ -5,11 +5,11 @@ import {
   isAnsweredRight,
   isGarbledName,
   nameKey,
-  playedAgain,
+  replayPuzzle,
   type PracticeAnswers,
   type PracticeTask,
 } from "../../answers/index.ts";
-import type { MarkedItem, MarkedRequirement } from "../marked.ts";
+import type { MarkedItem, MarkedRequirement } from "../marked-submission.ts";
 
 /** A file with answers that could be read. */
 export interface AnswersEvidence {
@@ -45,7 +45,7 @@ export function markPracticeEvidence(
 
 /** The result if there is no file with answers, or it cannot be read. */
 export function missingPracticeResult(reason: string, task: PracticeTask): MarkedRequirement {
-  const items = itemsOf(task).map((item): MarkedItem => ({
+  const items = listPracticeItems(task).map((item): MarkedItem => ({
     ...item,
     verdict: "notJudged",
     points: 0,
@@ -57,7 +57,9 @@ export function missingPracticeResult(reason: string, task: PracticeTask): Marke
 }
 
 /** Each puzzle and each kind of question of a task, in the order in which the results list them. */
-export function itemsOf(task: PracticeTask): readonly Pick<MarkedItem, "kind" | "id" | "most">[] {
+export function listPracticeItems(
+  task: PracticeTask,
+): readonly Pick<MarkedItem, "kind" | "id" | "most">[] {
   return [
     ...task.puzzles.map(({ id, points: most }) => ({ kind: "puzzle", id, most }) as const),
     ...task.questions.map(
@@ -80,7 +82,7 @@ function markedPuzzle(
       ? { ...item, verdict: "notJudged", reason: "No moves could be read." }
       : { ...item, reason: "No moves were handed in." };
   }
-  const { isWon, result: reason } = playedAgain(puzzle, moves, english);
+  const { isWon, result: reason } = replayPuzzle(puzzle, moves, english);
   return isWon ? { ...item, verdict: "met", points: most, reason } : { ...item, reason };
 }
 

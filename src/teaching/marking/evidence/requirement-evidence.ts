@@ -1,4 +1,4 @@
-import type { Shortfall, SubmissionLocation } from "../marked.ts";
+import type { Shortfall, SubmissionLocation } from "../marked-submission.ts";
 
 /** What the node files, or a saved run, show about one requirement. */
 export interface RequirementEvidence {
@@ -11,11 +11,14 @@ export interface RequirementEvidence {
   readonly shortfall?: Shortfall;
 }
 
-export function met(reason: string, place: SubmissionLocation | null = null): RequirementEvidence {
+export function requirementMet(
+  reason: string,
+  place: SubmissionLocation | null = null,
+): RequirementEvidence {
   return { share: 1, reason, place };
 }
 
-export function partly(
+export function requirementPartlyMet(
   share: number,
   reason: string,
   place: SubmissionLocation | null = null,
@@ -23,14 +26,14 @@ export function partly(
   return { share, reason, place };
 }
 
-export function missed(
+export function requirementMissed(
   reason: string,
   place: SubmissionLocation | null = null,
 ): RequirementEvidence {
   return { share: 0, reason, place };
 }
 
-export function untold(
+export function requirementUnchecked(
   reason: string,
   place: SubmissionLocation | null = null,
 ): RequirementEvidence {
@@ -38,6 +41,9 @@ export function untold(
 }
 
 /** Returns the one with the larger share. If both are equal, it is the first. */
-export function better(one: RequirementEvidence, other: RequirementEvidence): RequirementEvidence {
+export function betterEvidence(
+  one: RequirementEvidence,
+  other: RequirementEvidence,
+): RequirementEvidence {
   return (other.share ?? -1) > (one.share ?? -1) ? other : one;
 }

@@ -6,11 +6,17 @@ import { findFirstOutage } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { scriptEndAction, type NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
-import { checkEntryCount, type LackingNodes } from "./count.ts";
-import type { Wanted } from "./entries.ts";
-import { met, missed, partly, untold, type RequirementEvidence } from "./requirement-evidence.ts";
+import { checkEntryCount, type LackingNodes } from "./entry-count.ts";
+import type { RequiredCounts } from "./entries.ts";
+import {
+  requirementMet,
+  requirementMissed,
+  requirementPartlyMet,
+  requirementUnchecked,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
 import { checkMajorityOutage } from "./majority.ts";
-import { partitionIn } from "./partition.ts";
+import { checkPartitionHealed } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
 
@@ -23,7 +29,7 @@ export interface RunInFile {
 /** Checks each requirement by the runs of one cluster, oldest first. Undefined if there are none. */
 export function checkRequirementsInRuns(
   runs: readonly RunInFile[],
-  wanted: Wanted,
+  wanted: RequiredCounts,
 ): Readonly<Record<ClusterRequirementId, RequirementEvidence>> | undefined {
   const last = runs.at(-1);
   if (last === undefined) return undefined;
@@ -37,7 +43,7 @@ export function checkRequirementsInRuns(
     return brokenIn(each.opened).map((found) => ({ ...found, place: locationOf(each) }));
   });
   const histories = runs.map(({ opened }) => opened.history);
-  const parted = runs.find(({ opened }) => partitionIn([opened.history]).share !== 0);
+  const parted = runs.find(({ opened }) => checkPartitionHealed([opened.history]).share !== 0);
   const outage = findFirstOutage(histories);
   const withOutage = runs.find(({ opened }) => opened.history === outage?.lastAttempt.history);
   const rule = (
@@ -48,16 +54,19 @@ export function checkRequirementsInRuns(
     // A saved run has only the whole text of a finding, which is too long for a table.
     return found === undefined
       ? { ...otherwise, place: locationOf() }
-      : missed(firstSentence(found.text), found.place);
+      : requirementMissed(firstSentence(found.text), found.place);
   };
   return {
     leader:
       leaders.first === null
-        ? missed(noLeaderText(run), locationOf())
-        : met(`${named(leaders.first)} was leader in the run.`, locationOf(leaders.ledIn)),
+        ? requirementMissed(noLeaderText(run), locationOf())
+        : requirementMet(
+            `${named(leaders.first)} was leader in the run.`,
+            locationOf(leaders.ledIn),
+          ),
     crash: crashEvidence(leaders, named, locationOf(leaders.crashedIn)),
     majority: { ...checkMajorityOutage(outage, named), place: locationOf(withOutage) },
-    partition: { ...partitionIn(histories), place: locationOf(parted) },
+    partition: { ...checkPartitionHealed(histories), place: locationOf(parted) },
     entries: entriesEvidence(run, wanted, named, locationOf()),
     agree: rule((id) => aboutLogs.has(id), unbrokenAgreement(run)),
     rules: rule((id) => !aboutLogs.has(id), unbrokenRules(run, leaders)),
@@ -98,18 +107,18 @@ function brokenIn(run: Run): readonly { readonly id: string; readonly text: stri
 }
 
 function unbrokenAgreement(run: Run): RequirementEvidence {
-  if (!isRunOfOwnNodes(run)) return met("The logs agree in the run.");
+  if (!isRunOfOwnNodes(run)) return requirementMet("The logs agree in the run.");
   return nodesAtEnd(run).filter(({ log }) => lastIndex(log) > 0).length < 2
-    ? untold("The messages of the run show fewer than two logs to compare.")
-    : met("The logs agree, as far as the messages of the run show them.");
+    ? requirementUnchecked("The messages of the run show fewer than two logs to compare.")
+    : requirementMet("The logs agree, as far as the messages of the run show them.");
 }
 
 function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
-  if (!isRunOfOwnNodes(run)) return met("The run breaks no rule.");
-  if (isExcused(run)) return met("raftos itself broke a rule, which costs no points.");
+  if (!isRunOfOwnNodes(run)) return requirementMet("The run breaks no rule.");
+  if (isExcused(run)) return requirementMet("raftos itself broke a rule, which costs no points.");
   return first === null
-    ? untold("No leader was seen in the run, so the rules cannot be checked.")
-    : met("The messages of the run show no broken rule.");
+    ? requirementUnchecked("No leader was seen in the run, so the rules cannot be checked.")
+    : requirementMet("The messages of the run show no broken rule.");
 }
 
 function nodesAtEnd({ history }: Run): readonly NodeView[] {
@@ -182,29 +191,34 @@ function crashEvidence(
   if (crashed !== null) {
     const how = isScriptEnd === true ? "finished its script" : "crashed";
     const begins = `${named(crashed)} ${how} as leader in the run`;
-    if (next !== null) return met(`${begins}, and ${named(next)} was elected next.`, place);
-    return partly(1 / 2, `${begins}, but no other node became leader after it.`, place);
+    if (next !== null)
+      return requirementMet(`${begins}, and ${named(next)} was elected next.`, place);
+    return requirementPartlyMet(
+      1 / 2,
+      `${begins}, but no other node became leader after it.`,
+      place,
+    );
   }
   if (first === null || other === null) {
-    return missed("No leader crashed in the run.", place);
+    return requirementMissed("No leader crashed in the run.", place);
   }
   const change = `${named(other)} became leader after ${named(first)} in the run`;
-  return partly(1 / 2, `${change}, but no node crashed while it was leader.`, place);
+  return requirementPartlyMet(1 / 2, `${change}, but no node crashed while it was leader.`, place);
 }
 
 function entriesEvidence(
   run: Run,
-  { nodes: minNodes, entries }: Wanted,
+  { nodes: minNodes, entries }: RequiredCounts,
   named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
 ): RequirementEvidence {
   const nodes = nodesAtEnd(run);
   if (run.history.isObserved && !isRunOfOwnNodes(run)) {
-    return untold("A recorded test does not show the whole log of each node.", place);
+    return requirementUnchecked("A recorded test does not show the whole log of each node.", place);
   }
   if (nodes.length < minNodes) {
     const reason = `The run has only ${nodes.length} of ${minNodes} nodes.`;
-    return { ...missed(reason, place), shortfall: { kind: "fewNodes" } };
+    return { ...requirementMissed(reason, place), shortfall: { kind: "fewNodes" } };
   }
   const [log = emptyLog, ...others] = nodes.map((node) => node.log);
   let count = 0;
@@ -219,7 +233,10 @@ function entriesEvidence(
   }
   // The nodes may store entries in messages that we cannot read.
   if (count === 0 && isRunOfOwnNodes(run)) {
-    return untold("The messages of the run show no entry that every node holds.", place);
+    return requirementUnchecked(
+      "The messages of the run show no entry that every node holds.",
+      place,
+    );
   }
   // The leader of another program may never commit an entry that every node holds.
   const state = isRunOfOwnNodes(run) ? "stored" : "committed";

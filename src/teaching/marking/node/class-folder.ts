@@ -7,9 +7,13 @@ import { linesFileName } from "../../../sources/files/node/index.ts";
 import { isIgnoredFolder } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
-import { groupSubmissions, type ClassEntry, type SubmissionInput } from "../group-submissions.ts";
-import { peopleListed } from "../person.ts";
-import { siteNamesIn } from "../site-names.ts";
+import {
+  groupSubmissions,
+  type ClassFolderEntry,
+  type SubmissionInput,
+} from "../group-submissions.ts";
+import { parseGradescopeNames } from "../student-names.ts";
+import { parseCourseSiteFileNames } from "../course-site-file-names.ts";
 import { isTaskFile } from "./find-task.ts";
 import { isResultsBackup } from "./write-results.ts";
 
@@ -34,14 +38,14 @@ export async function readClassFolder(
   };
   const entries = (await listFolder(folder))
     .filter(({ name }) => !isOfSystem(name) && !isOfMarking(name) && !isKnown(name))
-    .map((entry): ClassEntry => ({
+    .map((entry): ClassFolderEntry => ({
       name: entry.name,
       kind: entry.isSymbolicLink() ? "link" : entry.isDirectory() ? "folder" : "file",
     }));
   // Some course sites write a dot for a person without a first name.
-  const isHidden = ({ name }: ClassEntry) =>
-    isIgnoredFolder(name) && siteNamesIn([name]).size === 0;
-  const shown: ClassEntry[] = [];
+  const isHidden = ({ name }: ClassFolderEntry) =>
+    isIgnoredFolder(name) && parseCourseSiteFileNames([name]).size === 0;
+  const shown: ClassFolderEntry[] = [];
   for (const entry of entries.filter((each) => !isHidden(each))) {
     shown.push({ ...entry, isWork: await isWork(folder, entry) });
   }
@@ -51,7 +55,7 @@ export async function readClassFolder(
 }
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */
-async function isWork(folder: string, { name, kind }: ClassEntry): Promise<boolean> {
+async function isWork(folder: string, { name, kind }: ClassFolderEntry): Promise<boolean> {
   if (kind !== "file" || isReportBackup(name)) return false;
   if (!isJsonName(name)) return await isReportAt(join(folder, name));
   if (isAnswersFile(name)) return true;
@@ -82,5 +86,5 @@ const maxListBytes = 20 * 1024 * 1024;
 /** Without Gradescope's list, the rows have the names of the folders. */
 async function listedPeople(folder: string): Promise<ReadonlyMap<string, string>> {
   const list = await readRegular(join(folder, listName), maxListBytes).catch(() => undefined);
-  return peopleListed(list === undefined ? "" : textOfUserFile(list));
+  return parseGradescopeNames(list === undefined ? "" : textOfUserFile(list));
 }

@@ -2,7 +2,7 @@ import { readdir, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { NotAFile, readRegular } from "../../../platform/node/index.ts";
-import { siteNamesIn } from "../site-names.ts";
+import { parseCourseSiteFileNames } from "../course-site-file-names.ts";
 
 /**
  * Whether a file with this name is a task. Raft Lab uses such a file without asking. A file that a course
@@ -10,7 +10,8 @@ import { siteNamesIn } from "../site-names.ts";
  */
 export function isTaskFile(name: string): boolean {
   return (
-    name === "lab.jsonc" || (name.endsWith(".raftlab.jsonc") && siteNamesIn([name]).size === 0)
+    name === "lab.jsonc" ||
+    (name.endsWith(".raftlab.jsonc") && parseCourseSiteFileNames([name]).size === 0)
   );
 }
 

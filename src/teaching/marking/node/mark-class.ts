@@ -6,27 +6,27 @@ import type { LineForm } from "../../../sources/logs/index.ts";
 import { findLinesFile, findProjectLinesFile } from "../../../sources/files/node/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
-import { commonRunNotes, likenessesIn, type Traits } from "../likeness.ts";
+import { commonRunNotes, findDuplicateRuns, type RunFingerprint } from "../duplicate-runs.ts";
 import {
-  markOne,
-  unaskedPractice,
-  type MarkedOne,
-  type Standard,
+  markOneSubmission,
+  unassignedPracticeNote,
+  type MarkingConfig,
+  type MarkingResult,
   type StoredSubmissionInput,
-} from "../mark-one.ts";
-import type { MarkedClass, MarkedSubmission } from "../marked.ts";
+} from "../mark-one-submission.ts";
+import type { MarkedClass, MarkedSubmission } from "../marked-submission.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
-import { sameReportNotes } from "../same-reports.ts";
+import { duplicateReportNotes } from "../duplicate-reports.ts";
 import { defaultTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
-import { markApart } from "./mark-apart.ts";
+import { markInWorker } from "./mark-in-worker.ts";
 
 export interface MarkOptions {
   /** The folder of the task file. A `raft-lines.json` may lie there, and the paths of the hand-out start there. */
   readonly taskFolder?: string | undefined;
   /** Files in the class's folder that are no submissions, such as the task and the results. */
   readonly ownFiles?: readonly string[];
-  /** A thread that does `submissionsJob`. Without it, one submission could use up the caller's memory. */
+  /** A thread that does `markSubmissionsJob`. Without it, one submission could use up the caller's memory. */
   readonly thread?: ThreadSpec | undefined;
   readonly signal?: AbortSignal;
   /** Called with the number of submissions that are marked, and the number of all submissions. */
@@ -58,21 +58,21 @@ export async function markClass(
     progress(done, stored.length);
   });
   const given = await readHandout(handout, { task, forms, readsAll: true }, options);
-  const traits = new Map(marked.map((each) => [each.submission.folder, each.traits]));
+  const fingerprints = new Map(marked.map((each) => [each.submission.folder, each.fingerprints]));
   const lacksTask =
     task === defaultTask &&
-    marked.some(({ submission }) => submission.remarks.includes(unaskedPractice));
+    marked.some(({ submission }) => submission.remarks.includes(unassignedPracticeNote));
   const submissions = withNameRemarks(marked.map(({ submission }) => submission));
   return {
     task,
     submissions,
-    likenesses: likenessesIn(traits, given.traits),
+    likenesses: findDuplicateRuns(fingerprints, given.fingerprints),
     notes: [
       ...(lacksTask ? [noTask] : []),
       ...problems,
       ...given.problems,
-      ...commonRunNotes(traits, given.traits),
-      ...sameReportNotes(submissions),
+      ...commonRunNotes(fingerprints, given.fingerprints),
+      ...duplicateReportNotes(submissions),
       ...notes,
     ],
   };
@@ -103,17 +103,17 @@ function customPuzzlesOf({ practice }: Task, taskFolder: string): readonly strin
 
 async function markEach(
   inputs: readonly StoredSubmissionInput[],
-  standard: Standard,
+  config: MarkingConfig,
   { thread, signal }: MarkOptions,
   onProgress: (done: number) => void = () => {},
-): Promise<readonly MarkedOne[]> {
-  const all: MarkedOne[] = [];
-  const onResult = (marked: MarkedOne) => onProgress(all.push(marked));
-  if (thread !== undefined) await markApart({ inputs, standard }, { thread, signal }, onResult);
+): Promise<readonly MarkingResult[]> {
+  const all: MarkingResult[] = [];
+  const onResult = (marked: MarkingResult) => onProgress(all.push(marked));
+  if (thread !== undefined) await markInWorker({ inputs, config }, { thread, signal }, onResult);
   else {
     for (const input of inputs) {
       signal?.throwIfAborted();
-      onResult(await markOne(input, standard));
+      onResult(await markOneSubmission(input, config));
     }
   }
   return all;
@@ -149,14 +149,17 @@ async function teacherLines(
 /** Reads what was given to everybody, so that it does not count as a copy. */
 async function readHandout(
   paths: readonly string[],
-  standard: Standard,
+  config: MarkingConfig,
   options: MarkOptions,
-): Promise<{ readonly traits: readonly Traits[]; readonly problems: readonly string[] }> {
+): Promise<{
+  readonly fingerprints: readonly RunFingerprint[];
+  readonly problems: readonly string[];
+}> {
   const found = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
   const inputs = await Promise.all(paths.filter((_, at) => found[at]).map(submissionInputAt));
-  const marked = await markEach(inputs, standard, options);
+  const marked = await markEach(inputs, config, options);
   return {
-    traits: marked.flatMap(({ traits }) => traits),
+    fingerprints: marked.flatMap(({ fingerprints }) => fingerprints),
     problems: paths
       .filter((_, at) => found[at] === undefined)
       .map((path) => `The task names a hand-out that cannot be read: ${path}.`),

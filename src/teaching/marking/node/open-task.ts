@@ -4,7 +4,7 @@ import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { isNotFoundError, NotAFile, readRegular } from "../../../platform/node/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
 import { readLevel } from "../../puzzles/index.ts";
-import { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "../read-task.ts";
+import { lineOfPuzzle, readTask, type ReadTaskResult, type TaskProblem } from "../read-task.ts";
 import type { TaskFile } from "./find-task.ts";
 
 const maxPuzzleBytes = 100 * 1024;
@@ -14,7 +14,7 @@ const maxMistakes = 3;
  * Reads a task together with the teacher's own puzzles, which lie beside it. A puzzle that is missing or has a
  * mistake is a mistake of the task: otherwise every student would lose its points.
  */
-export async function openTask({ path, text }: Omit<TaskFile, "problem">): Promise<ReadTask> {
+export async function openTask({ path, text }: Omit<TaskFile, "problem">): Promise<ReadTaskResult> {
   const read = readTask(text);
   if (read.kind === "problems" || read.task.practice === undefined) return read;
   const { practice } = read.task;

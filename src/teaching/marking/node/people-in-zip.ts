@@ -1,7 +1,7 @@
 import { nodeOfFileName } from "../../../sources/text/index.ts";
 import { answersFileName, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
-import { isDocument, isJsonName, isPage, isRun, isZip } from "../file-types.ts";
-import { groupSubmissions, type ClassEntry } from "../group-submissions.ts";
+import { isDocument, isHtmlFile, isJsonName, isSavedRunFile, isZip } from "../file-types.ts";
+import { groupSubmissions, type ClassFolderEntry } from "../group-submissions.ts";
 import {
   submissionFileName,
   UnreadableSubmission,
@@ -31,7 +31,7 @@ async function peopleAmong(files: readonly SubmissionFile[]): Promise<readonly s
   let depth = 0;
   const [first = []] = work;
   while (depth < first.length - 1 && work.every((names) => names[depth] === first[depth])) depth++;
-  const entries = new Map<string, ClassEntry>();
+  const entries = new Map<string, ClassFolderEntry>();
   for (const names of work) {
     const name = names[depth] ?? "";
     const kind = names.length > depth + 1 ? "folder" : "file";
@@ -47,6 +47,6 @@ const defaultNames = new Set(["lab-report.html", "lab-report.pdf", answersFileNa
 async function isWork(file: SubmissionFile): Promise<boolean> {
   const name = submissionFileName(file);
   if (file.reportForm !== undefined || nodeOfFileName(name) !== null) return true;
-  if ([isPage, isRun, isDocument, isAnswersFile].some((is) => is(name))) return true;
+  if ([isHtmlFile, isSavedRunFile, isDocument, isAnswersFile].some((is) => is(name))) return true;
   return isJsonName(name) && (await file.read().then(holdsAnswers, () => false));
 }

@@ -6,11 +6,11 @@ import {
   UnreadableSubmission,
   type SubmissionFile,
 } from "./submission-file.ts";
-import { withSubmission, type Listing, type StoredSubmission } from "./listing.ts";
-import { filesOfReport, pagesAmong } from "./reports.ts";
+import { withSubmission, type StoredSubmission, type SubmissionListing } from "./listing.ts";
+import { extractReportFiles, findReportCandidates } from "./reports.ts";
 
-/** The paths of all files of a submission, with those that its reports carry. Reports come first, then node files. */
-export function pathsIn(stored: StoredSubmission): Promise<readonly string[]> {
+/** The paths of all files of a submission, with those that its reports embed. Reports come first, then node files. */
+export function listSubmissionPaths(stored: StoredSubmission): Promise<readonly string[]> {
   return withSubmission(stored, async (listing) => {
     const files = [...listing.files, ...(await embeddedFilesIn(listing, () => true))];
     return files
@@ -37,7 +37,7 @@ export function pathOnDisk(stored: StoredSubmission, file: string): Promise<stri
  *
  * @throws Unreadable
  */
-export function readFileIn(stored: StoredSubmission, file: string): Promise<string> {
+export function readSubmissionFile(stored: StoredSubmission, file: string): Promise<string> {
   return withSubmission(stored, async (listing) => {
     const embedded = await embeddedFilesIn(listing, ({ path }) => file.startsWith(`${path}/`));
     const found = [...listing.files, ...embedded].find(({ path }) => path === file);
@@ -48,13 +48,13 @@ export function readFileIn(stored: StoredSubmission, file: string): Promise<stri
 }
 
 async function embeddedFilesIn(
-  { files, budget }: Listing,
+  { files, budget }: SubmissionListing,
   isWanted: (page: SubmissionFile) => boolean,
 ): Promise<readonly SubmissionFile[]> {
   const embedded: SubmissionFile[] = [];
-  for (const page of pagesAmong(files).filter(isWanted)) {
+  for (const page of findReportCandidates(files).filter(isWanted)) {
     try {
-      embedded.push(...(await filesOfReport(page, budget)));
+      embedded.push(...(await extractReportFiles(page, budget)));
     } catch (error) {
       // The marks say why this page cannot be read.
       if (!(error instanceof UnreadableSubmission)) throw error;

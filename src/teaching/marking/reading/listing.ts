@@ -1,11 +1,11 @@
 import { isIgnoredFolder } from "../../../sources/text/index.ts";
 import { isZip } from "../file-types.ts";
-import type { Upload } from "../marked.ts";
-import { uploadedFiles, type PassedOver } from "./node/folder-files.ts";
+import type { Upload } from "../marked-submission.ts";
+import { uploadedFiles, type SkippedUpload } from "./node/folder-files.ts";
 import {
-  Budget,
-  limits,
   submissionFileName,
+  submissionLimits,
+  SubmissionReadBudget,
   TooManyFiles,
   UnreadableSubmission,
   type SubmissionFile,
@@ -21,13 +21,13 @@ export interface StoredSubmission {
 }
 
 /** The files in a submission. */
-export interface Listing {
+export interface SubmissionListing {
   /** All files, including those in zips. */
   readonly files: readonly SubmissionFile[];
   /** A sentence for each zip or folder in the submission that cannot be opened. */
   readonly problems: readonly string[];
-  readonly passedOver: readonly PassedOver[];
-  readonly budget: Budget;
+  readonly skipped: readonly SkippedUpload[];
+  readonly budget: SubmissionReadBudget;
 }
 
 /**
@@ -37,7 +37,7 @@ export interface Listing {
  */
 export async function withSubmission<Result>(
   stored: StoredSubmission,
-  use: (listing: Listing) => Promise<Result> | Result,
+  use: (listing: SubmissionListing) => Promise<Result> | Result,
 ): Promise<Result> {
   const listing = new OpenListing();
   try {
@@ -48,18 +48,18 @@ export async function withSubmission<Result>(
   }
 }
 
-class OpenListing implements Listing {
+class OpenListing implements SubmissionListing {
   files: SubmissionFile[] = [];
   readonly problems: string[] = [];
-  readonly passedOver: PassedOver[] = [];
-  readonly budget = new Budget();
+  readonly skipped: SkippedUpload[] = [];
+  readonly budget = new SubmissionReadBudget();
   readonly #zips: OpenZip[] = [];
   #triedZips = 0;
 
   async fill({ root, uploads }: StoredSubmission): Promise<void> {
     const onDisk = await uploadedFiles(root, uploads, this.budget);
     this.problems.push(...onDisk.problems);
-    this.passedOver.push(...onDisk.passedOver);
+    this.skipped.push(...onDisk.skipped);
     let found = onDisk.files;
     for (let depth = 0; found.length > 0; depth++) found = await this.#take(found, depth);
     this.files = await withReportForms(this.files);
@@ -78,16 +78,16 @@ class OpenListing implements Listing {
     for (const file of files) {
       const { path } = file;
       if (depth > 0 && path.split("/").some(isIgnoredFolder)) {
-        this.passedOver.push({ path, why: "name" });
+        this.skipped.push({ path, why: "name" });
       } else if (path === "" || isZip(submissionFileName(file))) zips.push(file);
       else this.files.push(file);
     }
     const inside: SubmissionFile[] = [];
     for (const zip of zips) {
-      if (this.#triedZips++ === limits.packs) {
-        this.problems.unshift(`The submission contains more than ${limits.packs} zips.`);
+      if (this.#triedZips++ === submissionLimits.packs) {
+        this.problems.unshift(`The submission contains more than ${submissionLimits.packs} zips.`);
       }
-      if (this.#triedZips > limits.packs) break;
+      if (this.#triedZips > submissionLimits.packs) break;
       try {
         inside.push(...(await this.#open(zip, depth)));
       } catch (error) {
@@ -104,7 +104,7 @@ class OpenListing implements Listing {
 
   async #open(file: SubmissionFile, depth: number): Promise<readonly SubmissionFile[]> {
     const { path, onDisk } = file;
-    if (depth === limits.zips) {
+    if (depth === submissionLimits.zips) {
       throw new UnreadableSubmission(`${path} was not opened: it is a zip in a zip in a zip.`);
     }
     const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);

@@ -1,12 +1,12 @@
 import { CannotUnpack, embeddedFiles } from "../../../sources/saved/index.ts";
 import { detectReportFormat, type SavedReportFormat } from "../../../sources/text/index.ts";
-import { isPage, isReportBackup } from "../file-types.ts";
+import { isHtmlFile, isReportBackup } from "../file-types.ts";
 import {
-  limits,
-  pathIn,
+  joinSubmissionPath,
+  submissionLimits,
   UnreadableSubmission,
-  type Budget,
   type SubmissionFile,
+  type SubmissionReadBudget,
 } from "./submission-file.ts";
 
 /** Looks at the start of so many files of a submission, the largest first. docs/marking.md lists this limit, too. */
@@ -30,27 +30,27 @@ export async function withReportForms(files: readonly SubmissionFile[]): Promise
   });
 }
 
-/** The web pages that may be lab reports. The largest come first, because a report that carries a run is large. */
-export function pagesAmong(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
+/** The web pages that may be lab reports. The largest come first, because a report that embeds a run is large. */
+export function findReportCandidates(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
   return files
-    .filter(({ path, reportForm: form }) => isPage(path) || form === "html" || form === "mhtml")
+    .filter(({ path, reportForm: form }) => isHtmlFile(path) || form === "html" || form === "mhtml")
     .toSorted((one, other) => other.bytes - one.bytes)
-    .slice(0, limits.packs);
+    .slice(0, submissionLimits.packs);
 }
 
 /**
- * The files that a report carries, as if the report were their folder. Other pages carry none.
+ * The files that a report embeds, as if the report were their folder. Other pages embed none.
  *
  * @throws Unreadable
  */
-export async function filesOfReport(
+export async function extractReportFiles(
   page: SubmissionFile,
-  budget: Budget,
+  budget: SubmissionReadBudget,
 ): Promise<readonly SubmissionFile[]> {
   const embedded = embeddedFiles(await page.read());
   budget.takeFiles(page.path, embedded.length);
   return embedded.map(({ name, bytes, unpack }) => {
-    const path = pathIn(page.path, name);
+    const path = joinSubmissionPath(page.path, name);
     const read = async () => {
       budget.take(path, bytes);
       try {

@@ -24,7 +24,7 @@ export class UnreadableSubmission extends Error {
 /**
  * These limits keep a submission from filling the memory or taking for ever. docs/marking.md lists them, too.
  */
-export const limits = {
+export const submissionLimits = {
   /** The size of one file after unpacking. */
   fileBytes: embedLimits.fileBytes,
   /** The size of all files that are read from one submission, after unpacking. */
@@ -45,14 +45,15 @@ export const limits = {
  * Counts what is read from one submission. Each method throws `Unreadable` if a limit would be exceeded. What
  * is refused does not count, so smaller files can still be read after it.
  */
-export class Budget {
+export class SubmissionReadBudget {
   #bytes = 0;
   #lines = 0;
   #files = 0;
 
   take(path: string, bytes: number): void {
-    if (bytes > limits.fileBytes) throw new UnreadableSubmission(`${path} is larger than 50 MB.`);
-    if (this.#bytes + bytes > limits.submissionBytes) {
+    if (bytes > submissionLimits.fileBytes)
+      throw new UnreadableSubmission(`${path} is larger than 50 MB.`);
+    if (this.#bytes + bytes > submissionLimits.submissionBytes) {
       throw new UnreadableSubmission(
         `${path} was not read: the limit for one submission is 200 MB.`,
       );
@@ -62,7 +63,7 @@ export class Budget {
 
   takeLines(path: string, text: Uint8Array): void {
     const lines = this.#lines + countLineEnds(text);
-    if (lines > limits.lines) {
+    if (lines > submissionLimits.lines) {
       throw new UnreadableSubmission(
         `${path} was not read: the limit for one submission is 1,000,000 lines.`,
       );
@@ -72,11 +73,13 @@ export class Budget {
 
   /** `holder` is the zip or folder with these files. */
   takeFiles(holder: string, count: number): void {
-    if (count > limits.files) {
-      throw new UnreadableSubmission(`${holder} contains more than ${limits.files} files.`);
+    if (count > submissionLimits.files) {
+      throw new UnreadableSubmission(
+        `${holder} contains more than ${submissionLimits.files} files.`,
+      );
     }
-    if (this.#files + count > limits.files) {
-      throw new TooManyFiles(`The submission contains more than ${limits.files} files.`);
+    if (this.#files + count > submissionLimits.files) {
+      throw new TooManyFiles(`The submission contains more than ${submissionLimits.files} files.`);
     }
     this.#files += count;
   }
@@ -94,6 +97,6 @@ export function submissionFileName({ path }: SubmissionFile): string {
 }
 
 /** The path of a file in a folder of the submission; `folder` is "" for the submission itself. */
-export function pathIn(folder: string, name: string): string {
+export function joinSubmissionPath(folder: string, name: string): string {
   return folder === "" ? name : `${folder}/${name}`;
 }

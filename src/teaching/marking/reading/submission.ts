@@ -23,22 +23,22 @@ import {
   selectClusterHistoryFiles,
 } from "../../../sources/saved/index.ts";
 import type { RunInFile } from "../evidence/run.ts";
-import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
-import type { Evidence } from "../check-submission.ts";
+import { isGzippedLog, isOtherArchive, isSavedRunFile } from "../file-types.ts";
+import type { SubmissionEvidence } from "../check-submission.ts";
 import {
   folderOf,
-  pathIn,
+  joinSubmissionPath,
   submissionFileName,
   UnreadableSubmission,
-  type Budget,
   type SubmissionFile,
+  type SubmissionReadBudget,
 } from "./submission-file.ts";
 import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
-import { unpackedLog } from "./unpacked-log.ts";
-import { someOf } from "./unmarkable-reason.ts";
+import { gunzipLog } from "./gunzip-log.ts";
+import { formatTruncatedList } from "./unmarkable-reason.ts";
 
 /** What was read from some files of a submission. Without a lab and a run, nothing can be checked. */
-export interface ReadFiles extends Evidence {
+export interface SubmissionContents extends SubmissionEvidence {
   /** A sentence for each file that could not be read, or only in part. */
   readonly problems: readonly string[];
   /** Notes for the teacher on how the files were read. */
@@ -52,17 +52,17 @@ export interface ReadOptions {
    * Called with the node files. Returns whether a saved run could add something to them. If not, the run is
    * not read, because it may be long.
    */
-  readonly needsRun: (files: Evidence) => boolean;
+  readonly needsRun: (files: SubmissionEvidence) => boolean;
   /** The forms of log lines that the teacher has taught. They are tried before those in the submission. */
   readonly forms: readonly LineForm[];
-  readonly budget: Budget;
+  readonly budget: SubmissionReadBudget;
 }
 
 /** Reads the node files of one folder among these files, and a saved run if there is one. */
-export async function readFiles(
+export async function readSubmissionContents(
   held: readonly SubmissionFile[],
   { needsRun, forms, budget }: ReadOptions,
-): Promise<ReadFiles> {
+): Promise<SubmissionContents> {
   const files = held.filter(({ reportForm }) => reportForm === undefined);
   const ofNodes = foldersWithNodes(files);
   const context = { files, forms, budget, texts: new Map<SubmissionFile, string>() };
@@ -78,11 +78,13 @@ export async function readFiles(
   const count = isOurs ? ofNodes.length : readable.length;
   const problems = [...chosen.problems];
   if (lab === null && ofNodes.length > 0 && texts.size > 0) {
-    problems.push(`Raft Lab cannot read any line of ${someOf([...texts.keys()])}.`);
+    problems.push(`Raft Lab cannot read any line of ${formatTruncatedList([...texts.keys()])}.`);
   }
   const evidence = { lab, folder: chosen.path, run: null };
   // A run of own nodes lies beside their files, and may show a broken rule that the files do not.
-  const ownRun = files.filter(({ path }) => path === pathIn(chosen.path, embeddedRunName));
+  const ownRun = files.filter(
+    ({ path }) => path === joinSubmissionPath(chosen.path, embeddedRunName),
+  );
   const hasOwnRun = ownRun.length > 0 && lab !== null && !lab.view().isOfRaftLab;
   const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
   const clusterHistory = readsRuns ? await readSubmittedHistory(files, chosen, problems) : [];
@@ -110,7 +112,7 @@ interface ReadContext extends Pick<ReadOptions, "forms" | "budget"> {
 }
 
 /** The files of one folder, or of the folders of one cluster. They are named by their paths from `path`. */
-interface ReadFolder extends Pick<ReadFiles, "lab" | "problems" | "remarks"> {
+interface ReadFolder extends Pick<SubmissionContents, "lab" | "problems" | "remarks"> {
   readonly path: string;
   readonly texts: ReadonlyMap<string, string>;
   readonly own: OwnLines | undefined;
@@ -126,7 +128,7 @@ async function readFolder(folder: NodeFolder, context: ReadContext): Promise<Rea
     lab?.delete(file);
     texts.delete(file);
     remarks.push(
-      `${pathIn(folder.path, file)} seems to be from an earlier run, so it was left out.`,
+      `${joinSubmissionPath(folder.path, file)} seems to be from an earlier run, so it was left out.`,
     );
   }
   const twoRuns = lab?.analysis().twoRuns;
@@ -156,7 +158,7 @@ async function printedLogs(context: ReadContext): Promise<readonly ReadFolder[]>
     packed.length === 0
       ? []
       : [
-          `Raft Lab unpacks only gzip, so these logs were not read: ${someOf(packed.map(({ path }) => path))}.`,
+          `Raft Lab unpacks only gzip, so these logs were not read: ${formatTruncatedList(packed.map(({ path }) => path))}.`,
         ];
   return folders.flatMap((folder) => {
     const group = groups.find(([first]) => first?.folder === folder)?.map((each) => each.folder);
@@ -173,7 +175,10 @@ function together(
 ): ReadFolder {
   const texts = new Map(
     folders.flatMap((folder) =>
-      Array.from(folder.texts, ([name, text]) => [pathIn(folder.path, name), text] as const),
+      Array.from(
+        folder.texts,
+        ([name, text]) => [joinSubmissionPath(folder.path, name), text] as const,
+      ),
     ),
   );
   return {
@@ -252,9 +257,7 @@ async function textsOf(
     if (copies.has(name)) continue;
     try {
       if (!known.has(file)) {
-        const bytes = await (isGzippedLog(name)
-          ? unpackedLog(file, budget, problems)
-          : file.read());
+        const bytes = await (isGzippedLog(name) ? gunzipLog(file, budget, problems) : file.read());
         if (!isLabFileName(name) && !(await mayHoldLogs(name, bytes))) continue;
         budget.takeLines(file.path, bytes);
         known.set(file, textOfBytes(bytes));
@@ -282,9 +285,9 @@ async function readSubmittedHistory(
   files: readonly SubmissionFile[],
   { lab, path, texts }: ReadFolder,
   problems: string[],
-): Promise<NonNullable<Evidence["clusterHistory"]>> {
+): Promise<NonNullable<SubmissionEvidence["clusterHistory"]>> {
   const cluster = parseClusterId(texts.get("cluster.json") ?? "");
-  const beside = [path, pathIn(path, storyFolderName)];
+  const beside = [path, joinSubmissionPath(path, storyFolderName)];
   const candidates = files
     .filter((file) => lab === null || cluster !== undefined || beside.includes(folderOf(file)))
     .map((file) => ({ ...file, name: submissionFileName(file) }));
@@ -293,7 +296,7 @@ async function readSubmittedHistory(
   return clusterHistory.parts.map(({ file, opened }) => ({ file: file.path, opened }));
 }
 
-/** Reads the runs that a report of the raftos lab carries for its earlier tasks. */
+/** Reads the runs that a report of the raftos lab embeds for its earlier tasks. */
 async function readEarlierTasks(
   files: readonly SubmissionFile[],
   { path }: ReadFolder,
@@ -313,8 +316,8 @@ async function readEarlierTasks(
 async function readRun(
   files: readonly SubmissionFile[],
   problems: string[],
-): Promise<Evidence["run"]> {
-  const runs = files.filter(({ path }) => isRun(path));
+): Promise<SubmissionEvidence["run"]> {
+  const runs = files.filter(({ path }) => isSavedRunFile(path));
   for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
     try {
       const opened = await openRunFromBytes(await file.read());

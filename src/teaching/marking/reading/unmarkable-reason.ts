@@ -1,8 +1,15 @@
 import { exampleFileNames, nodeOfFileName } from "../../../sources/text/index.ts";
 import { answersFileName } from "../../answers/index.ts";
-import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
+import {
+  isDocument,
+  isGzippedLog,
+  isHtmlFile,
+  isOtherArchive,
+  isSavedRunFile,
+  isZip,
+} from "../file-types.ts";
 import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
-import type { Listing } from "./listing.ts";
+import type { SubmissionListing } from "./listing.ts";
 
 export interface UnmarkableReason {
   readonly problem: string;
@@ -17,41 +24,42 @@ const wantedTexts = {
 
 /** Says why nothing in a submission can be checked. `problems` are about the files that could not be read. */
 export function explainUnmarkable(
-  listing: Listing,
+  listing: SubmissionListing,
   problems: readonly string[],
   wanted: keyof typeof wantedTexts = "cluster",
 ): UnmarkableReason {
   const { readable, example } = wantedTexts[wanted];
-  const { files, passedOver } = listing;
+  const { files, skipped } = listing;
   const archives = files.filter(
     (file) => isOtherArchive(file.path) && !isGzippedLog(submissionFileName(file)),
   );
   const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
   const documents = files.filter(isForPeople).map(({ path }) => path);
   if (documents.length > 0) {
-    const problem = `To be marked by hand: Raft Lab finds no ${readable} that it can read, only ${someOf(documents)}.`;
+    const problem = `To be marked by hand: Raft Lab finds no ${readable} that it can read, only ${formatTruncatedList(documents)}.`;
     return { problem, byHand: true, remarks: [...causes, ...files.flatMap(howRunWasLost)] };
   }
   const [cause, ...remarks] = causes;
   if (cause !== undefined) return { problem: cause, byHand: false, remarks };
   const paths = files.map(({ path }) => path);
-  const link = passedOver.find(({ why }) => why === "link");
+  const link = skipped.find(({ why }) => why === "link");
   const problem =
     paths.length > 0
-      ? `The submission has no ${example}. It contains ${someOf(paths)}.`
+      ? `The submission has no ${example}. It contains ${formatTruncatedList(paths)}.`
       : link !== undefined
         ? linkText(link.path)
-        : passedOver.length > 0
-          ? `The submission contains only files that Raft Lab skips: ${someOf(passedOver.map(({ path }) => path))}.`
+        : skipped.length > 0
+          ? `The submission contains only files that Raft Lab skips: ${formatTruncatedList(skipped.map(({ path }) => path))}.`
           : "The submission is empty.";
   return { problem, byHand: false, remarks };
 }
 
 /** A sentence for each link that has the name of a file that could be checked. Other links do not matter. */
-export function linkProblems({ passedOver }: Listing): readonly string[] {
-  return passedOver.flatMap(({ path, why }) => {
+export function linkProblems({ skipped }: SubmissionListing): readonly string[] {
+  return skipped.flatMap(({ path, why }) => {
     const name = path.slice(path.lastIndexOf("/") + 1);
-    const matters = nodeOfFileName(name) !== null || isRun(name) || isZip(name) || isPage(name);
+    const matters =
+      nodeOfFileName(name) !== null || isSavedRunFile(name) || isZip(name) || isHtmlFile(name);
     return why === "link" && matters ? [linkText(path)] : [];
   });
 }
@@ -70,7 +78,7 @@ function howRunWasLost({ path, reportForm }: SubmissionFile): readonly string[] 
 function isForPeople(file: SubmissionFile): boolean {
   if (file.reportForm !== undefined) return true;
   const name = submissionFileName(file);
-  return isDocument(name) || isPage(name) || /^(?!readme\.).*\.md$/i.test(name);
+  return isDocument(name) || isHtmlFile(name) || /^(?!readme\.).*\.md$/i.test(name);
 }
 
 function linkText(path: string): string {
@@ -82,7 +90,7 @@ function archiveText(name: string): string {
   return `${name} cannot be read, because it is a ${ending} file. Unpack it here, or ask for a zip.`;
 }
 
-export function someOf(names: readonly string[]): string {
+export function formatTruncatedList(names: readonly string[]): string {
   const shown = names.slice(0, 3).join(", ");
   return names.length <= 3 ? shown : `${shown} and ${names.length - 3} more`;
 }

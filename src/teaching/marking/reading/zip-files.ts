@@ -1,10 +1,10 @@
 import { zipMembers, type ArchiveMember } from "../../../sources/files/node/index.ts";
 import { formatDetectionBytes } from "../../../sources/text/index.ts";
 import {
-  pathIn,
+  joinSubmissionPath,
   UnreadableSubmission,
-  type Budget,
   type SubmissionFile,
+  type SubmissionReadBudget,
 } from "./submission-file.ts";
 
 /** The path of a zip on disk, or the bytes of a zip that lies in another zip. */
@@ -21,14 +21,18 @@ export interface OpenZip {
  *
  * @throws Unreadable
  */
-export async function openZip(source: ZipSource, path: string, budget: Budget): Promise<OpenZip> {
+export async function openZip(
+  source: ZipSource,
+  path: string,
+  budget: SubmissionReadBudget,
+): Promise<OpenZip> {
   const at = path === "" ? "The zip" : path;
   const zip = await asked(at, () => zipMembers(source));
   try {
     budget.takeFiles(at, zip.count);
     const files = (await asked(at, zip.list)).flatMap((member): readonly SubmissionFile[] => {
       if (member.path === undefined) return [];
-      const full = pathIn(path, member.path);
+      const full = joinSubmissionPath(path, member.path);
       const read = () => unpacked(member, full, budget);
       const readStart = () => startOfMember(member);
       return [{ path: full, bytes: member.bytes, onDisk: null, read, readStart }];
@@ -40,7 +44,11 @@ export async function openZip(source: ZipSource, path: string, budget: Budget): 
   }
 }
 
-async function unpacked(member: ArchiveMember, path: string, budget: Budget): Promise<Uint8Array> {
+async function unpacked(
+  member: ArchiveMember,
+  path: string,
+  budget: SubmissionReadBudget,
+): Promise<Uint8Array> {
   if (member.obstacle === "password")
     throw new UnreadableSubmission(`${path} is encrypted with a password.`);
   if (member.obstacle === "method") {

@@ -1,5 +1,5 @@
-import type { MarkedSubmission, TypedReport } from "../marked.ts";
-import { namesIn } from "./summary.ts";
+import type { FilledInReport, MarkedSubmission } from "../marked-submission.ts";
+import { uniqueSubmissionNames } from "./summary.ts";
 
 /** The answers of a class as a table. */
 export interface AnswerSheet {
@@ -9,7 +9,7 @@ export interface AnswerSheet {
   readonly rows: readonly AnswerRow[];
 }
 
-interface AnswerRow extends Omit<TypedReport, "answers"> {
+interface AnswerRow extends Omit<FilledInReport, "answers"> {
   /** The name of the submission. `name` is the one that the student has typed. */
   readonly person: string;
   readonly folder: string;
@@ -20,7 +20,7 @@ interface AnswerRow extends Omit<TypedReport, "answers"> {
   readonly answers: readonly string[];
 }
 
-const noReport: TypedReport = {
+const noReport: FilledInReport = {
   file: "",
   name: "",
   studentNumber: "",
@@ -31,7 +31,7 @@ const noReport: TypedReport = {
 };
 
 export function answerSheetOf(submissions: readonly MarkedSubmission[]): AnswerSheet {
-  const people = namesIn(submissions);
+  const people = uniqueSubmissionNames(submissions);
   const all = submissions.flatMap(({ reports }) => reports).flatMap(({ answers }) => answers);
   const questions = [...new Set(all.map(({ question }) => question))];
   const rows = submissions.flatMap(({ folder, reports, points, most, byHand }) =>
@@ -48,7 +48,7 @@ export function answerSheetOf(submissions: readonly MarkedSubmission[]): AnswerS
 }
 
 /** A report may also keep an earlier answer to the same question. */
-function answerTo(question: string, { answers }: TypedReport): string {
+function answerTo(question: string, { answers }: FilledInReport): string {
   return answers
     .flatMap((each) => (each.question === question && each.answer !== "" ? each.answer : []))
     .join("\n");

@@ -1,8 +1,8 @@
 import { toTerminalSafeJson } from "../../../sources/text/index.ts";
-import { itemsOf } from "../evidence/practice.ts";
-import { practiceOf, type MarkedRequirement, type MarkedSubmission } from "../marked.ts";
+import { listPracticeItems } from "../evidence/practice.ts";
+import { practiceOf, type MarkedRequirement, type MarkedSubmission } from "../marked-submission.ts";
 import { requirementText, type Task } from "../task.ts";
-import { itemName, remarksWithReports } from "./summary.ts";
+import { practiceItemName, remarksWithReports } from "./summary.ts";
 
 /**
  * `results.json` for Gradescope, as its Autograder Specifications describe it:
@@ -104,8 +104,8 @@ function testsOf(submission: MarkedSubmission, task: Task): readonly Test[] {
     ({ verdict: "notJudged", points: 0, most, reason: problem ?? "" }) as const;
   return task.requirements.flatMap(({ id, points }): readonly Test[] => {
     if (id === "practice" && task.practice !== undefined) {
-      return itemsOf(task.practice).map((item, at) => ({
-        name: itemName(item),
+      return listPracticeItems(task.practice).map((item, at) => ({
+        name: practiceItemName(item),
         found: practiceOf(submission)?.items[at] ?? unread(item.most),
       }));
     }

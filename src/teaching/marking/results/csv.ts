@@ -1,13 +1,13 @@
 import { visible } from "../../../cluster/index.ts";
-import { itemsOf } from "../evidence/practice.ts";
-import { practiceOf, reasonsOf, type MarkedClass } from "../marked.ts";
+import { listPracticeItems } from "../evidence/practice.ts";
+import { lostPointsReasons, practiceOf, type MarkedClass } from "../marked-submission.ts";
 import { answerSheetOf } from "./answer-sheet.ts";
 import { remarksWithReports } from "./summary.ts";
 
 /** The marks for a spreadsheet, with a row for each submission. */
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
   const heads = task.requirements.map(({ id }) => id).filter((id) => id !== "practice");
-  const items = task.practice === undefined ? [] : itemsOf(task.practice);
+  const items = task.practice === undefined ? [] : listPracticeItems(task.practice);
   const rows = submissions.map((submission) => {
     const { name, folder, points, most, requirements, byHand } = submission;
     const alike = likenesses.find(({ folders }) => folders.includes(folder));
@@ -20,7 +20,7 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
       most,
       ...heads.map((head) => given(requirements.find(({ id }) => id === head)?.points ?? 0)),
       ...items.map((_, at) => practiceOf(submission)?.items[at]?.points ?? given(0)),
-      reasonsOf(submission).join(" "),
+      lostPointsReasons(submission).join(" "),
       remarksWithReports(submission).join(" "),
       alike === undefined ? "" : alike.folders.filter((each) => each !== folder).join("; "),
     ];

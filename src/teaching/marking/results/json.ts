@@ -1,5 +1,5 @@
 import { toTerminalSafeJson } from "../../../sources/text/index.ts";
-import type { MarkedClass } from "../marked.ts";
+import type { MarkedClass } from "../marked-submission.ts";
 import { remarksWithReports } from "./summary.ts";
 
 /** All results, for other programs. */

@@ -1,12 +1,12 @@
 import {
-  isFull,
-  type Likeness,
+  hasAllPoints,
+  type DuplicateRunGroup,
+  type FilledInReport,
   type MarkedClass,
   type MarkedItem,
   type MarkedRequirement,
   type MarkedSubmission,
-  type TypedReport,
-} from "../marked.ts";
+} from "../marked-submission.ts";
 
 /** The sign with which a table shows whether a requirement is met. */
 export function verdictSymbol({
@@ -19,12 +19,12 @@ export function verdictSymbol({
 const signs = { met: "✓", missed: "✗", notJudged: "–" } as const;
 
 /** A puzzle or a kind of question, as the results name it. Autograders know their tests by these names. */
-export function itemName({ kind, id }: Pick<MarkedItem, "kind" | "id">): string {
+export function practiceItemName({ kind, id }: Pick<MarkedItem, "kind" | "id">): string {
   return `${kind === "puzzle" ? "Puzzle" : "Questions"} ${id}`;
 }
 
 /** `8/10`. A submission that a person must mark has not got 0 points, so it shows none. */
-export function pointsOf({ points, most, byHand }: MarkedSubmission): string {
+export function formatPoints({ points, most, byHand }: MarkedSubmission): string {
   return byHand ? "by hand" : `${points}/${most}`;
 }
 
@@ -33,7 +33,7 @@ export function remarksWithReports({ remarks, reports }: MarkedSubmission): read
   return [...remarks, ...reports.map(reportText)];
 }
 
-function reportText({ file, name, studentNumber, asked, answered }: TypedReport): string {
+function reportText({ file, name, studentNumber, asked, answered }: FilledInReport): string {
   const facts = [
     name === "" ? "no name" : `name "${name}"`,
     ...(studentNumber === "" ? [] : [`number "${studentNumber}"`]),
@@ -43,7 +43,9 @@ function reportText({ file, name, studentNumber, asked, answered }: TypedReport)
 }
 
 /** A unique name for each submission: the person, or the folder if two people have the same name. */
-export function namesIn(submissions: readonly MarkedSubmission[]): ReadonlyMap<string, string> {
+export function uniqueSubmissionNames(
+  submissions: readonly MarkedSubmission[],
+): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
   for (const { name } of submissions) counts.set(name, (counts.get(name) ?? 0) + 1);
   return new Map(
@@ -54,7 +56,7 @@ export function namesIn(submissions: readonly MarkedSubmission[]): ReadonlyMap<s
 /** `30 submissions: 17 with full marks, 1 to be marked by hand, 5 that cannot be checked.` */
 export function formatClassCounts({ submissions }: MarkedClass): string {
   const all = submissions.length;
-  const full = submissions.filter(isFull).length;
+  const full = submissions.filter(hasAllPoints).length;
   const byHand = submissions.filter((each) => each.byHand).length;
   const unread = submissions.filter(({ problem }) => problem !== null).length - byHand;
   const counts = [
@@ -67,7 +69,7 @@ export function formatClassCounts({ submissions }: MarkedClass): string {
 
 /** Asks the teacher to talk to these people. There may be a good reason, such as work in pairs. */
 export function formatDuplicateGroup(
-  { folders, reason }: Likeness,
+  { folders, reason }: DuplicateRunGroup,
   names: ReadonlyMap<string, string>,
 ): string {
   const people = folders.map((folder) => names.get(folder) ?? folder);

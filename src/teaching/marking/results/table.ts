@@ -1,19 +1,19 @@
 import { visible } from "../../../cluster/index.ts";
 import {
-  mainReason,
+  mainLostPointsReason,
   practiceOf,
   type MarkedClass,
   type MarkedItem,
   type MarkedRequirement,
   type MarkedSubmission,
-} from "../marked.ts";
+} from "../marked-submission.ts";
 import {
   formatClassCounts,
   formatDuplicateGroup,
-  itemName,
-  namesIn,
-  pointsOf,
+  formatPoints,
+  practiceItemName,
   remarksWithReports,
+  uniqueSubmissionNames,
   verdictSymbol,
 } from "./summary.ts";
 
@@ -25,7 +25,7 @@ const pointsWidth = "by hand".length;
 /** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. */
 export function formatMarksTable(marked: MarkedClass): string {
   const { task, submissions, likenesses, notes } = marked;
-  const names = namesIn(submissions);
+  const names = uniqueSubmissionNames(submissions);
   const heads = task.requirements.map(({ id }) => id);
   const rest = ["", ...heads, " ".repeat(pointsWidth)].join("  ").length;
   const room = Math.min(maxNameWidth, columns - rest);
@@ -39,11 +39,14 @@ export function formatMarksTable(marked: MarkedClass): string {
     const row = [
       padded(shown[at] ?? "", width),
       ...cells,
-      pointsOf(submission).padStart(pointsWidth),
+      formatPoints(submission).padStart(pointsWidth),
     ];
     return [row.join("  "), ...reasonLines(submission, names)];
   });
-  const said = [...likenesses.map((likeness) => formatDuplicateGroup(likeness, names)), ...notes];
+  const said = [
+    ...likenesses.map((duplicateGroup) => formatDuplicateGroup(duplicateGroup, names)),
+    ...notes,
+  ];
   const paragraphs = said.flatMap((text) => ["", ...wrapped(visible(text).split(" "), "")]);
   const head = [padded("submission", width), ...heads, "points".padStart(pointsWidth)].join("  ");
   return [head, ...lines, ...paragraphs, "", formatClassCounts(marked), ""].join("\n");
@@ -54,7 +57,7 @@ export function formatSubmissionMarks(submission: MarkedSubmission): string {
   const { requirements, problem, byHand, points, most, uncounted } = submission;
   const lines = requirements.flatMap((each) => {
     const items = each.place === null ? undefined : each.practice?.items;
-    return items?.map((item) => lineOf(item, `${itemName(item)}: `)) ?? lineOf(each, "");
+    return items?.map((item) => lineOf(item, `${practiceItemName(item)}: `)) ?? lineOf(each, "");
   });
   const all = [
     ...(problem === null ? lines : [problem]),
@@ -79,7 +82,7 @@ function reasonLines(
 ): readonly string[] {
   const { folder } = submission;
   const remarks = remarksWithReports(submission);
-  const [main, missing] = [mainReason(submission), practiceOf(submission)?.missing];
+  const [main, missing] = [mainLostPointsReason(submission), practiceOf(submission)?.missing];
   const together = (...said: readonly string[]) => said.filter(Boolean).join(" ");
   const paragraphs = (
     missing === undefined ? [together(main, ...remarks)] : [main, ...missing, together(...remarks)]

@@ -11,15 +11,15 @@ import {
   writeAtomically,
 } from "../../../platform/node/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
-import { safePage } from "../page/safe-page.ts";
-import { createBackupCopy, describeWriteError, readReportFile } from "./disk.ts";
+import { sanitizeReportPage } from "../page/sanitize-page.ts";
+import { createBackupCopy, describeWriteError, readReportFile } from "./report-io.ts";
 
 export interface PrintOptions {
   /** The path of a Chrome, Edge or Chromium. */
   readonly browser: string;
   readonly t: Translate;
   readonly signal?: AbortSignal | undefined;
-  readonly limitMillis?: number;
+  readonly timeoutMillis?: number;
 }
 
 export type PdfResult =
@@ -86,10 +86,10 @@ async function inOwnFolder<Result>(
 async function printIn(
   folder: string,
   html: string,
-  { browser, t, signal, limitMillis = defaultTimeoutMillis }: PrintOptions,
+  { browser, t, signal, timeoutMillis = defaultTimeoutMillis }: PrintOptions,
 ): Promise<Buffer | string> {
   const [page, pdf] = [join(folder, "report.html"), join(folder, "report.pdf")];
-  await writeFile(page, safePage(html));
+  await writeFile(page, sanitizeReportPage(html));
   const args = [
     ...quietFlags,
     // Chromium refuses to start as root with its sandbox, and containers often run as root.
@@ -98,7 +98,7 @@ async function printIn(
     `--print-to-pdf=${pdf}`,
     pathToFileURL(page).href,
   ];
-  const limit = AbortSignal.timeout(limitMillis);
+  const limit = AbortSignal.timeout(timeoutMillis);
   await runBrowser(
     browser,
     args,
@@ -108,7 +108,7 @@ async function printIn(
   const printed = await readFile(pdf).catch(() => Buffer.alloc(0));
   if (printed.subarray(-32).includes("%%EOF")) return printed;
   return limit.aborted
-    ? t("{0} did not finish within {1} seconds.", basename(browser), limitMillis / 1000)
+    ? t("{0} did not finish within {1} seconds.", basename(browser), timeoutMillis / 1000)
     : t("{0} ended without printing the report.", basename(browser));
 }
 

@@ -1,9 +1,9 @@
 import { writeAtomically } from "../../../platform/node/index.ts";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
-import { withText } from "../page/edit-field.ts";
+import { withFieldText } from "../page/edit-field.ts";
 import { fieldsIn, isSameField, type FieldKey } from "../page/fields.ts";
-import { readReportFile } from "./disk.ts";
+import { readReportFile } from "./report-io.ts";
 
 interface Edit {
   readonly key: FieldKey;
@@ -70,7 +70,10 @@ export class ReportFile {
       throw new Error(notAReport(this.#t));
     }
     const edits = this.#unsaved;
-    const html = edits.reduce((text, edit) => withText(text, edit.key, edit.text, this.#t), found);
+    const html = edits.reduce(
+      (text, edit) => withFieldText(text, edit.key, edit.text, this.#t),
+      found,
+    );
     if (edits.length > 0) await writeAtomically(this.#path, html);
     this.#unsaved = this.#unsaved.filter((each) => !edits.includes(each));
     const isNew = found !== this.#known;

@@ -2,11 +2,11 @@ import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { writeAtomically } from "../../../platform/node/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
-import { sealed } from "../page/seal.ts";
+import { withChecksum } from "../page/checksum.ts";
 import { questionsSection } from "../questions.ts";
-import { labelsIn } from "../report-of-run.ts";
+import { reportLabels } from "../report-of-run.ts";
 import { toHtml } from "../to-html.ts";
-import { readReportFile } from "./disk.ts";
+import { readReportFile } from "./report-io.ts";
 import { ReportFile } from "./report-file.ts";
 
 const draftMark = "<div hidden data-raft-lab-draft></div>";
@@ -22,7 +22,7 @@ export async function saveAnswers(
 ): Promise<void> {
   if ((await readReportFile(path)) === null) {
     await mkdir(dirname(path), { recursive: true });
-    await writeAtomically(path, await sealed(draftHtml(t)));
+    await writeAtomically(path, await withChecksum(draftHtml(t)));
   }
   const file = new ReportFile(path, t, () => {});
   for (const [label, text] of answers) file.type({ kind: "answer", label, repeats: 0 }, text);
@@ -43,7 +43,7 @@ function draftHtml(t: Translate): string {
       "Do not hand in this draft: it has your answers, but not your run. In VS Code, choose Write Lab Report.",
     ),
     summary: "",
-    labels: labelsIn(t),
+    labels: reportLabels(t),
     sections: [questionsSection([], t)],
   };
   return toHtml(draft, [draftMark]);

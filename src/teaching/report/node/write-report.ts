@@ -14,25 +14,37 @@ import { createTranslator, type Strings, type Translate } from "../../../views/w
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import { openClusterHistory } from "../../../sources/saved/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
-import { readAnswersAt } from "../../answers/node/index.ts";
+import { readAnswersFile } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
-import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
-import { titleIn } from "../page/safe-page.ts";
-import { hasValidChecksum, sealed } from "../page/seal.ts";
+import { fieldsIn, isAnswerField, type ReportField } from "../page/fields.ts";
+import { extractReportTitle } from "../page/sanitize-page.ts";
+import { hasValidChecksum, withChecksum } from "../page/checksum.ts";
 import { practiceSection } from "../practice-section.ts";
-import { reportLoss, type ReportLoss, type ReportScorer } from "../report-loss.ts";
-import { ownContradictions } from "../report-of-files.ts";
+import {
+  findScoreRegression,
+  type ReportScorer,
+  type ScoreRegression,
+} from "../score-regression.ts";
+import { ownNodesContradictionSections } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
 import { reportOfClusterHistory } from "../report-of-cluster-history.ts";
 import { toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
-import { withTyped } from "../with-typed.ts";
-import { carry, continues, preservesPracticeAnswers } from "./carry.ts";
+import { withStudentInput } from "../with-student-input.ts";
+import {
+  continuesOldReport,
+  embedAttachments,
+  preservesPracticeAnswers,
+} from "./embed-attachments.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
-import { readEmbeddedSource, readSource, type ReadSourceOptions } from "./read-source.ts";
-import { createBackupCopy, describeWriteError, readReportFile } from "./disk.ts";
+import {
+  readEmbeddedSource,
+  readReportSource,
+  type ReadSourceOptions,
+} from "./read-report-source.ts";
+import { createBackupCopy, describeWriteError, readReportFile } from "./report-io.ts";
 
 /** A report can be written to files with these endings. */
 export const reportExtensions = [".html", ".md", ".pdf"] as const;
@@ -76,7 +88,7 @@ export type ReportOutcome =
       readonly keptAs: string | null;
     }
   /** Nothing was written, because `path` exists already. With `loss`, it is a better report. */
-  | { readonly kind: "exists"; readonly path: string; readonly loss?: ReportLoss }
+  | { readonly kind: "exists"; readonly path: string; readonly loss?: ScoreRegression }
   | { readonly kind: "noFiles"; readonly runs: readonly string[] }
   | { readonly kind: "unreadable"; readonly reason: string }
   | { readonly kind: "noBrowser" }
@@ -116,9 +128,9 @@ export async function writeReport(
     if (made.kind !== "made") return made;
     const { report, embedded } = made;
     const fields = page === null ? [] : fieldsIn(page);
-    if (browser !== null) return await print(toHtml(withTyped(report, fields, t)), browser);
+    if (browser !== null) return await print(toHtml(withStudentInput(report, fields, t)), browser);
     return form === ".md"
-      ? await writeMarkdown(withTyped(report, fields, t), out)
+      ? await writeMarkdown(withStudentInput(report, fields, t), out)
       : await writeHtml({ report, embedded, fields }, request, t, options);
   } catch (error) {
     options.signal?.throwIfAborted();
@@ -164,12 +176,12 @@ async function make(
     ...(signal && { signal }),
   };
   const found = await (page === null
-    ? readSource(source, folder, readOptions)
+    ? readReportSource(source, folder, readOptions)
     : readEmbeddedSource(page, readOptions));
   if (found.kind !== "source") return found;
   if (found.run?.problem != null) remarked(found.run.problem);
   const isHtml = extname(out).toLowerCase() === ".html";
-  const own = request.answers === undefined ? null : await readAnswersAt(request.answers);
+  const own = request.answers === undefined ? null : await readAnswersFile(request.answers);
   const answers = own ?? found.answers;
   const clusterHistory = await openClusterHistory(found.clusterHistory ?? [], readOptions);
   const { parts } = clusterHistory;
@@ -180,11 +192,11 @@ async function make(
     earlierTasks,
     answers: answers?.text ?? undefined,
   };
-  const embedded = isHtml ? await carry(originals, t) : { elements: [], leftOut: [] };
+  const embedded = isHtml ? await embedAttachments(originals, t) : { elements: [], leftOut: [] };
   const practice = answers && practiceSection(answers.read, request.practice, t);
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
-  const title = request.title ?? (page === null ? undefined : titleIn(page));
+  const title = request.title ?? (page === null ? undefined : extractReportTitle(page));
   const { questions = [] } = request;
   const options: ReportOptions = {
     ...(title !== undefined && { title }),
@@ -196,7 +208,7 @@ async function make(
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
   const { run, lab } = found;
-  const contradictions = run === null ? [] : ownContradictions(run, lab, options);
+  const contradictions = run === null ? [] : ownNodesContradictionSections(run, lab, options);
   const made =
     run !== null
       ? reportOfRun({ ...run, files: lab.view(), contradictions, earlierTasks }, options)
@@ -234,9 +246,10 @@ async function writeHtml(
   const others = fieldsIn(old ?? "").filter(({ label, text }) => {
     return !page.fields.some((each) => each.label === label && each.text === text);
   });
-  const report = withTyped(page.report, [...page.fields, ...others], t);
-  const html = await sealed(toHtml(report, page.embedded));
-  const loss = old === null || score === undefined ? null : await reportLoss(old, html, score);
+  const report = withStudentInput(page.report, [...page.fields, ...others], t);
+  const html = await withChecksum(toHtml(report, page.embedded));
+  const loss =
+    old === null || score === undefined ? null : await findScoreRegression(old, html, score);
   signal?.throwIfAborted();
   if (loss !== null && keepsBetter) return { kind: "exists", path: out, loss };
   const needsCopy = old !== null && (loss !== null || (await holdsMore(old, html)));
@@ -255,8 +268,8 @@ async function writeHtml(
  */
 async function holdsMore(old: string, html: string): Promise<boolean> {
   if (!(await hasValidChecksum(old)) || !(await preservesPracticeAnswers(html, old))) return true;
-  const isAnswered = fieldsIn(old).some((field) => isAnswer(field) && field.text !== "");
-  return isAnswered && !(await continues(html, old));
+  const isAnswered = fieldsIn(old).some((field) => isAnswerField(field) && field.text !== "");
+  return isAnswered && !(await continuesOldReport(html, old));
 }
 
 async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome> {

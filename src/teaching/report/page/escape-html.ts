@@ -4,12 +4,12 @@ import { visible } from "../../../cluster/index.ts";
  * Escapes a text so that the page shows its characters. It cannot become markup or change the writing
  * direction.
  */
-export function htmlText(plain: string): string {
+export function escapeHtmlText(plain: string): string {
   return visible(plain).replace(/[&<>"']/g, reference);
 }
 
-/** Like `htmlText` for what a student has typed, which may have several lines. */
-export function typedHtml(typed: string): string {
+/** Like `escapeHtmlText` for what a student has typed, which may have several lines. */
+export function escapeStudentInput(typed: string): string {
   return sanitizeStudentInput(typed)
     .replace(/[&<>"'\t\u200c\u200d]/g, reference)
     .replaceAll("\n", "<br>");

@@ -1,20 +1,20 @@
-import { htmlText, typedHtml } from "./escape-html.ts";
-import { decoded, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
+import { escapeHtmlText, escapeStudentInput } from "./escape-html.ts";
+import { decodeHtmlEntities, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
 
 /** What a student has typed into a report. */
-export interface Typed {
+export interface StudentInput {
   readonly name: string;
   /** Every question of the report, in order. An open one has the answer "". */
-  readonly answers: readonly TypedAnswer[];
+  readonly answers: readonly StudentAnswer[];
 }
 
-export interface TypedAnswer {
+export interface StudentAnswer {
   readonly question: string;
   readonly answer: string;
 }
 
 /** Reads the name and the answers in the HTML of a report; null if it is no report of ours. */
-export function typedIn(html: string): Typed | null {
+export function typedIn(html: string): StudentInput | null {
   const fields = fieldsIn(html);
   if (fields.length === 0) return null;
   return {
@@ -47,21 +47,21 @@ export interface ReportField extends FieldKey {
 
 /** An answer is the same field when it has moved to the earlier answers, or back. */
 export function isSameField(one: FieldKey, other: FieldKey): boolean {
-  if (!isAnswer(one) || !isAnswer(other)) return one.kind === other.kind;
+  if (!isAnswerField(one) || !isAnswerField(other)) return one.kind === other.kind;
   return one.label === other.label && one.repeats === other.repeats;
 }
 
-export function isAnswer({ kind }: Pick<FieldKey, "kind">): boolean {
+export function isAnswerField({ kind }: Pick<FieldKey, "kind">): boolean {
   return kind === "answer" || kind === "earlierAnswer";
 }
 
 /** A field to type into. In a browser it works without a script, but only for printing. */
 export function fieldHtml(label: string, text: string): string {
-  return `<div class="typed" role="textbox" aria-multiline="true" aria-label="${htmlText(label)}" contenteditable="true" spellcheck="false">${typedHtml(text)}</div>`;
+  return `<div class="typed" role="textbox" aria-multiline="true" aria-label="${escapeHtmlText(label)}" contenteditable="true" spellcheck="false">${escapeStudentInput(text)}</div>`;
 }
 
 export function questionHtml(question: string, answer: string): string {
-  return `<li><p>${htmlText(question)}</p>${fieldHtml(question, answer)}</li>`;
+  return `<li><p>${escapeHtmlText(question)}</p>${fieldHtml(question, answer)}</li>`;
 }
 
 /** The fields before the questions, in their order. Reports of older releases have only the first two. */
@@ -83,7 +83,7 @@ export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Repo
     if (!isField(token)) continue;
     const last = endOfField(tokens, at);
     const inside = tokens.slice(at + 1, last);
-    const label = decoded(token.attributes.get("aria-label") ?? "");
+    const label = decodeHtmlEntities(token.attributes.get("aria-label") ?? "");
     const repeats = counts.get(label) ?? 0;
     if (list !== undefined) counts.set(label, repeats + 1);
     fields.push({
@@ -129,7 +129,7 @@ const blocks = new Set(["div", "p", "li", "tr", "pre", "blockquote", "h1", "h2",
 function textOf(tokens: readonly HtmlToken[], html: string): string {
   const pieces: string[] = [];
   for (const token of tokens) {
-    if (token.kind === "text") pieces.push(decoded(html.slice(token.start, token.end)));
+    if (token.kind === "text") pieces.push(decodeHtmlEntities(html.slice(token.start, token.end)));
     else if (token.name === "br") pieces.push("\n");
     else if (blocks.has(token.name) && pieces.at(-1)?.endsWith("\n") === false) pieces.push("\n");
   }

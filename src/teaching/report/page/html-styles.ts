@@ -2,7 +2,7 @@
  * The styles of a report in HTML. They fit browser windows of any width, light and dark themes, and A4 paper
  * without colours. Pictures keep their white background.
  */
-export const styles = `
+export const reportCss = `
 :root {
   color-scheme: light dark;
   --text: #1b1f24;

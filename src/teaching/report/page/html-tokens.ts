@@ -86,7 +86,7 @@ const named = new Map(
 );
 
 /** Replaces character references by their characters. Unknown ones stay as they are. */
-export function decoded(html: string): string {
+export function decodeHtmlEntities(html: string): string {
   return html.replace(/&(?:#(\d{1,7}|x[\da-f]{1,6})|([a-z]{2,4}));/gi, (whole, number, name) => {
     if (number === undefined) return named.get(name) ?? whole;
     const code = Number(`0${number}`);

@@ -1,6 +1,6 @@
-import { styles } from "./html-styles.ts";
-import { htmlText } from "./escape-html.ts";
-import { emptySeal } from "./seal.ts";
+import { reportCss } from "./html-styles.ts";
+import { escapeHtmlText } from "./escape-html.ts";
+import { checksumPlaceholder } from "./checksum.ts";
 
 /** Forbids all scripts and all requests. */
 const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'";
@@ -15,13 +15,13 @@ export function pageHtml(
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     '<meta name="referrer" content="no-referrer">',
-    emptySeal,
-    `<title>${htmlText(title)}</title>`,
-    `<style>${styles}</style>`,
+    checksumPlaceholder,
+    `<title>${escapeHtmlText(title)}</title>`,
+    `<style>${reportCss}</style>`,
   ];
   return [
     "<!DOCTYPE html>",
-    `<html lang="${htmlText(language)}">`,
+    `<html lang="${escapeHtmlText(language)}">`,
     `<head>${head.join("\n")}</head>`,
     `<body>${body}</body>`,
     "</html>",

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { PracticeGuide, type PracticeHost } from "../../../../src/commands/index.ts";
 import type { PracticeTask } from "../../../../src/teaching/answers/index.ts";
 import type { PracticeScreen } from "../../../../src/views/practice/index.ts";
-import { Shelf } from "../../teaching/practice/shelf.ts";
+import { FakeAnswerBackend } from "../../teaching/practice/fake-answer-backend.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 
 const onePuzzle: PracticeTask = { puzzles: [{ id: "second-vote", points: 2 }], questions: [] };
@@ -12,7 +12,7 @@ function studentWith(task: PracticeTask | null, more: Partial<PracticeHost> = {}
   const host = new ScriptedHost();
   let shown: PracticeScreen | null = null;
   const guide = new PracticeGuide(host, {
-    ownStorage: new Shelf().storage(),
+    ownStorage: new FakeAnswerBackend().storage(),
     look: () => Promise.resolve({ task, mistake: null, hasTakenTour: false, storage: null }),
     show: (_outline, screen) => (shown = screen),
     reveal: () => {},

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
 import { findPageDataInHtml } from "../../../../src/sources/saved/packed/page-data.ts";
-import { taskOfFiles } from "../../../../src/teaching/practice/index.ts";
+import { unpackTask } from "../../../../src/teaching/practice/index.ts";
 import { isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { folderWith } from "../../../marking/class-with.ts";
 import { customMoves, customPuzzle, practiceTask } from "../../../marking/practice-class.ts";
@@ -48,7 +48,7 @@ test("the page has the puzzles and questions, and neither solutions nor comments
   const files = await packedIn(folder);
   assert.doesNotMatch(JSON.stringify([...files]), /secret|solution|deliver n1|"leader"/);
   const text = `story Seat #4 is free.\n${customPuzzle.trim()}`;
-  assert.deepEqual(taskOfFiles(files)?.task, {
+  assert.deepEqual(unpackTask(files)?.task, {
     puzzles: [
       { id: "two-leaders", points: 2 },
       { id: "./puzzles/own.raft", points: 3, text },
@@ -58,7 +58,7 @@ test("the page has the puzzles and questions, and neither solutions nor comments
   const read = readLevel(text);
   assert(read.kind === "level" && (await isWonBy(read.level, customMoves)));
   for (const name of files.keys())
-    assert.equal(taskOfFiles(new Map([...files, [name, "{"]])), undefined);
+    assert.equal(unpackTask(new Map([...files, [name, "{"]])), undefined);
 });
 
 test("a task keeps its id if only a comment changes, and gets another one with another puzzle", async (t) => {
@@ -70,7 +70,7 @@ test("a task keeps its id if only a comment changes, and gets another one with a
   ]) {
     const folder = await folderWith(t, { ...plain, ...practiceTask(), "puzzles/own.raft": text });
     await page(folder);
-    ids.push(taskOfFiles(await packedIn(folder))?.id);
+    ids.push(unpackTask(await packedIn(folder))?.id);
   }
   assert.deepEqual(
     ids.map((id) => id === ids[0]),

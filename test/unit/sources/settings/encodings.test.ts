@@ -7,7 +7,7 @@ import { inspect } from "node:util";
 import { findLinesFile } from "../../../../src/sources/files/node/index.ts";
 import { loadSetup } from "../../../../src/sources/own-nodes/setup/index.ts";
 import { findCorrections } from "../../../../src/sources/translation/index.ts";
-import { readAnswersAt } from "../../../../src/teaching/answers/node/read-answers-at.ts";
+import { readAnswersFile } from "../../../../src/teaching/answers/node/read-answers-file.ts";
 import { findTask } from "../../../../src/teaching/marking/node/find-task.ts";
 import { readTask } from "../../../../src/teaching/marking/index.ts";
 import { encodings } from "../../../support/encodings.ts";
@@ -31,7 +31,7 @@ const kinds: readonly (readonly [string, string, (folder: string) => Promise<unk
   [
     "raft-practice.json",
     `"version": 1, "name": "${word}", "puzzles": {}`,
-    async (folder) => (await readAnswersAt(join(folder, "raft-practice.json")))?.read,
+    async (folder) => (await readAnswersFile(join(folder, "raft-practice.json")))?.read,
   ],
 ];
 

@@ -15,7 +15,7 @@ import {
   withStudentName,
   type PracticeAnswers,
 } from "../../../../src/teaching/answers/index.ts";
-import { questionOf } from "../../../../src/teaching/questions/index.ts";
+import { generateQuestion } from "../../../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { processorMillis } from "../../../support/processor-time.ts";
@@ -178,7 +178,11 @@ test("the answers of one kind stay within their limit, and the numbers go on", (
 
 test("at the limit a wrong answer makes room, and a right one only if no other is left", () => {
   const answerTo = (number: number, isRight: boolean) => {
-    const { parts } = questionOf("lost", questionSeed("", "lost", number), createTranslator({}));
+    const { parts } = generateQuestion(
+      "lost",
+      questionSeed("", "lost", number),
+      createTranslator({}),
+    );
     return { number, name: "", picks: isRight ? parts.map(({ right }) => right) : [["wrong"]] };
   };
   const numbers = Array.from({ length: answerLimits.answers }, (_, at) => at + 1);

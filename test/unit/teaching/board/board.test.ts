@@ -3,7 +3,12 @@ import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
-import { boardFrameOf, offersOf, playFrame, winOf } from "../../../../src/teaching/board/index.ts";
+import {
+  createBoardFrame,
+  describeWin,
+  listMoveOffers,
+  playFrame,
+} from "../../../../src/teaching/board/index.ts";
 import { inEnglish as t } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {
@@ -27,7 +32,7 @@ function effectsAfter(scene: string, moves: string): readonly string[] {
       isQuick: true,
     },
   );
-  return boardFrameOf(game, t).effects.map((each) => `${each.text} ${each.section}`.trim());
+  return createBoardFrame(game, t).effects.map((each) => `${each.text} ${each.section}`.trim());
 }
 
 const submit = 'submit "x=1" to n1 as alice 1';
@@ -182,7 +187,7 @@ for (const [scene, moves, says] of refusals) {
         isQuick: true,
       },
     );
-    assert.equal(boardFrameOf(game, t).board.messages.at(-1)?.says, says);
+    assert.equal(createBoardFrame(game, t).board.messages.at(-1)?.says, says);
   });
 }
 
@@ -208,11 +213,11 @@ const won: Record<keyof typeof winningGames, string> = {
 
 test("a win says what is true, and a game that is not won says nothing", () => {
   const said = Object.entries(winningGames).map(([name, [puzzle, moves]]) => {
-    const sentences = winOf(gameAfter(puzzle, moves, { isQuick: true }), t) ?? [];
+    const sentences = describeWin(gameAfter(puzzle, moves, { isQuick: true }), t) ?? [];
     return [name, sentences.map((each) => each.text).join(" ")];
   });
   assert.deepEqual(Object.fromEntries(said), won);
-  assert.equal(winOf(gameAfter(winningGames.oneTerm[0]), t), null);
+  assert.equal(describeWin(gameAfter(winningGames.oneTerm[0]), t), null);
 });
 
 test("the board shows the disk of a node that is down, unsaved votes, messages and clients", () => {
@@ -220,7 +225,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
     `${all} sync n3; node n1 log 1; elect n1 by n2; talk n1 n2; ${unreachableWinCondition}`,
     `${submit}; crash n1; deliver n1 to n3 number 1`,
   );
-  const { nodes, messages, requests } = boardFrameOf(game, t).board;
+  const { nodes, messages, requests } = createBoardFrame(game, t).board;
   const log = [
     { term: 1, text: "" },
     { term: 2, text: "no-op" },
@@ -251,7 +256,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
 test("a frame says why timers have stopped when the network is full", () => {
   const game = gameAfter(`allow wake lose; ${unreachableWinCondition}`);
   while (game.play("wake n1") === undefined);
-  assert.match(boardFrameOf(game, t).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
+  assert.match(createBoardFrame(game, t).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
 });
 
 test("a film groups steps into one frame, and can show entries by their terms alone", () => {
@@ -288,8 +293,8 @@ longTest(
       const random = new RandomGenerator(seed);
       const game = new Game(scenario, { ignoring, isQuick: true });
       for (let count = 0; count < 50; count++) {
-        const offers = offersOf(game, t);
-        const keys = boardFrameOf(game, t).board.messages.map(({ key }) => key);
+        const offers = listMoveOffers(game, t);
+        const keys = createBoardFrame(game, t).board.messages.map(({ key }) => key);
         assert(
           offers.every(
             ({ at }) => at.kind === "node" || (at.kind === "message" && keys.includes(at.key)),
@@ -298,7 +303,7 @@ longTest(
         const newest = offers.filter(({ kind }) => kind === "deliver").slice(-3);
         const offer = random.pick(newest.length > 0 && random.happens(0.7) ? newest : offers);
         assert.equal(game.play(offer?.line ?? ""), undefined);
-        const frame = boardFrameOf(game, t);
+        const frame = createBoardFrame(game, t);
         const said = frame.effects.map((each) => each.text).join(" ");
         assert.equal(frame.move, offer?.description);
         assert(said !== "" && !/\{\d\}|\bn\d|undefined/.test(said), `${offer?.line}: ${said}`);

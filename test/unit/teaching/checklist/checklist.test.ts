@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
 import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
-import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
+import { createChecklist, type LabWindowState } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
@@ -44,8 +44,8 @@ test("in Restricted Mode, one button asks for trust in place of all that need it
   assert.deepEqual((await one.sees(now)).lines, [...trust, "tour: [Take the Guided Tour]"]);
 
   const progress = await checkLabProgress(one.paths);
-  const actionsWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
-    ...checklistOf(progress, { ...now, projects }, createTranslator({})).actions.values(),
+  const actionsWith = (...projects: NonNullable<LabWindowState["projects"]>) => [
+    ...createChecklist(progress, { ...now, projects }, createTranslator({})).actions.values(),
   ];
   const others = [{ kind: "startSimulation" }, { kind: "takeTour" }];
   const after = (start: object | null) => [{ kind: "manageTrust", start }, ...others];
@@ -257,7 +257,7 @@ longTest(
       leader: "node2",
       down: [],
     };
-    const offer = async (cluster: WindowSituation["cluster"]) =>
+    const offer = async (cluster: LabWindowState["cluster"]) =>
       (await one.sees({ cluster })).lines[0];
     assert.match((await offer("none")) ?? "", /^entries: .*\[Start Raft Cluster\]!$/);
     assert.match((await offer("hidden")) ?? "", /\[Close the Simulation\]!$/);
@@ -347,10 +347,10 @@ test("a student with their own nodes is led by their run, and never to our clust
     await saveRun(history, one.paths.run, runMetadataOf(run));
     const progress = await checkLabProgress({ ...one.paths, isOwnProgram: true });
     const cluster = isStopped ? "none" : currentClusterStatus(history.view, (node) => node);
-    const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
-    const { items } = checklistOf(
+    const windowState = { isTourTaken: true, isOwnProgram: true, cluster } as const;
+    const { items } = createChecklist(
       withOneCrash(progress),
-      situation,
+      windowState,
       createTranslator({}),
     ).checklist;
     return items.find(({ button }) => button?.isPrimary === true)?.button?.label;
@@ -377,7 +377,7 @@ test("with raftos, nobody is asked to submit, and the kept files are compared", 
     });
     const cluster = { ...currentClusterStatus(history.view, (node) => node), down: [] };
     const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
-    return JSON.stringify(checklistOf(progress, now, createTranslator({})).checklist);
+    return JSON.stringify(createChecklist(progress, now, createTranslator({})).checklist);
   };
   assert.doesNotMatch(await stepsWith(), /submit/i);
   assert.match(await stepsWith(1, 1, 2), /Open 127\.0\.0\.1_8002\.log/);

@@ -6,9 +6,9 @@ import { after } from "node:test";
 import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
 import { saveRun } from "../../../../src/sources/saved/index.ts";
 import {
-  checklistOf,
+  createChecklist,
   type LabProgress,
-  type WindowSituation,
+  type LabWindowState,
 } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
@@ -34,7 +34,7 @@ export async function labStudent(
     report: at("lab-report.html"),
   };
   for (const [name, text] of Object.entries(files)) await writeFile(at(name), text);
-  let cluster: WindowSituation["cluster"] = "none";
+  let cluster: LabWindowState["cluster"] = "none";
   return {
     paths,
     /** Does the lab from its beginning, with these steps of a scenario. */
@@ -53,14 +53,14 @@ export async function labStudent(
     },
     async list() {
       const now = { isTourTaken: true, cluster };
-      return checklistOf(narrowed(await checkLabProgress(paths)), now, createTranslator({}))
+      return createChecklist(narrowed(await checkLabProgress(paths)), now, createTranslator({}))
         .checklist;
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
-    async sees(situation: Partial<WindowSituation> = {}) {
+    async sees(windowState: Partial<LabWindowState> = {}) {
       const progress = narrowed(await checkLabProgress(paths));
-      const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...situation };
-      const { lead, note, items } = checklistOf(progress, now, createTranslator({})).checklist;
+      const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...windowState };
+      const { lead, note, items } = createChecklist(progress, now, createTranslator({})).checklist;
       const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>
         (buttons.length === 0 ? [null] : buttons).map((button) => {
           return { id, state: "", text: button === null ? text : "", button };

@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { raftosViolationNotice } from "../../../../src/rules/index.ts";
 import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
-import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
+import { createChecklist, type LabWindowState } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 import { labStudent, withOneCrash } from "./lab-student.ts";
 
 /** The list of a student with the scripts of tasks 2 and 3, after a run of each plan and a reload. */
-async function listAfter(plans: readonly OwnRunPlan[], more: Partial<WindowSituation> = {}) {
+async function listAfter(plans: readonly OwnRunPlan[], more: Partial<LabWindowState> = {}) {
   const { paths } = await labStudent({}, withOneCrash);
   const earlierRuns = plans.slice(1).map((_, at) => join(paths.workspace, `${at}.rafttrace`));
   for (const [at, plan] of plans.entries()) {
@@ -28,7 +28,7 @@ async function listAfter(plans: readonly OwnRunPlan[], more: Partial<WindowSitua
     cluster: "none",
     ...more,
   } as const;
-  const { lead, items } = checklistOf(progress, now, createTranslator({})).checklist;
+  const { lead, items } = createChecklist(progress, now, createTranslator({})).checklist;
   const [offer = assert.fail()] = lead?.projects ?? [];
   return { offer, items, step: (wanted: string) => items.find(({ id }) => id === wanted) };
 }

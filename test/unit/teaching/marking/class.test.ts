@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { isFull, markClass, readTask } from "../../../../src/teaching/marking/index.ts";
+import { hasAllPoints, markClass, readTask } from "../../../../src/teaching/marking/index.ts";
 import { classOf30, taskText, writeClass } from "../../../marking/class-of-30.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "raft-lab-class-"));
@@ -33,7 +33,7 @@ test("a class of 30 is marked: right ones have full marks, and each mistake is n
       wrong,
       name,
     );
-    assert.equal(isFull(submission), wrong.length === 0);
+    assert.equal(hasAllPoints(submission), wrong.length === 0);
     assert.equal(submission.points === submission.most, wrong.length === 0);
     for (const { reason } of submission.requirements) assert.match(reason, /^[^\n]{10,300}\.$/);
   }

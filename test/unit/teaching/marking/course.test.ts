@@ -5,16 +5,16 @@ import { test } from "node:test";
 import {
   answersCsvText,
   defaultTask,
+  listSubmissionPaths,
   markClass,
   markSubmission,
-  pathsIn,
   readTask,
 } from "../../../../src/teaching/marking/index.ts";
 import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
 import {
   labQuestions,
   ReportFile,
-  safeBody,
+  sanitizeReportBody,
   saveAnswers,
 } from "../../../../src/teaching/report/index.ts";
 import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
@@ -128,7 +128,7 @@ longTest(
     const file = new ReportFile(report, t, () => {});
     file.type({ kind: "studentNumber", label: "Student number", repeats: 0 }, "007");
     assert.match(
-      safeBody(await file.save()),
+      sanitizeReportBody(await file.save()),
       /<main>\s*<p class="warning">Do not hand in this draft/,
     );
     const typed = 'lab-report.html: no name, number "007", 0 of 5 answered.';
@@ -156,7 +156,7 @@ test("a student's workspace is one submission, whose report is listed first", as
     submissions.map(({ points }) => points),
     [10],
   );
-  const [first] = await pathsIn({ root, uploads: submissions[0]?.uploads ?? [] });
+  const [first] = await listSubmissionPaths({ root, uploads: submissions[0]?.uploads ?? [] });
   assert.equal(first, "lab-report.html");
 });
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import { defaultTask, markClass } from "../../../../src/teaching/marking/index.ts";
-import { limits } from "../../../../src/teaching/marking/reading/submission-file.ts";
+import { submissionLimits } from "../../../../src/teaching/marking/reading/submission-file.ts";
 import {
   folderWith,
   fullMarks,
@@ -43,7 +43,7 @@ longTest("only so many zips are opened", async (t) => {
 });
 
 longTest("the files of all zips count together, before they are listed", async (t) => {
-  const half = zipWith(copies(limits.files / 2, ".txt", ""));
+  const half = zipWith(copies(submissionLimits.files / 2, ".txt", ""));
   // This zip's list of files is damaged, which only somebody who reads the list can notice.
   const unlisted = Buffer.from(half.toString("latin1").replace("PK\x01\x02", "----"), "latin1");
   const { problem } = await rowWith(t, {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
-import { markApart } from "../../../../src/teaching/marking/node/mark-apart.ts";
+import { markInWorker } from "../../../../src/teaching/marking/node/mark-in-worker.ts";
 import { folderWith, fullMarks } from "../../../marking/class-with.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -15,8 +15,8 @@ longTest(
       return { name, folder: name, root, uploads: [{ name: ".", at: "" }] };
     });
     const rows: string[] = [];
-    await markApart(
-      { inputs, standard: { task: defaultTask, forms: [] } },
+    await markInWorker(
+      { inputs, config: { task: defaultTask, forms: [] } },
       { thread: { module, job: "submissions" }, timeoutSeconds: 3 },
       ({ submission: { name, problem, points } }) => rows.push(`${name}: ${problem ?? points}`),
     );

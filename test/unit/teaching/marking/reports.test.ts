@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import {
   defaultTask,
+  listSubmissionPaths,
   markClass,
   markSubmission,
-  pathsIn,
-  readFileIn,
+  readSubmissionFile,
 } from "../../../../src/teaching/marking/index.ts";
 import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
 import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
@@ -53,8 +53,11 @@ test("the file that a reason names can be read in the report", async (t) => {
   const root = await folderWith(t, { "cem.html": report });
   const { uploads, requirements } = await markSubmission(join(root, "cem.html"), defaultTask);
   const file = requirements[0]?.place?.file ?? "";
-  assert((await pathsIn({ root, uploads })).includes(file), file);
-  assert.equal(await readFileIn({ root, uploads }, file), files[file.replace("cem.html/", "")]);
+  assert((await listSubmissionPaths({ root, uploads })).includes(file), file);
+  assert.equal(
+    await readSubmissionFile({ root, uploads }, file),
+    files[file.replace("cem.html/", "")],
+  );
 });
 
 longTest(
@@ -82,7 +85,7 @@ test("a report does not hide files that disagree", async (t) => {
   );
 });
 
-longTest("documents, pictures and reports that carry nothing are marked by hand", async (t) => {
+longTest("documents, pictures and reports that embed nothing are marked by hand", async (t) => {
   const names = ["a.pdf", "b.DOCX", "c.png", "d.jpeg", "e.html", "f.md"];
   for (const name of names) {
     const { byHand, problem } = await rowWith(t, { "main.go": "", [name]: "<h1>Report</h1>" });

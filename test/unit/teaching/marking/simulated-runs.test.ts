@@ -5,7 +5,7 @@ import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import {
   checkSubmission,
-  type Evidence,
+  type SubmissionEvidence,
 } from "../../../../src/teaching/marking/check-submission.ts";
 import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
 import { writeRun } from "../../../logs/written-runs.ts";
@@ -77,7 +77,7 @@ longTest("the files of a run give the same marks as the run itself", async () =>
       history.events(0, history.count),
     );
     const opened = { kind: "run", run, history, ...metadata } as const;
-    const marks = (evidence: Pick<Evidence, "lab" | "run">) => {
+    const marks = (evidence: Pick<SubmissionEvidence, "lab" | "run">) => {
       const task = { ...defaultTask, nodes: 1, entries: 40 };
       return checkSubmission({ folder: "", ...evidence }, task)
         .requirements.slice(0, 3)

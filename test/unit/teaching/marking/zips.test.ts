@@ -3,8 +3,15 @@ import { mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { defaultTask, markSubmission, readFileIn } from "../../../../src/teaching/marking/index.ts";
-import { Budget, limits } from "../../../../src/teaching/marking/reading/submission-file.ts";
+import {
+  defaultTask,
+  markSubmission,
+  readSubmissionFile,
+} from "../../../../src/teaching/marking/index.ts";
+import {
+  submissionLimits,
+  SubmissionReadBudget,
+} from "../../../../src/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
 import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
 import { zipOf, type ZipOptions, type Zipped } from "../../../support/zip-of.ts";
@@ -43,7 +50,7 @@ test("no path leads out of a zip", async () => {
     { name: "../127.0.0.1_8000.log", content: entry },
     { name: "127.0.0.1_8001.log", content: entry },
   ]);
-  const zip = await openZip(bytes, "", new Budget());
+  const zip = await openZip(bytes, "", new SubmissionReadBudget());
   assert.deepEqual(
     zip.files.map(({ path }) => path),
     ["127.0.0.1_8001.log"],
@@ -52,7 +59,7 @@ test("no path leads out of a zip", async () => {
 
 longTest("a zip cannot fill the memory", async (t) => {
   const name = "127.0.0.1_8000.log";
-  const large = Buffer.alloc(limits.fileBytes + 1, "x");
+  const large = Buffer.alloc(submissionLimits.fileBytes + 1, "x");
   assert.equal(await problemOf(t, [{ name, content: large }]), `${name} is larger than 50 MB.`);
   // If a zip tells a wrong size, reading stops at that size.
   const lied = await problemOf(t, [{ name, content: large }], { saidBytes: 10 });
@@ -60,7 +67,8 @@ longTest("a zip cannot fill the memory", async (t) => {
   const path = join(await folder(t), "many.zip");
   const many = zipOf([{ name, content: entry }]);
   // The number of files is in the last 22 bytes.
-  for (const offset of [14, 12]) many.writeUInt16LE(limits.files + 1, many.length - offset);
+  for (const offset of [14, 12])
+    many.writeUInt16LE(submissionLimits.files + 1, many.length - offset);
   await writeFile(path, many);
   const { problem } = await markSubmission(path, defaultTask);
   assert.equal(problem, "The zip contains more than 20000 files.");
@@ -92,8 +100,8 @@ test("a file in a zip can be read again by its path", async (t) => {
     join(stored.root, "lab.zip"),
     zipOf([{ name: "a/127.0.0.1_8000.log", content: entry }]),
   );
-  assert.equal(await readFileIn(stored, "a/127.0.0.1_8000.log"), entry);
-  await assert.rejects(readFileIn(stored, "b.log"), /b\.log is no longer there/);
+  assert.equal(await readSubmissionFile(stored, "a/127.0.0.1_8000.log"), entry);
+  await assert.rejects(readSubmissionFile(stored, "b.log"), /b\.log is no longer there/);
 });
 
 test("a link does not lead out of a submission", async (t) => {

@@ -9,91 +9,91 @@ import {
   type PracticeAnswers,
 } from "../../../../src/teaching/answers/index.ts";
 import { mergedAnswers } from "../../../../src/teaching/practice/merged-answers.ts";
-import { Shelf } from "./shelf.ts";
+import { FakeAnswerBackend } from "./fake-answer-backend.ts";
 
 const watching = (lesson: string) => (answers: PracticeAnswers) => withLesson(answers, lesson);
 
-function shelfWith(text: string): Shelf {
-  return Object.assign(new Shelf(), { text });
+function shelfWith(text: string): FakeAnswerBackend {
+  return Object.assign(new FakeAnswerBackend(), { text });
 }
 
 test("looking at the answers writes no file", async () => {
-  const shelf = new Shelf();
-  await shelf.storage().refresh();
-  assert.equal(shelf.text, null);
+  const backend = new FakeAnswerBackend();
+  await backend.storage().refresh();
+  assert.equal(backend.text, null);
 });
 
 test("a file that was saved as Windows-1252 keeps its name when it is written anew", async () => {
   const name = "Jörg Weiß";
-  const shelf = shelfWith(serializeAnswers({ ...noAnswers, name }));
-  shelf.encode = (text) => Buffer.from(text, "latin1");
-  await shelf.storage().change(watching("reads"));
+  const backend = shelfWith(serializeAnswers({ ...noAnswers, name }));
+  backend.encode = (text) => Buffer.from(text, "latin1");
+  await backend.storage().change(watching("reads"));
   assert.deepEqual(
-    [shelf.answers.name, shelf.answers.lessons, shelf.copies],
+    [backend.answers.name, backend.answers.lessons, backend.copies],
     [name, ["reads"], []],
   );
 });
 
 test("a change keeps what another window has written meanwhile", async () => {
-  const shelf = new Shelf();
-  const [one, other] = [shelf.storage(), shelf.storage()];
+  const backend = new FakeAnswerBackend();
+  const [one, other] = [backend.storage(), backend.storage()];
   await one.change(watching("commit"));
   await other.change(watching("reads"));
   await one.change(watching("terms"));
-  assert.deepEqual(shelf.answers.lessons, ["commit", "reads", "terms"]);
+  assert.deepEqual(backend.answers.lessons, ["commit", "reads", "terms"]);
 });
 
 test("answers that cannot be written outlast a reload, and go into the file when they can", async () => {
-  const shelf = shelfWith(serializeAnswers(withLesson(noAnswers, "commit")));
-  shelf.isReadOnly = true;
-  await shelf.storage().change(watching("reads"));
-  const storage = shelf.storage();
+  const backend = shelfWith(serializeAnswers(withLesson(noAnswers, "commit")));
+  backend.isReadOnly = true;
+  await backend.storage().change(watching("reads"));
+  const storage = backend.storage();
   await storage.refresh();
   assert.deepEqual(storage.answers.lessons, ["commit", "reads"]);
   assert.match(storage.warning ?? "", /^raft-practice\.json cannot be written: it is read-only\. /);
-  shelf.isReadOnly = false;
+  backend.isReadOnly = false;
   await storage.refresh();
-  assert.deepEqual(shelf.answers.lessons, ["commit", "reads"]);
-  assert.deepEqual([storage.warning, shelf.unsaved], [null, undefined]);
+  assert.deepEqual(backend.answers.lessons, ["commit", "reads"]);
+  assert.deepEqual([storage.warning, backend.unsaved], [null, undefined]);
 });
 
 test("the file of a newer version is left alone, and new answers wait until it is gone", async () => {
   const newer = '{ "version": 2 }';
-  const shelf = shelfWith(newer);
-  const storage = shelf.storage();
+  const backend = shelfWith(newer);
+  const storage = backend.storage();
   await storage.change(watching("reads"));
-  assert.equal(shelf.text, newer);
+  assert.equal(backend.text, newer);
   assert.match(storage.warning ?? "", /only a newer Raft Lab can read\. .* move it away\.$/);
-  shelf.text = null;
-  await shelf.storage().refresh();
-  assert.deepEqual(shelf.answers.lessons, ["reads"]);
+  backend.text = null;
+  await backend.storage().refresh();
+  assert.deepEqual(backend.answers.lessons, ["reads"]);
 });
 
 test("a damaged file is copied before it is written anew, and what could be read stays", async () => {
   const whole = serializeAnswers(withSolution(noAnswers, "two-leaders", ["wake n1"]));
   const torn = whole.slice(0, whole.indexOf('"questions"'));
-  const shelf = shelfWith(torn);
-  const storage = shelf.storage();
+  const backend = shelfWith(torn);
+  const storage = backend.storage();
   await storage.refresh();
-  assert.equal(shelf.text, torn);
+  assert.equal(backend.text, torn);
   assert.match(storage.warning ?? "", /is cut off .* keeps a copy/);
   await storage.change(watching("reads"));
-  assert.deepEqual(shelf.copies, [torn]);
-  assert.deepEqual([...shelf.answers.puzzles], [["two-leaders", ["wake n1"]]]);
+  assert.deepEqual(backend.copies, [torn]);
+  assert.deepEqual([...backend.answers.puzzles], [["two-leaders", ["wake n1"]]]);
   assert.match(storage.warning ?? "", /The old file is kept as copy 1\.$/);
   await storage.change(watching("terms"));
-  assert.deepEqual([storage.warning, shelf.copies.length], [null, 1]);
+  assert.deepEqual([storage.warning, backend.copies.length], [null, 1]);
 });
 
 test("while a damaged file cannot be written, each of its texts is copied once", async () => {
   const torn = ['{ "version": 1, "name": "Ann", "puz', '{ "version": 1, "name": "Ann", "ques'];
-  const shelf = Object.assign(new Shelf(), { text: torn[0], isFileLocked: true });
-  const storage = shelf.storage();
+  const backend = Object.assign(new FakeAnswerBackend(), { text: torn[0], isFileLocked: true });
+  const storage = backend.storage();
   for (const lesson of ["reads", "terms", "commit"]) await storage.change(watching(lesson));
-  Object.assign(shelf, { text: torn[1], isFileLocked: false });
+  Object.assign(backend, { text: torn[1], isFileLocked: false });
   await storage.refresh();
-  assert.deepEqual(shelf.copies, torn);
-  assert.deepEqual(shelf.answers.lessons, ["commit", "reads", "terms"]);
+  assert.deepEqual(backend.copies, torn);
+  assert.deepEqual(backend.answers.lessons, ["commit", "reads", "terms"]);
   assert.match(storage.warning ?? "", /The old file is kept as copy 2\.$/);
 });
 

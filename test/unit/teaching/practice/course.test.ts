@@ -9,7 +9,7 @@ import {
   lessonFor,
 } from "../../../../src/teaching/practice/course.ts";
 import { lessonTitle } from "../../../../src/teaching/practice/lessons.ts";
-import { levelOf, puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
+import { builtInLevel, puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
 import { questionKinds } from "../../../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 
@@ -30,7 +30,7 @@ test("an id names one exercise, because the command Practise takes both kinds", 
 
 test("the first exercise is a puzzle of three moves", () => {
   assert.equal(courseExercises[0]?.id, puzzleIds[0]);
-  assert.equal(levelOf(puzzleIds[0]).puzzle.solution.length, 3);
+  assert.equal(builtInLevel(puzzleIds[0]).puzzle.solution.length, 3);
 });
 
 test("each exercise comes after the lesson that explains it", () => {

@@ -15,10 +15,10 @@ import {
   type CourseExercise,
 } from "../../../../src/teaching/practice/index.ts";
 import { readLevel } from "../../../../src/teaching/puzzles/index.ts";
-import { questionOf } from "../../../../src/teaching/questions/index.ts";
+import { generateQuestion } from "../../../../src/teaching/questions/index.ts";
 import type { PracticeScreen, PracticeAction } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
-import { Shelf } from "./shelf.ts";
+import { FakeAnswerBackend } from "./fake-answer-backend.ts";
 
 const t = createTranslator({});
 const first: CourseExercise = { kind: "puzzle", id: "second-vote" };
@@ -46,8 +46,8 @@ function taskWith(text = ownText): PracticeTask {
 
 /** A student at a window. The answers are in `file` while there is a task, and otherwise in `own`. */
 class Student {
-  readonly own: Shelf;
-  readonly file: Shelf;
+  readonly own: FakeAnswerBackend;
+  readonly file: FakeAnswerBackend;
   readonly session: PracticeSession;
   task: PracticeTask | null;
   mistake: string | null = null;
@@ -55,7 +55,11 @@ class Student {
   readonly textsAtScreens: (string | null)[] = [];
   #screen: PracticeScreen | null = null;
 
-  constructor(task: PracticeTask | null = null, own = new Shelf(), file = new Shelf()) {
+  constructor(
+    task: PracticeTask | null = null,
+    own = new FakeAnswerBackend(),
+    file = new FakeAnswerBackend(),
+  ) {
     [this.task, this.own, this.file] = [task, own, file];
     const storage = file.storage();
     this.session = new PracticeSession({
@@ -113,7 +117,7 @@ class Student {
 
   /** Answers the open parts of the election with this number, or only some of them. */
   async answer(name: string, number: number, how: "right" | "wrong", count = Infinity) {
-    const { parts } = questionOf("election", questionSeed(name, "election", number), t);
+    const { parts } = generateQuestion("election", questionSeed(name, "election", number), t);
     const from = this.question.parts.length - 1;
     for (const { right, options } of parts.slice(from, from + count)) {
       const wrong = options.filter(({ id }) => !right.includes(id)).map(({ id }) => id);

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
-import { levelOf } from "../../../../src/teaching/puzzles/index.ts";
+import { builtInLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { winningGames } from "../../sources/scenario/puzzles.ts";
-import { attemptAfter, firstFilmStop, levelIn, solutionOf, spotsText } from "./attempts.ts";
+import { attemptAfter, firstFilmStop, parseLevel, solutionOf, spotsText } from "./attempts.ts";
 
-const first = levelOf("second-vote");
+const first = builtInLevel("second-vote");
 
 test("the first puzzle begins with one button, and names the rule that it leaves out", () => {
   const { offers, without, made, shortest } = attemptAfter(first).screen;
@@ -13,7 +13,7 @@ test("the first puzzle begins with one button, and names the rule that it leaves
     [offers.map(({ line }) => line), without?.section, made, shortest],
     [["wake n3"], "§5.2", [], 3],
   );
-  assert.equal(attemptAfter(levelOf("two-leaders")).screen.without, null);
+  assert.equal(attemptAfter(builtInLevel("two-leaders")).screen.without, null);
 });
 
 test("a line that is no possible move changes nothing", () => {
@@ -60,13 +60,13 @@ test("stored moves are played up to the first one that is impossible", async () 
 test("the win of a puzzle without a line shows does not repeat the goal", () => {
   const [puzzle, moves] = winningGames.oneTerm;
   assert.deepEqual(
-    attemptAfter(levelIn(puzzle), moves).screen.win?.map(({ text }) => text),
+    attemptAfter(parseLevel(puzzle), moves).screen.win?.map(({ text }) => text),
     ["node1 and node3 are both leaders of term 1."],
   );
 });
 
 test("a win names the node that has committed the command of the goal", () => {
-  const level = levelOf("wrong-history");
+  const level = builtInLevel("wrong-history");
   assert.equal(
     attemptAfter(level, solutionOf(level)).screen.win?.[0]?.text,
     "node1 has committed and applied entry 2 of term 1 (alice=100). But entry 2 of term 2 is committed, too, at the same index.",
@@ -84,21 +84,21 @@ test("the film of the solution has a frame for each move, and leaves the attempt
 test("there is no film of a solution that is missing or does not win", async () => {
   const [puzzle] = winningGames.oneTerm;
   for (const solution of ["", "; solution; wake n1", "; solution; deliver n1 to n2"]) {
-    assert.equal(await attemptAfter(levelIn(puzzle + solution)).solutionFilm(), null);
+    assert.equal(await attemptAfter(parseLevel(puzzle + solution)).solutionFilm(), null);
   }
 });
 
 test("for every rule, the screen says what the nodes do here instead", () => {
   const texts = rules.map(({ id }) => {
-    return attemptAfter(levelIn(`without ${id}; allow wake; win when log 9 on n1`)).screen.without
-      ?.text;
+    return attemptAfter(parseLevel(`without ${id}; allow wake; win when log 9 on n1`)).screen
+      .without?.text;
   });
   assert(texts.every((text) => text?.startsWith("Here ")));
   assert.equal(new Set(texts).size, rules.length);
 });
 
 test("the win of Figure 8 names and marks the payment that the new leader lacks", () => {
-  const level = levelOf("figure-8");
+  const level = builtInLevel("figure-8");
   const { win, frame } = attemptAfter(level, solutionOf(level)).screen;
   assert.deepEqual(
     [win?.[0]?.text, spotsText(frame.marked)],
@@ -111,7 +111,7 @@ test("the win of Figure 8 names and marks the payment that the new leader lacks"
 
 test("the sentences explain a picture in which one index has two committed entries", () => {
   const saidAfter = (id: "seat-sold-twice" | "old-leader", count: number) =>
-    attemptAfter(levelOf(id), solutionOf(levelOf(id)).slice(0, count))
+    attemptAfter(builtInLevel(id), solutionOf(builtInLevel(id)).slice(0, count))
       .screen.frame.effects.map(({ text }) => text)
       .join(" ");
   assert.match(saidAfter("seat-sold-twice", 2), /our implementation, not a rule of Raft/);

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { Attempt, readLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
+import { PuzzleAttempt, readLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
 import type { Film, Spot } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { linesOf, puzzleText } from "../../sources/scenario/puzzles.ts";
 
 /** A teacher's puzzle with these lines, which are separated by semicolons. */
-export function levelIn(lines: string): Level {
+export function parseLevel(lines: string): Level {
   const read = readLevel(puzzleText(lines));
   assert(read.kind === "level", JSON.stringify(read));
   return read.level;
@@ -16,8 +16,8 @@ export function solutionOf({ puzzle }: Level): readonly string[] {
 }
 
 /** All of the moves must be possible. */
-export function attemptAfter(level: Level, moves: string | readonly string[] = []): Attempt {
-  const attempt = new Attempt(level, createTranslator({}));
+export function attemptAfter(level: Level, moves: string | readonly string[] = []): PuzzleAttempt {
+  const attempt = new PuzzleAttempt(level, createTranslator({}));
   for (const line of typeof moves === "string" ? linesOf(moves) : moves) {
     assert(attempt.move(line), line);
   }

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
 import {
+  builtInLevel,
   isWonBy,
-  levelOf,
   puzzleIds,
   type PuzzleId,
 } from "../../../../src/teaching/puzzles/index.ts";
@@ -80,7 +80,7 @@ const stops: Record<
 };
 
 test("the puzzles rise from three moves to five nodes, and no two leave out the same rule", () => {
-  const levels = puzzleIds.map(levelOf);
+  const levels = puzzleIds.map(builtInLevel);
   const lengths = levels.map(({ puzzle }) => puzzle.solution.length);
   assert.equal(lengths[0], 3);
   assert(lengths.slice(0, -1).every((length) => length <= 10));
@@ -90,7 +90,7 @@ test("the puzzles rise from three moves to five nodes, and no two leave out the 
 });
 
 for (const id of puzzleIds) {
-  const level = levelOf(id);
+  const level = builtInLevel(id);
   const solution = solutionOf(level);
   const stop = stops[id];
 
@@ -124,7 +124,7 @@ for (const id of puzzleIds) {
       for (const line of solution) game.play(line);
       assert.deepEqual([level.ignoring, game.isWon, game.findings], [[], true, []]);
       assert.match(level.shows, /^No promise is broken/);
-      assert.equal(await attemptAfter(level, solution).ruleBackFilm(), null);
+      assert.equal(await attemptAfter(level, solution).ruleRestoredFilm(), null);
     });
     continue;
   }
@@ -135,7 +135,7 @@ for (const id of puzzleIds) {
     assert.deepEqual([game.sceneFailures, game.isWon, game.findings], [[], false, []]);
     const [moves, marked, instead, ending] = stop;
     const rule = rules.find((each) => each.id === level.ignoring[0]);
-    const film = await attemptAfter(level, solution).ruleBackFilm();
+    const film = await attemptAfter(level, solution).ruleRestoredFilm();
     const where =
       moves === solution.length
         ? "The rule makes the difference in your last move."
@@ -152,7 +152,7 @@ for (const id of puzzleIds) {
 test("the way of the last hint wins the wrong history, too", () => {
   const moves =
     "wake n3; deliver n3 to n2; deliver n2 to n3; deliver n3 to n1 number 4; deliver n1 to n3; wake n3; deliver n3 to n1 number 5";
-  assert(attemptAfter(levelOf("wrong-history"), moves).isWon);
+  assert(attemptAfter(builtInLevel("wrong-history"), moves).isWon);
 });
 
 test("Figure 8 can be won with crashes, as the paper tells it", () => {
@@ -164,5 +164,5 @@ test("Figure 8 can be won with crashes, as the paper tells it", () => {
     "crash n1; restart n5; wake n5; wake n5; deliver n5 to n3 number 4; deliver n5 to n4 number 4",
     "deliver n3 to n5; deliver n4 to n5",
   ];
-  assert(attemptAfter(levelOf("figure-8"), moves.join("; ")).isWon);
+  assert(attemptAfter(builtInLevel("figure-8"), moves.join("; ")).isWon);
 });

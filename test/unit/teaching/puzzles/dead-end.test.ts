@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { levelOf, type Level, type PuzzleId } from "../../../../src/teaching/puzzles/index.ts";
+import { builtInLevel, type Level, type PuzzleId } from "../../../../src/teaching/puzzles/index.ts";
 import {
   linesOf,
   stableLeaderSteps,
   unreachableWinCondition,
 } from "../../sources/scenario/puzzles.ts";
-import { attemptAfter, levelIn } from "./attempts.ts";
+import { attemptAfter, parseLevel } from "./attempts.ts";
 
 /** What is said after the last move. Before it, nothing may be said. */
 function deadEndAfter(level: Level | PuzzleId, moves: string): string | null {
-  const attempt = attemptAfter(typeof level === "string" ? levelOf(level) : level);
+  const attempt = attemptAfter(typeof level === "string" ? builtInLevel(level) : level);
   for (const line of linesOf(moves)) {
     assert.equal(attempt.screen.deadEnd, null, line);
     assert(attempt.move(line), line);
@@ -23,7 +23,7 @@ const noTerm = `From here, no two nodes can win the same term. ${advice}`;
 const gone = `The goal needs alice=100, but it is in no log and in no message, and it cannot be submitted any more. ${advice}`;
 
 test("a player who has no move left is told so", () => {
-  const level = levelIn(`allow submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`);
+  const level = parseLevel(`allow submit "x=1"; ${stableLeaderSteps}; ${unreachableWinCondition}`);
   assert.equal(deadEndAfter(level, 'submit "x=1" to n1'), `No move is left. ${advice}`);
 });
 
@@ -40,7 +40,7 @@ test("a vote binds a node only when it is on the disk", () => {
 });
 
 test("two nodes that can both time out can always meet in a later term", () => {
-  const level = levelIn(
+  const level = parseLevel(
     "without one-vote-per-term; allow wake n1 n3; win when two leaders in one term",
   );
   assert.equal(deadEndAfter(level, "wake n1; wake n1; wake n3"), null);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isWonBy, levelOf, readLevel } from "../../../../src/teaching/puzzles/index.ts";
+import { builtInLevel, isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { puzzleText, unreachableWinCondition } from "../../sources/scenario/puzzles.ts";
 import { text } from "../../sources/scenario/texts.ts";
 import { solutionOf } from "./attempts.ts";
@@ -24,7 +24,7 @@ test("a wrong line and a scene that fails are problems with their lines", () => 
 });
 
 test("edited moves win only if each of them is possible and the last one wins", async () => {
-  const level = levelOf("second-vote");
+  const level = builtInLevel("second-vote");
   const solution = solutionOf(level);
   assert(await isWonBy(level, solution));
   for (const edited of [

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { questionOf, type Question } from "../../../../src/teaching/questions/index.ts";
+import { generateQuestion, type Question } from "../../../../src/teaching/questions/index.ts";
 import type { Board, BoardFrame, Spot } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -9,7 +9,9 @@ import { wholeProof } from "./whole-proof.ts";
 const kinds = ["together", "safe", "lost"] as const;
 
 function questionsOf(kind: (typeof kinds)[number], count: number): readonly Question[] {
-  return Array.from({ length: count }, (_, seed) => questionOf(kind, seed, createTranslator({})));
+  return Array.from({ length: count }, (_, seed) =>
+    generateQuestion(kind, seed, createTranslator({})),
+  );
 }
 
 /** Each log as one digit for each term. */

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import {
+  generateQuestion,
   questionKinds,
-  questionOf,
   type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
 import type { Option } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { secondOpinions } from "./second-opinion.ts";
+import { answerOracles } from "./answer-oracle.ts";
 
 const seeds = 1000;
 
@@ -34,12 +34,12 @@ for (const kind of questionKinds) {
   let made: readonly Question[] | undefined;
   const questions = () =>
     (made ??= Array.from({ length: seeds }, (_, seed) =>
-      questionOf(kind, seed, createTranslator({})),
+      generateQuestion(kind, seed, createTranslator({})),
     ));
 
   longTest(`${kind}: a plain search gives the same answer, and no other, for 1,000 seeds`, () => {
     for (const [seed, { board, parts }] of questions().entries()) {
-      const found = secondOpinions[kind](board, parts).map((ids) => ids.toSorted());
+      const found = answerOracles[kind](board, parts).map((ids) => ids.toSorted());
       const stated = parts.map(({ right }) => right.toSorted());
       assert.deepEqual({ seed, right: stated }, { seed, right: found });
     }

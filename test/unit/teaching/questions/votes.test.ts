@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import {
-  questionOf,
+  generateQuestion,
   type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
@@ -21,7 +21,8 @@ const made: Record<Kind, Question[]> = { election: [], reply: [], repair: [] };
 
 function questions(kind: Kind, count = 1000): readonly Question[] {
   const known = made[kind];
-  while (known.length < count) known.push(questionOf(kind, known.length, createTranslator({})));
+  while (known.length < count)
+    known.push(generateQuestion(kind, known.length, createTranslator({})));
   return known.slice(0, count);
 }
 

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { safeBody, safePage, typedIn } from "../../../../src/teaching/report/index.ts";
+import {
+  sanitizeReportBody,
+  sanitizeReportPage,
+  typedIn,
+} from "../../../../src/teaching/report/index.ts";
 import { hostileReport, releasedReport as released } from "../../../support/sample-reports.ts";
 
 /** The report with this HTML in the field of its first answer. */
@@ -43,7 +47,7 @@ test("other HTML is no report", () => {
 
 test("of somebody's report only what can neither run nor load anything is shown", () => {
   const hostile = hostileReport("http://127.0.0.1:1");
-  for (const html of [safeBody(hostile), safePage(hostile)]) {
+  for (const html of [sanitizeReportBody(hostile), sanitizeReportPage(hostile)]) {
     const body = html.slice(html.indexOf("<main>")).replace(/aria-label="[^"]*"/g, "");
     assert.doesNotMatch(body, /<(?:script|style|link|meta|iframe|svg|object|form|a)\b/i);
     assert.doesNotMatch(body, /<[^>]*(?:127\.0\.0\.1:1|\son\w+=|style=|contenteditable)/i);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
-import type { Draw } from "../../../../src/teaching/report/pictures.ts";
+import type { DrawPicture } from "../../../../src/teaching/report/figure-renderer.ts";
 import { reportOfFiles } from "../../../../src/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { blocksOf, textOf } from "./reported-run.ts";
@@ -19,7 +19,7 @@ function reportOn(set: string): Report {
       lab.set(name, readFileSync(join(sets, set, name), "utf8"));
     }
   }
-  const draw: Draw = ({ width, opened }) => {
+  const draw: DrawPicture = ({ width, opened }) => {
     assert.equal(opened.picture.logTable.values, undefined, "logs do not say what was applied");
     return { svg: "<svg/>", width, height: 100 };
   };

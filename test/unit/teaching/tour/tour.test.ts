@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
-import { tourPoints, tourSources, tourTexts } from "../../../../src/teaching/tour/index.ts";
+import { tourSources, tourTakeaways, tourTexts } from "../../../../src/teaching/tour/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { beatFacts, type BeatFacts } from "../../../support/beat-facts.ts";
 
@@ -275,7 +275,7 @@ test("every expectation of the tour's scenarios holds, and only the last one bre
 
 test("the tour has at most 60 beats and 750 words, 14 a beat by the median and never over 22", () => {
   const lengths = beats.map(({ text }) => wordsIn(text)).toSorted((one, other) => one - other);
-  const all = [...beats.map(({ text }) => text), ...tourPoints(inEnglish)].join(" ");
+  const all = [...beats.map(({ text }) => text), ...tourTakeaways(inEnglish)].join(" ");
   assert(35 <= lengths.length && lengths.length <= 60, `${lengths.length} beats`);
   assert(wordsIn(all) <= 750, `${wordsIn(all)} words`);
   assert((lengths[Math.floor(lengths.length / 2)] ?? Infinity) <= 14);

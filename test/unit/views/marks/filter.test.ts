@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultTask, isFull, markSubmission } from "../../../../src/teaching/marking/index.ts";
+import {
+  defaultTask,
+  hasAllPoints,
+  markSubmission,
+} from "../../../../src/teaching/marking/index.ts";
 import { matchesMarksFilter } from "../../../../src/views/marks/filter.ts";
 import { folderWith, fullMarks } from "../../../marking/class-with.ts";
 
@@ -16,6 +20,6 @@ test("the page and the marking agree on who is below full marks, also with 0 poi
       { id: "partition", points: partition },
     ] as const;
     const row = await markSubmission(folder, { ...defaultTask, requirements });
-    assert.deepEqual([matchesMarksFilter(row, "failed"), !isFull(row)], [isBelow, isBelow]);
+    assert.deepEqual([matchesMarksFilter(row, "failed"), !hasAllPoints(row)], [isBelow, isBelow]);
   }
 });

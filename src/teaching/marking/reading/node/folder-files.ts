@@ -5,13 +5,13 @@ import { retryRead } from "../../../../platform/node/index.ts";
 import { errorName } from "../../../../cluster/index.ts";
 import { readFileStart } from "../../../../sources/files/node/index.ts";
 import { isIgnoredFolder } from "../../../../sources/text/index.ts";
-import type { Upload } from "../../marked.ts";
+import type { Upload } from "../../marked-submission.ts";
 import {
-  limits,
-  pathIn,
+  joinSubmissionPath,
+  submissionLimits,
   UnreadableSubmission,
-  type Budget,
   type SubmissionFile,
+  type SubmissionReadBudget,
 } from "../submission-file.ts";
 
 /** The files of a submission on disk, and what was left out. */
@@ -19,11 +19,11 @@ export interface FilesOnDisk {
   readonly files: readonly SubmissionFile[];
   /** A sentence for each file or folder that could not be read. */
   readonly problems: readonly string[];
-  readonly passedOver: readonly PassedOver[];
+  readonly skipped: readonly SkippedUpload[];
 }
 
 /** A link, or a file or folder with a name for which `isIgnoredFolder` is true. */
-export interface PassedOver {
+export interface SkippedUpload {
   readonly path: string;
   readonly why: "link" | "name";
 }
@@ -37,16 +37,16 @@ export interface PassedOver {
 export async function uploadedFiles(
   root: string,
   uploads: readonly Upload[],
-  budget: Budget,
+  budget: SubmissionReadBudget,
 ): Promise<FilesOnDisk> {
   const files: SubmissionFile[] = [];
   const problems: string[] = [];
-  const passedOver: PassedOver[] = [];
+  const skipped: SkippedUpload[] = [];
   const visit = async (onDisk: string, path: string, depth: number): Promise<void> => {
     const shown = path === "" ? basename(onDisk) : path;
     try {
       const found = await lstat(onDisk);
-      if (found.isSymbolicLink()) passedOver.push({ path: shown, why: "link" });
+      if (found.isSymbolicLink()) skipped.push({ path: shown, why: "link" });
       else if (found.isFile()) {
         budget.takeFiles(shown, 1);
         files.push({
@@ -57,12 +57,15 @@ export async function uploadedFiles(
           readStart: () => readFileStart(onDisk),
         });
       } else if (!found.isDirectory()) problems.push(`${shown} is not a regular file.`);
-      else if (depth > limits.depth) {
-        problems.push(`${shown} was not read: it is more than ${limits.depth} folders deep.`);
+      else if (depth > submissionLimits.depth) {
+        problems.push(
+          `${shown} was not read: it is more than ${submissionLimits.depth} folders deep.`,
+        );
       } else {
         for (const name of await readdir(onDisk)) {
-          if (isIgnoredFolder(name)) passedOver.push({ path: pathIn(path, name), why: "name" });
-          else await visit(join(onDisk, name), pathIn(path, name), depth + 1);
+          if (isIgnoredFolder(name))
+            skipped.push({ path: joinSubmissionPath(path, name), why: "name" });
+          else await visit(join(onDisk, name), joinSubmissionPath(path, name), depth + 1);
         }
       }
     } catch (error) {
@@ -71,10 +74,14 @@ export async function uploadedFiles(
     }
   };
   for (const { name, at } of uploads) await visit(join(root, name), at, 0);
-  return { files, problems, passedOver };
+  return { files, problems, skipped };
 }
 
-async function readFrom(onDisk: string, path: string, budget: Budget): Promise<Uint8Array> {
+async function readFrom(
+  onDisk: string,
+  path: string,
+  budget: SubmissionReadBudget,
+): Promise<Uint8Array> {
   try {
     // Something else may have replaced the file since it was listed. With these flags we do not follow a
     // link, and do not wait for ever for a pipe. Windows has neither of them.

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { PrintCopies } from "../../../../../src/hosts/vscode/report/node/print-copies.ts";
 import { defaultTask, markSubmission } from "../../../../../src/teaching/marking/index.ts";
-import { safePage } from "../../../../../src/teaching/report/index.ts";
+import { sanitizeReportPage } from "../../../../../src/teaching/report/index.ts";
 import { folderWith, fullMarks, reportWith } from "../../../../marking/class-with.ts";
 import { until } from "../../../../support/until.ts";
 
@@ -16,7 +16,12 @@ test("the copy for printing is beside the report, changes no marks, and goes wit
   const marked = await markSubmission(folder, defaultTask);
   const copies = new PrintCopies();
   t.after(() => copies.removeAll());
-  const copy = await copies.write("print.html", Buffer.from(safePage(html)), folder, "unused");
+  const copy = await copies.write(
+    "print.html",
+    Buffer.from(sanitizeReportPage(html)),
+    folder,
+    "unused",
+  );
   assert.equal(dirname(copy), folder);
   assert.deepEqual(await markSubmission(folder, defaultTask), marked);
   await copies.removeAll();

@@ -6,7 +6,7 @@ import { leadersJson } from "../../../../../src/hosts/cli/leaders/leaders-json.t
 import { buildLoggedRun } from "../../../../../src/sources/files/logged-run.ts";
 import { findInFolder } from "../../../../../src/sources/files/node/index.ts";
 import type { RunDoubt } from "../../../../../src/sources/logs/result/run-doubts.ts";
-import { leadersInLogs } from "../../../../../src/teaching/report/file-output.ts";
+import { leaderTablesFromLogs } from "../../../../../src/teaching/report/file-output.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { commandOn, vaultLogOf } from "../../../../support/vault-logs.ts";
 import { hoverText } from "../../files/lab.ts";
@@ -75,7 +75,7 @@ for (const [kind, inputs] of Object.entries(cases)) {
         assert(shown.includes(doubt.summary), `${output}: ${shown}`);
       assert(run.doubt.includes(doubt.detail), run.doubt);
       assert(hover.includes(doubt.detail), hover);
-      const [table] = leadersInLogs(lab.analysis().view, { t: createTranslator({}) });
+      const [table] = leaderTablesFromLogs(lab.analysis().view, { t: createTranslator({}) });
       assert(run.leaders.length === 0 || table?.caption.includes(doubt.summary), table?.caption);
     });
   }

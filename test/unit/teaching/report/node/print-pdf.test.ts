@@ -55,8 +55,8 @@ test("a browser that fails or hangs gives a sentence, and no file", async (conte
     ],
     [await browserThat("hangs", hang), 50, "hangs did not finish within 0.05 seconds."],
   ] as const;
-  for (const [browser, limitMillis, reason] of cases) {
-    const printed = await printPdf(releasedReport, out, { browser, t, limitMillis });
+  for (const [browser, timeoutMillis, reason] of cases) {
+    const printed = await printPdf(releasedReport, out, { browser, t, timeoutMillis });
     assert.deepEqual(printed, { kind: "notPrinted", reason });
   }
   assert(!existsSync(out));

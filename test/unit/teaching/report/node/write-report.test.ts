@@ -11,7 +11,7 @@ import {
   writeReport,
   type ReportRequest,
 } from "../../../../../src/teaching/report/index.ts";
-import { carry } from "../../../../../src/teaching/report/node/carry.ts";
+import { embedAttachments } from "../../../../../src/teaching/report/node/embed-attachments.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -123,7 +123,11 @@ test("what does not fit into a report is left out whole, and the report says so"
       ["a.storage", "{}"],
       ["a.raft.log", log],
     ]);
-    return carry({ files, run: () => Promise.resolve(run), hasOtherLogs: false }, inEnglish, 1000);
+    return embedAttachments(
+      { files, run: () => Promise.resolve(run), hasOtherLogs: false },
+      inEnglish,
+      1000,
+    );
   };
   const [longRun, longLog] = [await packed("", noise), await packed(noise, "")];
   assert.deepEqual(Object.keys(await embeddedIn(longRun.elements.join(""))), [

@@ -1,5 +1,5 @@
 import type { NodeId } from "../raft/index.ts";
-import { linkName, type Links } from "../trace/index.ts";
+import { linkName, type NetworkLinks } from "../trace/index.ts";
 import type { Action } from "./action.ts";
 
 interface Link {
@@ -16,7 +16,7 @@ type PartitionAction = Extract<Action, { readonly kind: "partition" | "cutLink" 
 export function isolationOf(
   nodes: readonly NodeId[],
   members: readonly NodeId[],
-  { cutLinks }: Pick<Links, "cutLinks">,
+  { cutLinks }: Pick<NetworkLinks, "cutLinks">,
 ): readonly PartitionAction[] {
   const others = members.filter((id) => !nodes.includes(id));
   const missing = nodes

@@ -23,7 +23,7 @@ import {
   type TransferOutcome,
 } from "../raft/index.ts";
 import {
-  observe,
+  observeStateChanges,
   proposalOf,
   type ActionId,
   type Answer,
@@ -306,7 +306,7 @@ export class Driver {
     const before = this.#node.state;
     try {
       const effects = this.#node.step(input, this.#world.now());
-      for (const happening of observe(before, this.#node.state)) {
+      for (const happening of observeStateChanges(before, this.#node.state)) {
         this.#world.record(happening);
         this.#deduplicator.take(happening, this.#world.now());
       }

@@ -2,7 +2,7 @@ import { Checker, checks, type RecordedEventKinds } from "../rules/checks/index.
 import type { LogIndex, NodeId } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import {
-  beginning,
+  initialMoment,
   leaderIn,
   viewAfter,
   type ClusterView,
@@ -26,7 +26,7 @@ export class RunWatcher {
   /** `from` is the moment before the first event that `take` gets. If `recorded` is null, no check runs. */
   constructor(
     onFinding: (finding: Finding) => void,
-    from: Moment = beginning,
+    from: Moment = initialMoment,
     recorded: RecordedEventKinds | null = "everything",
   ) {
     this.#checker = recorded === null ? undefined : new Checker(checks, onFinding, recorded, from);

@@ -7,8 +7,8 @@ import { RecordReader, RecordWriter } from "./records.ts";
 import { recordSchema, type RecordToStore, type StoredRecord } from "./schema-records.ts";
 import { storedEventSchema } from "./schema.ts";
 import { LogReader, LogWriter } from "./stored-logs.ts";
-import { MomentReader, recordsOf } from "./stored-moment.ts";
-import { versionFor } from "./run-origin.ts";
+import { MomentReader, momentToRecords } from "./stored-moment.ts";
+import { minFormatVersion } from "./run-origin.ts";
 
 // A trace is stored as JSON Lines. Its first line has the version. In version 1, every other line has one
 // event. In version 2, a line can also have another record (schema-records.ts): for example what the
@@ -32,7 +32,7 @@ export const lineLimit = 4 * 1024 * 1024;
 const problemLimit = 1000;
 
 /** If a node starts with at least this many entries, its log is written apart from the event `started`. */
-const longLog = 256;
+const minSeparateLogLength = 256;
 
 /** What a trace is about: its members, its date and the kind of run. */
 export type TraceMetadata = Omit<Extract<StoredRecord, { readonly record: "about" }>, "record">;
@@ -45,7 +45,7 @@ export type TraceFinding = Omit<Extract<StoredRecord, { readonly record: "findin
 
 /** The event as text, without its last newline: one line, unless the event is long. */
 export function encodeEvent(event: TraceEvent): string {
-  return [...new RecordWriter().lines(stored(event))].join("\n");
+  return [...new RecordWriter().lines(toStoredEvent(event))].join("\n");
 }
 
 /** The text of a whole trace. `events` are the texts that `encodeEvent` made. */
@@ -73,16 +73,16 @@ export class TraceEncoder {
     from: Moment,
     landed: ReadonlyMap<MessageId, Message> = new Map(),
   ): Generator<string, void> {
-    yield about.run === null ? recordsHeader : `{"rafttrace":${versionFor(about.run)}}`;
+    yield about.run === null ? recordsHeader : `{"rafttrace":${minFormatVersion(about.run)}}`;
     yield* this.#lines({ record: "about", ...about });
     for (const [id, message] of landed) yield* this.#lines({ record: "landed", id, message });
     if (from.seq === 0) return;
-    for (const record of recordsOf(from, this.#logs)) yield* this.#lines(record);
+    for (const record of momentToRecords(from, this.#logs)) yield* this.#lines(record);
   }
 
   *event(event: TraceEvent): Generator<string, void> {
-    if (event.kind !== "started" || event.saved.log.length < longLog) {
-      yield* this.#records.lines(stored(event));
+    if (event.kind !== "started" || event.saved.log.length < minSeparateLogLength) {
+      yield* this.#records.lines(toStoredEvent(event));
       return;
     }
     const { log } = event.saved;
@@ -90,7 +90,7 @@ export class TraceEncoder {
     let next = records.next();
     for (; next.done !== true; next = records.next()) yield* this.#lines(next.value);
     const short = { ...event, saved: { ...event.saved, log: logAfter(log.start, log.startTerm) } };
-    yield* this.#lines({ record: "start", log: next.value, event: stored(short) });
+    yield* this.#lines({ record: "start", log: next.value, event: toStoredEvent(short) });
   }
 
   /** Writes a remark about the event that was written last. */
@@ -154,12 +154,12 @@ export class TraceDecoder {
   #remark: TraceRemark | undefined;
   #finding: TraceFinding | undefined;
   /** The `seq` of the next event. */
-  #next = 0;
+  #nextSeq = 0;
   /**
    * The number of unreadable lines since the last event. Each may have been an event, so they can explain
    * a gap.
    */
-  #unread = 0;
+  #unreadableLines = 0;
 
   get problems(): readonly TraceProblem[] {
     return this.#problems;
@@ -201,13 +201,13 @@ export class TraceDecoder {
       return undefined;
     }
     const json = readJson(line, lineLimit);
-    const event = json.kind === "bad" ? json.reason : this.#decoded(json.value);
+    const event = json.kind === "bad" ? json.reason : this.#decodeLine(json.value);
     if (typeof event === "string") {
-      this.#unread++;
+      this.#unreadableLines++;
       this.#reportProblem(event);
       return undefined;
     }
-    return event !== undefined && this.#inOrder(event) ? event : undefined;
+    return event !== undefined && this.#checkOrder(event) ? event : undefined;
   }
 
   /** Call this after the last line. */
@@ -218,7 +218,7 @@ export class TraceDecoder {
   }
 
   #readHeader(line: string): void {
-    const found = versionIn(line);
+    const found = parseHeaderVersion(line);
     this.#version = found !== undefined && found >= 1 && found <= version ? found : null;
     if (this.#version !== null) return;
     if (found === undefined) {
@@ -230,7 +230,7 @@ export class TraceDecoder {
   }
 
   /** The event in the line, if it has one, or a text that says what is wrong. */
-  #decoded(json: unknown): TraceEvent | string | undefined {
+  #decodeLine(json: unknown): TraceEvent | string | undefined {
     if (this.#version === 1) return decodeEvent(json);
     const content = this.#records.take(json);
     if (content.kind === "part") return undefined;
@@ -259,16 +259,16 @@ export class TraceDecoder {
       }
       case "log":
       case "entries":
-        return this.#logs.take(record) ? undefined : lostLog;
+        return this.#logs.take(record) ? undefined : missingLogMessage;
       case "start": {
         const event = decodeEvent(record.event);
         const log = this.#logs.of(record.log);
         if (typeof event === "string") return event;
-        if (event.kind !== "started" || log === undefined) return lostLog;
+        if (event.kind !== "started" || log === undefined) return missingLogMessage;
         return { ...event, saved: { ...event.saved, log } };
       }
       case "node":
-        return this.#moment.takeNode(record, this.#logs) ? undefined : lostLog;
+        return this.#moment.takeNode(record, this.#logs) ? undefined : missingLogMessage;
       case "flight":
         this.#moment.takeFlight(record);
         return undefined;
@@ -276,25 +276,25 @@ export class TraceDecoder {
         this.#landed.set(record.id, record.message);
         return undefined;
       case "moment":
-        if (this.#next > 0) return "a trace begins with a moment, and this one has begun";
+        if (this.#nextSeq > 0) return "a trace begins with a moment, and this one has begun";
         this.#from = this.#moment.end(record);
-        this.#next = record.seq;
+        this.#nextSeq = record.seq;
         return undefined;
       default:
         return record;
     }
   }
 
-  #inOrder({ seq }: TraceEvent): boolean {
-    if (seq < this.#next) {
-      this.#reportProblem(`event ${seq} comes after event ${this.#next - 1}`);
+  #checkOrder({ seq }: TraceEvent): boolean {
+    if (seq < this.#nextSeq) {
+      this.#reportProblem(`event ${seq} comes after event ${this.#nextSeq - 1}`);
       return false;
     }
-    if (seq > this.#next + this.#unread) {
-      this.#reportProblem(`events are missing: ${this.#next} was to come, and this is ${seq}`);
+    if (seq > this.#nextSeq + this.#unreadableLines) {
+      this.#reportProblem(`events are missing: ${this.#nextSeq} was to come, and this is ${seq}`);
     }
-    this.#next = seq + 1;
-    this.#unread = 0;
+    this.#nextSeq = seq + 1;
+    this.#unreadableLines = 0;
     return true;
   }
 
@@ -309,7 +309,7 @@ export class TraceDecoder {
   }
 }
 
-const lostLog = "the log that belongs to this is missing";
+const missingLogMessage = "the log that belongs to this is missing";
 
 type StoredEvent = v.InferOutput<typeof storedEventSchema>;
 
@@ -317,7 +317,7 @@ type StoredEvent = v.InferOutput<typeof storedEventSchema>;
  * The event in its stored form. This function compiles only if the schema knows every kind of event.
  * `decodeEvent` compiles only if the schema knows no other kinds.
  */
-function stored(event: TraceEvent): StoredEvent {
+function toStoredEvent(event: TraceEvent): StoredEvent {
   if (event.kind !== "started") return event;
   const { log, ...saved } = event.saved;
   const start = log.start === 0 ? {} : { logStart: { index: log.start, term: log.startTerm } };
@@ -351,7 +351,7 @@ export function issueText(issue: v.BaseIssue<unknown>): string {
 }
 
 /** The version in the first line of a trace. Undefined if the line does not begin a trace. */
-function versionIn(line: string): number | undefined {
+function parseHeaderVersion(line: string): number | undefined {
   // Some editors write a byte order mark at the start of a file. We ignore it.
   const json = readJson(line.replace(/^\ufeff/, ""), lineLimit);
   const header = v.safeParse(headerSchema, json.kind === "json" ? json.value : undefined);

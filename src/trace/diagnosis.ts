@@ -64,7 +64,7 @@ const earlierSchema = v.object({
   isOrigin: v.optional(v.boolean()),
 });
 
-function asToday<Saved extends v.InferOutput<typeof causeSchema>>(cause: Saved): Saved {
+function migrateCause<Saved extends v.InferOutput<typeof causeSchema>>(cause: Saved): Saved {
   return { ...cause, parts: cause.parts ?? parseLegacyCause(cause.text, cause.fact) };
 }
 
@@ -111,8 +111,8 @@ const violationSchema = v.object({
 /** A `Diagnosis`, as a saved run stores it. */
 export const diagnosisSchema = v.object({
   test: v.string(),
-  cause: v.nullable(v.pipe(causeSchema, v.transform(asToday))),
-  earlier: v.optional(v.pipe(earlierSchema, v.transform(asToday))),
+  cause: v.nullable(v.pipe(causeSchema, v.transform(migrateCause))),
+  earlier: v.optional(v.pipe(earlierSchema, v.transform(migrateCause))),
   seq: countSchema,
   complaint: v.string(),
   lastEvents: list(v.string()),
@@ -125,7 +125,7 @@ export const diagnosisSchema = v.object({
 });
 
 /** Reads a diagnosis from JSON; undefined if the text is none. */
-export function diagnosisIn(json: string): v.InferOutput<typeof diagnosisSchema> | undefined {
+export function parseDiagnosis(json: string): v.InferOutput<typeof diagnosisSchema> | undefined {
   try {
     return v.parse(diagnosisSchema, JSON.parse(json));
   } catch {

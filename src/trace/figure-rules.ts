@@ -1,5 +1,5 @@
 import type { Message, NodeId } from "../raft/index.ts";
-import { confirmationIn, wentBackTo } from "./reasons/commits.ts";
+import { findNewAcknowledgement, loweredNextIndex } from "./reasons/commits.ts";
 import { appendReasonOf, logRewriteOf, senderReasonOf } from "./reasons/entries.ts";
 import { termReasonOf, type MessageOfKind, type NodeStep } from "./reasons/node-step.ts";
 
@@ -93,17 +93,17 @@ function rulesOfEntries(
 
 function rulesOfReply(step: NodeStep, from: NodeId): readonly FigureRule[] {
   if (step.after.role.kind !== "leader") return [];
-  if (confirmationIn(step) !== undefined) return ["note-agreement"];
-  return wentBackTo(step, from) === undefined ? [] : ["go-back-on-refusal"];
+  if (findNewAcknowledgement(step) !== undefined) return ["note-agreement"];
+  return loweredNextIndex(step, from) === undefined ? [] : ["go-back-on-refusal"];
 }
 
 function rulesOfElection({ before, after }: NodeStep): readonly FigureRule[] {
-  const hasStood = after.currentTerm > before.currentTerm && after.votedFor === after.id;
+  const hasStartedElection = after.currentTerm > before.currentTerm && after.votedFor === after.id;
   const hasWon = before.role.kind !== "leader" && after.role.kind === "leader";
-  const stood: readonly FigureRule[] = hasStood
+  const candidateRules: readonly FigureRule[] = hasStartedElection
     ? [before.role.kind === "candidate" ? "stand-again" : "stand-on-timeout", "begin-election"]
     : [];
-  return hasWon ? [...stood, "win-by-majority"] : stood;
+  return hasWon ? [...candidateRules, "win-by-majority"] : candidateRules;
 }
 
 function rulesOfLeader({ before, input, after }: NodeStep): readonly FigureRule[] {

@@ -1,4 +1,4 @@
-export { seedOf, storedAs, type RunOrigin } from "./run-origin.ts";
+export { formatByRunKind, seedOf, type RunOrigin } from "./run-origin.ts";
 export {
   decodeTrace,
   encodeEvent,
@@ -13,7 +13,7 @@ export {
   type TraceProblem,
   type TraceRemark,
 } from "./codec.ts";
-export { diagnosisIn, diagnosisSchema, violationKinds } from "./diagnosis.ts";
+export { diagnosisSchema, parseDiagnosis, violationKinds } from "./diagnosis.ts";
 export type {
   ActionId,
   Answer,
@@ -39,34 +39,39 @@ export type {
 } from "./event.ts";
 export { addedLinePrefix, causeOfLoss, clockOf, scriptEndAction } from "./event.ts";
 export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";
-export { lostShownMillis, Flights, rememberedLandings, type MessageOf } from "./flights.ts";
+export {
+  InFlightMessages,
+  lostShownMillis,
+  maxRememberedMessages,
+  type MessageLookup,
+} from "./in-flight-messages.ts";
 export { inputOf, proposalOf } from "./input-of.ts";
 export { endOfString, readJson } from "./json.ts";
 export {
   cutLinksAmong,
   findLinkFault,
   healthyLinks,
-  isSplit,
+  isPartitioned,
   linkName,
   linksAfter,
-  type Links,
+  type NetworkLinks,
 } from "./links.ts";
 export {
-  beginning,
+  initialMoment,
   isObserved,
   snapshotOf,
-  type LostFlight,
+  type LostMessage,
   type Moment,
-  type Refusals,
+  type VoteRefusals,
 } from "./moment.ts";
-export { observe } from "./observe.ts";
+export { observeStateChanges } from "./observe.ts";
 export { isSameHappening } from "./same-happening.ts";
 export {
   commitReasonOf,
-  confirmationIn,
-  copiesCounted,
-  wentBackTo,
-  type CountedCopies,
+  findNewAcknowledgement,
+  knownReplicas,
+  loweredNextIndex,
+  type KnownReplicas,
 } from "./reasons/commits.ts";
 export {
   appendReasonOf,
@@ -76,13 +81,18 @@ export {
   type AppendReason,
   type SenderReason,
 } from "./reasons/entries.ts";
-export { metBy, termReasonOf, type MessageOfKind, type NodeStep } from "./reasons/node-step.ts";
+export {
+  stateAfterTermUpdate,
+  termReasonOf,
+  type MessageOfKind,
+  type NodeStep,
+} from "./reasons/node-step.ts";
 export {
   compareLogEnds,
+  compareVoterLog,
   isAhead,
   logComparisons,
   voteReasonOf,
-  votersLogFor,
   votesAfter,
   type LogComparison,
   type VoteObjection,
@@ -93,11 +103,11 @@ export {
   parseLogSummary,
   type LogClock,
   type LogSummary,
-  type UnknownSpan,
-  type UnsureEnd,
+  type UncertainLeadershipEnd,
+  type UnknownLeaderSpan,
 } from "./log-summary.ts";
 export { Recorder } from "./recorder.ts";
-export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
+export { changesLogs, ReplacementTracker, type Replacement } from "./replacements.ts";
 export { Replay } from "./replay.ts";
 export { isIdenticalEntry } from "./stored-logs.ts";
 export { messageIdSchema, messageSchema, refusalSchema, responseSchema } from "./schema.ts";
@@ -111,7 +121,7 @@ export {
   emptyView,
   hasScriptEnded,
   leaderIn,
-  unborn,
+  unstartedNodeView,
   viewAfter,
   type ClusterView,
   type NodeView,

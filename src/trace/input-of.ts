@@ -1,9 +1,9 @@
 import type { Input } from "../raft/index.ts";
 import type { ClientRequest, TraceEvent } from "./event.ts";
-import type { MessageOf } from "./flights.ts";
+import type { MessageLookup } from "./in-flight-messages.ts";
 
 /** The input that a node got with this event. Undefined if the event is no input. */
-export function inputOf(event: TraceEvent, messageOf: MessageOf): Input | undefined {
+export function inputOf(event: TraceEvent, messageOf: MessageLookup): Input | undefined {
   switch (event.kind) {
     case "received": {
       const message = messageOf(event.id);

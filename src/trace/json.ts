@@ -1,5 +1,5 @@
 /** The value of a JSON text, or the reason why we did not read it. */
-export type Json =
+export type JsonParseResult =
   | { readonly kind: "json"; readonly value: unknown }
   | { readonly kind: "bad"; readonly reason: string; readonly isTooDeep?: true };
 
@@ -11,7 +11,7 @@ const depthLimit = 64;
  * also refuses deep nesting: `JSON.parse` accepts millions of levels, but the code that uses the value
  * could then run out of stack.
  */
-export function readJson(text: string, lengthLimit: number): Json {
+export function readJson(text: string, lengthLimit: number): JsonParseResult {
   if (text.length > lengthLimit) {
     return { kind: "bad", reason: `longer than ${lengthLimit} characters` };
   }

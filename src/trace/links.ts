@@ -2,14 +2,14 @@ import type { NodeId } from "../raft/index.ts";
 import type { ClusterHappening, Disturbance } from "./event.ts";
 
 /** What users have done to the links between the nodes. A link goes one way. */
-export interface Links {
+export interface NetworkLinks {
   /** The links over which nothing arrives, by their `linkName`. */
   readonly cutLinks: ReadonlySet<string>;
   /** If several link faults include the same link, the last one counts. */
   readonly disturbances: readonly Disturbance[];
 }
 
-export const healthyLinks: Links = { cutLinks: new Set(), disturbances: [] };
+export const healthyLinks: NetworkLinks = { cutLinks: new Set(), disturbances: [] };
 
 export function linkName(from: NodeId, to: NodeId): string {
   return `${from} → ${to}`;
@@ -18,7 +18,7 @@ export function linkName(from: NodeId, to: NodeId): string {
 /** The links between these nodes over which nothing arrives, in the order of the nodes. */
 export function cutLinksAmong(
   nodes: readonly { readonly id: NodeId }[],
-  { cutLinks }: Pick<Links, "cutLinks">,
+  { cutLinks }: Pick<NetworkLinks, "cutLinks">,
 ): readonly { readonly from: NodeId; readonly to: NodeId }[] {
   if (cutLinks.size === 0) return [];
   const ids = nodes.map(({ id }) => id);
@@ -29,15 +29,15 @@ export function cutLinksAmong(
 
 /** What makes the messages of this link late or lost; undefined if nothing does. */
 export function findLinkFault(
-  { disturbances }: Pick<Links, "disturbances">,
+  { disturbances }: Pick<NetworkLinks, "disturbances">,
   from: NodeId,
   to: NodeId,
 ): Disturbance | undefined {
-  return disturbances.findLast((each) => touches(each, { from, to }));
+  return disturbances.findLast((each) => overlaps(each, { from, to }));
 }
 
 /** The links after this event. If it changes no link, the result is the same object. */
-export function linksAfter(links: Links, happening: ClusterHappening): Links {
+export function linksAfter(links: NetworkLinks, happening: ClusterHappening): NetworkLinks {
   const { cutLinks, disturbances } = links;
   switch (happening.kind) {
     case "linkCut": {
@@ -55,7 +55,7 @@ export function linksAfter(links: Links, happening: ClusterHappening): Links {
       return healthyLinks;
     case "disturbed": {
       const { from, to, delay, loss } = happening;
-      return { cutLinks, disturbances: disturbedBy(disturbances, { from, to, delay, loss }) };
+      return { cutLinks, disturbances: withLinkFault(disturbances, { from, to, delay, loss }) };
     }
     default:
       return links;
@@ -77,13 +77,13 @@ function linksBetween(groups: readonly (readonly NodeId[])[]): ReadonlySet<strin
  * Adds a link fault to the list. One without delay and loss is kept only if it makes an exception to an
  * earlier one.
  */
-function disturbedBy(
+function withLinkFault(
   disturbances: readonly Disturbance[],
   linkFault: Disturbance,
 ): readonly Disturbance[] {
   const left = disturbances.filter((each) => !covers(linkFault, each));
-  const isNothing = linkFault.delay.max === 0 && linkFault.loss === 0;
-  const isNeeded = !isNothing || left.some((each) => touches(each, linkFault));
+  const isNoOp = linkFault.delay.max === 0 && linkFault.loss === 0;
+  const isNeeded = !isNoOp || left.some((each) => overlaps(each, linkFault));
   return isNeeded ? [...left, linkFault] : left;
 }
 
@@ -95,13 +95,13 @@ function covers({ from, to }: LinkEnds, other: LinkEnds): boolean {
 }
 
 /** Whether the two have a link in common. */
-function touches(one: LinkEnds, other: LinkEnds): boolean {
+function overlaps(one: LinkEnds, other: LinkEnds): boolean {
   const isFrom = one.from === null || other.from === null || one.from === other.from;
   return isFrom && (one.to === null || other.to === null || one.to === other.to);
 }
 
 /** Whether some nodes cannot reach the others. A link that works in one direction still joins two nodes. */
-export function isSplit(nodes: ReadonlySet<NodeId>, { cutLinks }: Links): boolean {
+export function isPartitioned(nodes: ReadonlySet<NodeId>, { cutLinks }: NetworkLinks): boolean {
   const reached = new Set([...nodes].slice(0, 1));
   for (const one of reached) {
     for (const other of nodes) {

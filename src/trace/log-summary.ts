@@ -4,7 +4,7 @@ import { millisSchema } from "./schema-values.ts";
 
 const unknownSpanSchema = v.object({ from: millisSchema, to: millisSchema, text: v.string() });
 
-const unsureEndSchema = v.object({
+const uncertainEndSchema = v.object({
   node: v.string(),
   term: v.number(),
   from: millisSchema,
@@ -26,7 +26,7 @@ const logSummarySchema = v.object({
   /** In order. */
   gaps: v.pipe(v.array(unknownSpanSchema), v.readonly()),
   /** Both are in order. A run that an older release has saved has neither. */
-  ends: v.exactOptional(v.pipe(v.array(unsureEndSchema), v.readonly())),
+  ends: v.exactOptional(v.pipe(v.array(uncertainEndSchema), v.readonly())),
   clocks: v.exactOptional(v.pipe(v.array(logClockSchema), v.readonly())),
 });
 
@@ -34,10 +34,10 @@ const logSummarySchema = v.object({
 export type LogSummary = Readonly<v.InferOutput<typeof logSummarySchema>>;
 
 /** A time of the run in which a leadership may be missing. `text` says what shows that. */
-export type UnknownSpan = Readonly<v.InferOutput<typeof unknownSpanSchema>>;
+export type UnknownLeaderSpan = Readonly<v.InferOutput<typeof unknownSpanSchema>>;
 
 /** The leadership of this node ended between two times of the run. Its term is 0 if it is unknown. */
-export type UnsureEnd = Readonly<v.InferOutput<typeof unsureEndSchema>>;
+export type UncertainLeadershipEnd = Readonly<v.InferOutput<typeof uncertainEndSchema>>;
 
 /**
  * The clock of the lines from a time of the run on. It shows `first` at the run's time `at`, and the last line

@@ -26,6 +26,6 @@ export interface LoggedNode {
 }
 
 /** A node of which no line has said anything yet. */
-export function unmentioned(isHearsay: boolean): LoggedNode {
+export function emptyLoggedNode(isHearsay: boolean): LoggedNode {
   return { isHearsay, hasRole: false, logEnd: null, commitIndex: null, lastApplied: null };
 }

@@ -1,6 +1,6 @@
 import type { Millis, NodeId, RaftState, Snapshot, Term, Timing } from "../raft/index.ts";
 import type { DropReason, MessageId } from "./event.ts";
-import type { Flight } from "./flights.ts";
+import type { InFlightMessage } from "./in-flight-messages.ts";
 import { emptyView, type ClusterView } from "./view.ts";
 
 /**
@@ -17,13 +17,13 @@ export interface Moment {
   readonly states: ReadonlyMap<NodeId, RaftState>;
   /** The snapshot of every node that is down, if it has one (§7). */
   readonly snapshots: ReadonlyMap<NodeId, Snapshot>;
-  readonly inFlight: ReadonlyMap<MessageId, Flight>;
+  readonly inFlight: ReadonlyMap<MessageId, InFlightMessage>;
   /** Messages that were lost a short while ago, oldest first. */
-  readonly lost: ReadonlyMap<MessageId, LostFlight>;
+  readonly lost: ReadonlyMap<MessageId, LostMessage>;
   /**
    * For each candidate, the nodes that refused to vote for it. Its role in `states` has the nodes that did.
    */
-  readonly refusals: ReadonlyMap<NodeId, Refusals>;
+  readonly refusals: ReadonlyMap<NodeId, VoteRefusals>;
   /** The timing of our nodes; null before the first one has started, and for a recorded program. */
   readonly timing: Timing | null;
 }
@@ -46,19 +46,19 @@ export function snapshotOf(
 }
 
 /** A message that was lost. */
-export interface LostFlight extends Flight {
+export interface LostMessage extends InFlightMessage {
   readonly lost: { readonly time: Millis; readonly reason: DropReason };
 }
 
 /** The nodes that refused to vote for a candidate in a term. */
-export interface Refusals {
+export interface VoteRefusals {
   readonly term: Term;
   readonly by: ReadonlySet<NodeId>;
   /** Only for a recorded candidate: the nodes that voted for it. `states` has the votes of our own. */
   readonly granted?: ReadonlySet<NodeId>;
 }
 
-export const beginning: Moment = {
+export const initialMoment: Moment = {
   seq: 0,
   time: 0,
   view: emptyView,

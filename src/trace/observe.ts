@@ -5,7 +5,10 @@ import type { ObservedHappening } from "./event.ts";
  * What one step changed, in the order of the paper: term, role, vote, leader, log, commit index. The time
  * that this takes depends on the change, not on the length of the log.
  */
-export function observe(before: RaftState, after: RaftState): readonly ObservedHappening[] {
+export function observeStateChanges(
+  before: RaftState,
+  after: RaftState,
+): readonly ObservedHappening[] {
   if (before === after) return [];
   const { currentTerm: term, votedFor, role } = after;
   const seen: ObservedHappening[] = [];

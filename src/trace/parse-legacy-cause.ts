@@ -1,4 +1,4 @@
-interface OldCauseParts {
+interface LegacyCauseParts {
   readonly fact: string | null;
   readonly cause?: string;
   readonly guess?: string;
@@ -9,11 +9,13 @@ interface OldCauseParts {
 const maxFactLength = 140;
 
 const guessLabel = "A guess from the source: ";
-const onlyGuess = "the recording does not show the cause, so this is a guess from the source: ";
+const guessOnlyPrefix =
+  "the recording does not show the cause, so this is a guess from the source: ";
 
 /** Earlier releases have saved only `text` and `fact` of a cause, so its parts are found by their punctuation. */
-export function parseLegacyCause(text: string, fact = text): OldCauseParts {
-  if (text.startsWith(onlyGuess)) return { fact: null, guess: text.slice(onlyGuess.length) };
+export function parseLegacyCause(text: string, fact = text): LegacyCauseParts {
+  if (text.startsWith(guessOnlyPrefix))
+    return { fact: null, guess: text.slice(guessOnlyPrefix.length) };
   const isFollowed = text.startsWith(`${fact}:`) || text.startsWith(`${fact}.`);
   const [seen, rest] = isFollowed ? [fact, text.slice(fact.length)] : [text, ""];
   const sentences = sentencesOf(rest.slice(1).trim());
@@ -28,7 +30,7 @@ export function parseLegacyCause(text: string, fact = text): OldCauseParts {
  * after "so". A sentence with "But" is no detail: the words before it show nothing wrong.
  */
 function shortenedFact(fact: string): readonly string[] {
-  const cuts = fact.length > maxFactLength ? cutsIn(fact, /; |\. (?!But )|, (?=so )/g) : [];
+  const cuts = fact.length > maxFactLength ? splitPositions(fact, /; |\. (?!But )|, (?=so )/g) : [];
   const cut = cuts.findLast((at) => at <= maxFactLength) ?? cuts[0];
   if (cut === undefined) return [fact];
   return [fact.slice(0, cut), ...sentencesOf(withCapital(fact.slice(cut + 2)))];
@@ -36,13 +38,16 @@ function shortenedFact(fact: string): readonly string[] {
 
 /** The sentences of a guess stay together, because the second alone would read as certain. */
 function sentencesOf(text: string): readonly string[] {
-  const [cut] = cutsIn(text, text.startsWith(guessLabel) ? /\. (?=Just before that)/g : /\. /g);
+  const [cut] = splitPositions(
+    text,
+    text.startsWith(guessLabel) ? /\. (?=Just before that)/g : /\. /g,
+  );
   if (cut === undefined) return text === "" ? [] : [text];
   return [text.slice(0, cut), ...sentencesOf(text.slice(cut + 2))];
 }
 
 /** The message of a panic and a command are quoted. Their punctuation is not ours. */
-function cutsIn(text: string, marks: RegExp): readonly number[] {
+function splitPositions(text: string, marks: RegExp): readonly number[] {
   const unquoted = text.replaceAll(/"[^"]*"/g, (quote) => "_".repeat(quote.length));
   return [...unquoted.matchAll(marks)].map(({ index }) => index);
 }

@@ -5,7 +5,7 @@ import type { ClusterHappening, NodeHappening, TraceEvent } from "./event.ts";
 export class Recorder {
   readonly #now: () => Millis;
   readonly #listeners = new Set<(event: TraceEvent) => void>();
-  #next: number;
+  #nextSeq: number;
 
   /**
    * `now` is the cluster's clock. If the trace continues an older one, `first` is the number of the next
@@ -13,12 +13,12 @@ export class Recorder {
    */
   constructor(now: () => Millis, first = 0) {
     this.#now = now;
-    this.#next = first;
+    this.#nextSeq = first;
   }
 
   /** The number of events so far, which is also the `seq` of the next one. */
   get count(): number {
-    return this.#next;
+    return this.#nextSeq;
   }
 
   subscribe(listener: (event: TraceEvent) => void): () => void {
@@ -29,7 +29,7 @@ export class Recorder {
   /** `clock` is the time on the node's own clock. */
   node(node: NodeId, happening: NodeHappening, clock?: Millis): void {
     const time = this.#now();
-    const seq = this.#next;
+    const seq = this.#nextSeq;
     const isRight = clock === undefined || clock === time;
     this.#record(
       isRight ? { seq, time, node, ...happening } : { seq, time, node, clock, ...happening },
@@ -37,11 +37,11 @@ export class Recorder {
   }
 
   cluster(happening: ClusterHappening): void {
-    this.#record({ seq: this.#next, time: this.#now(), node: null, ...happening });
+    this.#record({ seq: this.#nextSeq, time: this.#now(), node: null, ...happening });
   }
 
   #record(event: TraceEvent): void {
-    this.#next++;
+    this.#nextSeq++;
     for (const listener of this.#listeners) listener(event);
   }
 }

@@ -11,7 +11,7 @@ export const partLength = 64 * 1024;
  * A record with up to this many characters takes one line. This is enough for an InstallSnapshot with a
  * chunk of the default size.
  */
-const recordWeight = 2 * partLength;
+const maxSingleLineSize = 2 * partLength;
 
 /**
  * The greatest length of a text that is put together from parts. JavaScript strings cannot be much
@@ -20,7 +20,7 @@ const recordWeight = 2 * partLength;
 const textLimit = 256 * 1024 * 1024;
 
 /** A writer remembers this many long texts, so that it does not write them again. */
-const rememberedTexts = 4;
+const maxCachedTexts = 4;
 
 /** The location in a record where a part belongs. */
 type Path = readonly (string | number)[];
@@ -42,34 +42,35 @@ export class RecordWriter {
 
   /** The lines of a record, without their newlines. */
   *lines(record: object): Generator<string, void> {
-    if (!isHeavy(record, recordWeight)) {
+    if (!exceedsSize(record, maxSingleLineSize)) {
       yield JSON.stringify(record);
       return;
     }
     const parts: PartLocation[] = [];
-    const light = yield* this.#lightened(record, [], parts);
-    yield JSON.stringify({ whole: light, parts });
+    const stripped = yield* this.#extractParts(record, [], parts);
+    yield JSON.stringify({ whole: stripped, parts });
   }
 
   /** Writes the long texts and lists of the value first, and then returns the value without them. */
-  *#lightened(value: unknown, path: Path, parts: PartLocation[]): Generator<string, unknown> {
+  *#extractParts(value: unknown, path: Path, parts: PartLocation[]): Generator<string, unknown> {
     if (typeof value === "string" && value.length > partLength) {
-      parts.push([path, yield* this.#text(value)]);
+      parts.push([path, yield* this.#writeText(value)]);
       return "";
     }
-    if (!isHeavy(value, partLength) || typeof value !== "object" || value === null) return value;
+    if (!exceedsSize(value, partLength) || typeof value !== "object" || value === null)
+      return value;
     if (Array.isArray(value)) {
-      parts.push([path, yield* this.#list(value)]);
+      parts.push([path, yield* this.#writeList(value)]);
       return [];
     }
-    const light: [string, unknown][] = [];
+    const stripped: [string, unknown][] = [];
     for (const [key, member] of Object.entries(value)) {
-      light.push([key, yield* this.#lightened(member, [...path, key], parts)]);
+      stripped.push([key, yield* this.#extractParts(member, [...path, key], parts)]);
     }
-    return Object.fromEntries(light);
+    return Object.fromEntries(stripped);
   }
 
-  *#text(text: string): Generator<string, number> {
+  *#writeText(text: string): Generator<string, number> {
     const known = this.#texts.get(text);
     if (known !== undefined) return known;
     const part = this.#parts++;
@@ -79,22 +80,22 @@ export class RecordWriter {
     }
     this.#texts.set(text, part);
     for (const oldest of this.#texts.keys()) {
-      if (this.#texts.size <= rememberedTexts) break;
+      if (this.#texts.size <= maxCachedTexts) break;
       this.#texts.delete(oldest);
     }
     return part;
   }
 
-  *#list(list: readonly unknown[]): Generator<string, number> {
+  *#writeList(list: readonly unknown[]): Generator<string, number> {
     const part = this.#parts++;
     let isFirst = true;
     for (let at = 0; at < list.length;) {
       const items: unknown[] = [];
       const parts: PartLocation[] = [];
-      let weight = 0;
-      for (; at < list.length && weight < partLength; at++) {
-        const item = yield* this.#lightened(list[at], [items.length], parts);
-        weight += weightOf(item, partLength);
+      let size = 0;
+      for (; at < list.length && size < partLength; at++) {
+        const item = yield* this.#extractParts(list[at], [items.length], parts);
+        size += estimateSize(item, partLength);
         items.push(item);
       }
       yield JSON.stringify({
@@ -124,37 +125,37 @@ export class RecordReader {
     if ("part" in line) return this.#readPart(line);
     if (!("parts" in line)) return { kind: "record", record: line };
     const read = v.safeParse(wholeSchema, line);
-    if (!read.success) return broken;
+    if (!read.success) return invalidPart;
     const { whole: record, parts } = read.output;
-    return this.#isFilled(record, parts) ? { kind: "record", record } : missing;
+    return this.#insertParts(record, parts) ? { kind: "record", record } : missingPart;
   }
 
   #readPart(line: object): LineContent {
     const read = v.safeParse(partSchema, line);
-    if (!read.success) return broken;
+    if (!read.success) return invalidPart;
     const { part, first, next, parts = [] } = read.output;
     const piece = first ?? next;
-    if (!this.#isFilled(piece, parts)) return missing;
+    if (!this.#insertParts(piece, parts)) return missingPart;
     if (first !== undefined) {
       this.#parts.set(part, first);
       return { kind: "part" };
     }
-    const begun = this.#parts.get(part);
-    if (Array.isArray(begun) && Array.isArray(piece)) {
-      for (const item of piece) begun.push(item);
-    } else if (typeof begun === "string" && typeof piece === "string") {
-      if (begun.length + piece.length > textLimit) {
+    const accumulated = this.#parts.get(part);
+    if (Array.isArray(accumulated) && Array.isArray(piece)) {
+      for (const item of piece) accumulated.push(item);
+    } else if (typeof accumulated === "string" && typeof piece === "string") {
+      if (accumulated.length + piece.length > textLimit) {
         return { kind: "bad", reason: `a text longer than ${textLimit} characters` };
       }
-      this.#parts.set(part, begun + piece);
+      this.#parts.set(part, accumulated + piece);
     } else {
-      return missing;
+      return missingPart;
     }
     return { kind: "part" };
   }
 
   /** Puts the parts into the record. False if a part is missing, or if the record has no location for it. */
-  #isFilled(record: unknown, locations: readonly PartLocation[]): boolean {
+  #insertParts(record: unknown, locations: readonly PartLocation[]): boolean {
     return locations.every(([path, part]) => {
       const value = this.#parts.get(part);
       const key = path.at(-1);
@@ -171,8 +172,8 @@ export class RecordReader {
   }
 }
 
-const broken: LineContent = { kind: "bad", reason: "no part of a record" };
-const missing: LineContent = { kind: "bad", reason: "a part of this record is missing" };
+const invalidPart: LineContent = { kind: "bad", reason: "no part of a record" };
+const missingPart: LineContent = { kind: "bad", reason: "a part of this record is missing" };
 
 const locationsSchema = v.array(
   v.strictTuple([v.array(v.union([v.string(), countSchema])), countSchema]),
@@ -192,25 +193,25 @@ function memberOf(parent: unknown, key: string | number): unknown {
   return Reflect.get(parent, key);
 }
 
-function isHeavy(value: unknown, limit: number): boolean {
-  return weightOf(value, limit) > limit;
+function exceedsSize(value: unknown, limit: number): boolean {
+  return estimateSize(value, limit) > limit;
 }
 
 /** The approximate number of characters of the value as JSON. It stops counting soon after `limit`. */
-function weightOf(value: unknown, limit: number): number {
+function estimateSize(value: unknown, limit: number): number {
   if (typeof value === "string") return value.length + 2;
   if (typeof value !== "object" || value === null) return 8;
-  let weight = 2;
+  let size = 2;
   if (Array.isArray(value)) {
     for (const item of value) {
-      weight += weightOf(item, limit);
-      if (weight > limit) return weight;
+      size += estimateSize(item, limit);
+      if (size > limit) return size;
     }
-    return weight;
+    return size;
   }
   for (const key in value) {
-    weight += key.length + 4 + weightOf(memberOf(value, key), limit);
-    if (weight > limit) return weight;
+    size += key.length + 4 + estimateSize(memberOf(value, key), limit);
+    if (size > limit) return size;
   }
-  return weight;
+  return size;
 }

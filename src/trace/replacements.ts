@@ -70,7 +70,7 @@ interface NewerCommands {
  *
  * Nothing is reported about a recorded program: we do not know all of its commits.
  */
-export class Replacements {
+export class ReplacementTracker {
   /** Undefined until one of our own nodes has started. */
   #followsAllRules: boolean | undefined;
   /** Everything that was ever committed. There is more than one only if commits contradict each other. */
@@ -87,8 +87,8 @@ export class Replacements {
   }
 
   /** A copy that continues on its own. */
-  copy(): Replacements {
-    const copy = new Replacements();
+  copy(): ReplacementTracker {
+    const copy = new ReplacementTracker();
     copy.#followsAllRules = this.#followsAllRules;
     copy.#committed = this.#committed;
     copy.#undecided = this.#undecided;
@@ -122,15 +122,15 @@ export class Replacements {
   #decide(view: ClusterView): readonly Replacement[] {
     const undecided: DeletedAtNode[] = [];
     const found = new Map<string, Replacement & { readonly commands: DeletedCommand[] }>();
-    const rivalsByLog = new Map<Log, NewerCommands>();
+    const newerCommandsByLog = new Map<Log, NewerCommands>();
     for (const deleted of this.#undecided) {
       const { node, index, entry, log } = deleted;
       let fate = this.#fateOf(deleted, view);
       if (fate === "undecided") undecided.push(deleted);
       if (fate === "neverCommitted") {
-        const rivals = rivalsByLog.get(log) ?? rivalsOf(log, view);
-        rivalsByLog.set(log, rivals);
-        fate = fateOfCommand(entry, rivals);
+        const newerCommands = newerCommandsByLog.get(log) ?? findNewerCommands(log, view);
+        newerCommandsByLog.set(log, newerCommands);
+        fate = fateOfCommand(entry, newerCommands);
       }
       if (fate === "undecided" || fate === null) continue;
       const key = `${node} ${fate}`;
@@ -154,13 +154,13 @@ export class Replacements {
         deleted.index <= index && containsEntry(log, deleted);
       return this.#committed.some(isCommitted) ? "committed" : "unknown";
     }
-    return committed === undefined ? "undecided" : fateBy(committed, deleted);
+    return committed === undefined ? "undecided" : fateOfEntry(committed, deleted);
   }
 }
 
 const none: readonly Replacement[] = [];
 
-/** `Replacements` needs only these events. */
+/** `ReplacementTracker` needs only these events. */
 export function changesLogs({ kind }: TraceEvent): boolean {
   return (
     kind === "started" ||
@@ -186,7 +186,7 @@ function commandsIn(log: Log, from: LogIndex, node: NodeId): readonly DeletedAtN
 }
 
 /** Index and term identify an entry (§5.3), and terms never decrease along a log. */
-function fateBy(
+function fateOfEntry(
   committed: CommittedLog,
   { index, entry }: DeletedAtNode,
 ): CommandFate | "undecided" | null {
@@ -210,7 +210,7 @@ function agree(one: CommittedLog, other: CommittedLog): boolean {
 }
 
 /** No log holds a command twice, so a second entry for a command of `log` lies after the shared part. */
-function rivalsOf(log: Log, view: ClusterView): NewerCommands {
+function findNewerCommands(log: Log, view: ClusterView): NewerCommands {
   const [newest = log] = [...view.nodes.values()]
     .map((node) => node.log)
     .toSorted((one, other) => lastTerm(other) - lastTerm(one) || lastIndex(other) - lastIndex(one));
@@ -219,7 +219,7 @@ function rivalsOf(log: Log, view: ClusterView): NewerCommands {
     if (termAt(newest, index) === termAt(log, index)) break;
     const entry = entryAt(newest, index);
     if (entry === undefined) return { terms, isComplete: false };
-    const session = sessionOf(entry);
+    const session = sessionKey(entry);
     if (session !== undefined) terms.set(session, entry.term);
   }
   return { terms, isComplete: true };
@@ -230,7 +230,7 @@ function rivalsOf(log: Log, view: ClusterView): NewerCommands {
  * only the repetition is gone, and the first attempt has survived (Figure 8).
  */
 function fateOfCommand(entry: Entry, { terms, isComplete }: NewerCommands): CommandFate | null {
-  const session = sessionOf(entry);
+  const session = sessionKey(entry);
   if (session === undefined) return "neverCommitted";
   const term = terms.get(session);
   if (term === undefined) return isComplete ? "neverCommitted" : "unknown";
@@ -238,7 +238,7 @@ function fateOfCommand(entry: Entry, { terms, isComplete }: NewerCommands): Comm
 }
 
 /** A command keeps its client and its number when it is sent again (dissertation §6.3). */
-function sessionOf(entry: Entry): string | undefined {
+function sessionKey(entry: Entry): string | undefined {
   const session = entry.kind === "command" ? entry.session : undefined;
   return session && `${session.sequence} ${session.client}`;
 }

@@ -8,11 +8,15 @@ import {
   type Snapshot,
 } from "../raft/index.ts";
 import { clockOf, type MessageId, type NodeEvent, type TraceEvent } from "./event.ts";
-import { Flights, type Flight, type FlightsOptions } from "./flights.ts";
+import {
+  InFlightMessages,
+  type InFlightMessage,
+  type InFlightOptions,
+} from "./in-flight-messages.ts";
 import { inputOf } from "./input-of.ts";
 
 /** The state to start from. Without it, the replay starts with event 0. */
-export interface ReplayOptions extends FlightsOptions {
+export interface ReplayOptions extends InFlightOptions {
   readonly states?: ReadonlyMap<NodeId, RaftState>;
   /** The snapshots of the nodes that are down. */
   readonly snapshots?: ReadonlyMap<NodeId, Snapshot>;
@@ -27,12 +31,12 @@ export interface ReplayOptions extends FlightsOptions {
 export class Replay {
   readonly #nodes: Map<NodeId, RaftNode>;
   readonly #snapshots: Map<NodeId, Snapshot>;
-  readonly #flights: Flights;
+  readonly #flights: InFlightMessages;
 
   constructor({ states = new Map(), snapshots, ...flights }: ReplayOptions = {}) {
     this.#nodes = new Map([...states].map(([id, state]) => [id, RaftNode.at(state)]));
     this.#snapshots = new Map(snapshots);
-    this.#flights = new Flights(flights);
+    this.#flights = new InFlightMessages(flights);
   }
 
   /** The state of every node that is up. */
@@ -55,7 +59,7 @@ export class Replay {
     return this.#flights.message(id);
   }
 
-  get inFlight(): ReadonlyMap<MessageId, Flight> {
+  get inFlight(): ReadonlyMap<MessageId, InFlightMessage> {
     return this.#flights.inFlight;
   }
 
@@ -74,8 +78,8 @@ export class Replay {
   #handleNodeEvent(event: NodeEvent): void {
     if (event.kind === "started") {
       this.#snapshots.delete(event.node);
-      const { node: id, time: _time, clock: _clock, kind: _kind, seq: _seq, ...made } = event;
-      const { action: _action, ...options } = made;
+      const { node: id, time: _time, clock: _clock, kind: _kind, seq: _seq, ...fields } = event;
+      const { action: _action, ...options } = fields;
       this.#nodes.set(id, new RaftNode({ id, now: clockOf(event), ...options }));
     } else if (event.kind === "crashed" || event.kind === "failed") {
       const snapshot = this.stateOf(event.node)?.snapshot ?? undefined;

@@ -24,7 +24,7 @@ export type RunOrigin = Readonly<v.InferOutput<typeof runOriginSchema>>;
  * How a run of each kind is saved. `version` is the oldest version of the format that has the kind, so that
  * as many releases as possible can read the file. The nodes of an observed run are another program's.
  */
-export const storedAs: Readonly<
+export const formatByRunKind: Readonly<
   Record<RunOrigin["kind"], { readonly version: number; readonly isObserved: boolean }>
 > = {
   live: { version: 2, isObserved: false },
@@ -36,8 +36,10 @@ export const storedAs: Readonly<
 };
 
 /** The oldest version of the format that can hold the run. A run in virtual time has newer events. */
-export function versionFor(about: RunOrigin): number {
-  return about.kind === "recording" && about.seed !== undefined ? 4 : storedAs[about.kind].version;
+export function minFormatVersion(about: RunOrigin): number {
+  return about.kind === "recording" && about.seed !== undefined
+    ? 4
+    : formatByRunKind[about.kind].version;
 }
 
 /** The seed of a simulation; null for other runs, and if a saved run does not have it. */

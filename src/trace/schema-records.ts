@@ -15,7 +15,7 @@ import {
   millisSchema,
   nodeIdSchema,
   nodeIdsSchema,
-  originalSchema,
+  originalMessageSchema,
   snapshotSchema,
   termSchema,
   timingSchema,
@@ -25,7 +25,7 @@ import { runOriginSchema } from "./run-origin.ts";
 // The records of a trace that are no events: what the trace is about, and the moment at which it begins.
 // A record that needs a log has only the number of that log: see `LogWriter`.
 
-const perhapsNodeSchema = v.nullable(nodeIdSchema);
+const nullableNodeSchema = v.nullable(nodeIdSchema);
 const nodeSetSchema = v.pipe(
   nodeIdsSchema,
   v.transform((nodes): ReadonlySet<string> => new Set(nodes)),
@@ -74,7 +74,7 @@ const readStateSchema = v.strictObject({
 const roleSchema = v.variant("kind", [
   v.strictObject({
     kind: v.literal("follower"),
-    leaderId: perhapsNodeSchema,
+    leaderId: nullableNodeSchema,
     preVotes: v.exactOptional(nodeSetSchema),
     receiving: v.exactOptional(
       v.strictObject({ index: indexSchema, term: termSchema, data: v.string() }),
@@ -101,7 +101,7 @@ const stateSchema = v.strictObject({
   limits: limitsSchema,
   ignoring: list(v.picklist(rules.map(({ id }) => id))),
   currentTerm: termSchema,
-  votedFor: perhapsNodeSchema,
+  votedFor: nullableNodeSchema,
   log: countSchema,
   snapshot: v.nullable(snapshotSchema),
   role: roleSchema,
@@ -127,9 +127,9 @@ const nodeViewSchema = v.strictObject({
   id: nodeIdSchema,
   life: lifeSchema,
   currentTerm: termSchema,
-  votedFor: perhapsNodeSchema,
+  votedFor: nullableNodeSchema,
   role: v.picklist(["follower", "candidate", "leader"]),
-  leaderId: perhapsNodeSchema,
+  leaderId: nullableNodeSchema,
   log: countSchema,
   logStart: indexSchema,
   savedIndex: indexSchema,
@@ -229,7 +229,7 @@ export const recordSchema = v.variant("record", [
     message: messageSchema,
     sent: millisSchema,
     arrival: v.nullable(millisSchema),
-    original: v.exactOptional(originalSchema),
+    original: v.exactOptional(originalMessageSchema),
     lost: v.nullable(lossSchema),
   }),
   /** A message that had ended when the trace begins, but which the network copied later. */

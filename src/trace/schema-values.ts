@@ -117,7 +117,7 @@ export const messageSchema = v.variant("kind", [
 ]);
 
 /** A message as the student's program sent it. */
-export const originalSchema = v.strictObject({
+export const originalMessageSchema = v.strictObject({
   method: v.string(),
   fields: v.pipe(
     v.array(v.pipe(v.strictTuple([v.string(), v.string()]), v.readonly())),
@@ -140,7 +140,7 @@ export const responseSchema = v.variant("kind", [
   v.strictObject({ kind: v.literal("confirmed"), value: v.exactOptional(v.nullable(v.string())) }),
 ]);
 
-export const link = { from: nodeIdSchema, to: nodeIdSchema };
+export const linkFields = { from: nodeIdSchema, to: nodeIdSchema };
 
 export const dropReasonSchema = v.picklist(["lost", "cut", "down", "disconnected"]);
 
@@ -161,8 +161,8 @@ export const refusalSchema = v.variant("kind", [
   v.strictObject({ kind: v.literal("alreadyPaused") }),
   v.strictObject({ kind: v.literal("notPaused") }),
   v.strictObject({ kind: v.literal("badSpeed"), slowest: millisSchema, fastest: millisSchema }),
-  v.strictObject({ kind: v.literal("linkIsCut"), ...link }),
-  v.strictObject({ kind: v.literal("linkIsWhole"), ...link }),
+  v.strictObject({ kind: v.literal("linkIsCut"), ...linkFields }),
+  v.strictObject({ kind: v.literal("linkIsWhole"), ...linkFields }),
   v.strictObject({ kind: v.literal("stopped") }),
   v.strictObject({ kind: v.literal("tooMany"), limit: countSchema }),
   v.strictObject({ kind: v.literal("inTwoGroups"), node: nodeIdSchema }),

@@ -15,14 +15,14 @@ import type { RecordOf, RecordToStore } from "./schema-records.ts";
 const blockLength = 512;
 
 /** A new log is compared with this many of the newest logs. */
-const rememberedLogs = 4;
+const maxRecentLogs = 4;
 
 /**
  * Writes the logs of a trace and numbers them from 0. The logs of all nodes are nearly equal, so we write
  * only the entries that an earlier log does not have.
  */
 export class LogWriter {
-  #known: { readonly number: number; readonly log: Log }[] = [];
+  #recentLogs: { readonly number: number; readonly log: Log }[] = [];
   #next = 0;
 
   /**
@@ -30,11 +30,11 @@ export class LogWriter {
    * the caller can let other work run first.
    */
   *records(log: Log): Generator<RecordToStore | null, number> {
-    const known = this.#known.find((each) => each.log === log);
+    const known = this.#recentLogs.find((each) => each.log === log);
     if (known !== undefined) return known.number;
     let like: { log: number; until: LogIndex } | null = null;
-    for (const other of this.#known) {
-      const until = yield* agreement(log, other.log);
+    for (const other of this.#recentLogs) {
+      const until = yield* lastCommonIndex(log, other.log);
       if (until > (like?.until ?? log.start)) like = { log: other.number, until };
       if (until === lastIndex(log)) break;
     }
@@ -52,7 +52,7 @@ export class LogWriter {
       yield { record: "entries", entries: slice(log, index + 1, index + blockLength) };
     }
     const number = this.#next++;
-    this.#known = [{ number, log }, ...this.#known.slice(0, rememberedLogs - 1)];
+    this.#recentLogs = [{ number, log }, ...this.#recentLogs.slice(0, maxRecentLogs - 1)];
     return number;
   }
 }
@@ -67,13 +67,13 @@ export class LogReader {
 
   /** False if the record refers to a log that is missing. */
   take(record: RecordOf<"log" | "entries">): boolean {
-    const log = record.record === "log" ? this.#begun(record) : this.#logs.pop();
+    const log = record.record === "log" ? this.#baseLog(record) : this.#logs.pop();
     if (log === undefined) return false;
     this.#logs.push(append(log, record.entries));
     return true;
   }
 
-  #begun({ start, startTerm, like }: RecordOf<"log">): Log | undefined {
+  #baseLog({ start, startTerm, like }: RecordOf<"log">): Log | undefined {
     if (like === null) return logAfter(start, startTerm);
     const { until } = like;
     const other = this.#logs[like.log];
@@ -86,7 +86,7 @@ export class LogReader {
 }
 
 /** The last index up to which the two logs have the same entries, or the start of `log` if there is none. */
-function* agreement(log: Log, other: Log): Generator<null, LogIndex> {
+function* lastCommonIndex(log: Log, other: Log): Generator<null, LogIndex> {
   const end = Math.min(lastIndex(log), lastIndex(other));
   if (other.start > log.start) return log.start;
   for (let first = log.start + 1; first <= end; first += blockLength) {

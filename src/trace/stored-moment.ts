@@ -1,7 +1,7 @@
 import type { NodeId, RaftState, Role, Snapshot } from "../raft/index.ts";
 import type { MessageId } from "./event.ts";
-import type { Flight } from "./flights.ts";
-import type { LostFlight, Moment } from "./moment.ts";
+import type { InFlightMessage } from "./in-flight-messages.ts";
+import type { LostMessage, Moment } from "./moment.ts";
 import type { RecordOf, RecordToStore } from "./schema-records.ts";
 import type { LogReader, LogWriter } from "./stored-logs.ts";
 import type { NodeView } from "./view.ts";
@@ -10,7 +10,10 @@ import type { NodeView } from "./view.ts";
  * Yields the records of a moment. Null means: the next record needs more work, so the caller can let
  * other work run first.
  */
-export function* recordsOf(moment: Moment, logs: LogWriter): Generator<RecordToStore | null, void> {
+export function* momentToRecords(
+  moment: Moment,
+  logs: LogWriter,
+): Generator<RecordToStore | null, void> {
   const { seq, time, timing, view, states, snapshots, inFlight, lost, refusals } = moment;
   for (const node of view.nodes.values()) {
     const state = states.get(node.id);
@@ -87,8 +90,8 @@ export class MomentReader {
   readonly #nodes = new Map<NodeId, NodeView>();
   readonly #states = new Map<NodeId, RaftState>();
   readonly #snapshots = new Map<NodeId, Snapshot>();
-  readonly #inFlight = new Map<MessageId, Flight>();
-  readonly #lost = new Map<MessageId, LostFlight>();
+  readonly #inFlight = new Map<MessageId, InFlightMessage>();
+  readonly #lost = new Map<MessageId, LostMessage>();
 
   /** False if a log of this node is missing. */
   takeNode({ view, state, snapshot }: RecordOf<"node">, logs: LogReader): boolean {

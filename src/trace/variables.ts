@@ -34,12 +34,12 @@ export function recogniseVariables(variables: Variables): RecognisedVariables {
     return found.length === 1 ? found[0] : undefined;
   };
   return {
-    role: find(spellings.role, roleIn),
-    currentTerm: find(spellings.currentTerm, numberIn),
-    commitIndex: find(spellings.commitIndex, numberIn),
-    lastApplied: find(spellings.lastApplied, numberIn),
-    nextIndex: find(spellings.nextIndex, numbersIn),
-    matchIndex: find(spellings.matchIndex, numbersIn),
+    role: find(spellings.role, parseRole),
+    currentTerm: find(spellings.currentTerm, parseNumber),
+    commitIndex: find(spellings.commitIndex, parseNumber),
+    lastApplied: find(spellings.lastApplied, parseNumber),
+    nextIndex: find(spellings.nextIndex, parseNumbers),
+    matchIndex: find(spellings.matchIndex, parseNumbers),
   };
 }
 
@@ -73,7 +73,7 @@ function normaliseName(name: string): string {
 }
 
 /** Reads `Leader`, `"follower"`, `STATE_CANDIDATE` and the like. */
-function roleIn(text: string): Role["kind"] | undefined {
+function parseRole(text: string): Role["kind"] | undefined {
   const word = text.toLowerCase().replaceAll(/[^a-z]/g, "");
   const role = rolePattern.exec(word)?.[1];
   if (role === undefined) return undefined;
@@ -84,20 +84,20 @@ function roleIn(text: string): Role["kind"] | undefined {
 const rolePattern =
   /^(?:raft|rf|server|node|peer)?(?:state|status|role|is|[ekrs])?(leader|candidater?|foll?ower|follow)(?:state|status|role)?$/;
 
-function numberIn(text: string): number | undefined {
+function parseNumber(text: string): number | undefined {
   return /^-?\d{1,15}$/.test(text) ? Number(text) : undefined;
 }
 
 /** Reads `[4, 2, 2]`, and a map that has the keys from 0 on: `{0: 4, 1: 2, 2: 2}`. */
-function numbersIn(text: string): readonly number[] | undefined {
+function parseNumbers(text: string): readonly number[] | undefined {
   const isMap = text.startsWith("{");
   if (!isMap && !text.startsWith("[")) return undefined;
   const numbers = text
     .slice(1, -1)
     .split(", ")
     .map((item, at) => {
-      if (!isMap) return numberIn(item);
-      return item.startsWith(`${at}: `) ? numberIn(item.slice(`${at}: `.length)) : undefined;
+      if (!isMap) return parseNumber(item);
+      return item.startsWith(`${at}: `) ? parseNumber(item.slice(`${at}: `.length)) : undefined;
     });
   return numbers.every((number) => number !== undefined) ? numbers : undefined;
 }

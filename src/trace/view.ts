@@ -21,15 +21,15 @@ import {
   type Term,
 } from "../raft/index.ts";
 import { scriptEndAction, type Failure, type NodeEvent, type TraceEvent } from "./event.ts";
-import { healthyLinks, linksAfter, type Links } from "./links.ts";
-import { unmentioned, type LoggedFact, type LoggedNode } from "./logged.ts";
+import { healthyLinks, linksAfter, type NetworkLinks } from "./links.ts";
+import { emptyLoggedNode, type LoggedFact, type LoggedNode } from "./logged.ts";
 import { variablesAfter, type Variables } from "./variables.ts";
 
 /**
  * What the events up to a moment tell about the cluster. A view never changes: each event makes a new
  * one.
  */
-export interface ClusterView extends Links {
+export interface ClusterView extends NetworkLinks {
   /** Every node that was ever started and not removed. */
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
   readonly paused: boolean;
@@ -86,7 +86,7 @@ export const emptyView: ClusterView = {
 
 export function viewAfter(view: ClusterView, event: TraceEvent): ClusterView {
   if (event.node !== null) {
-    const before = view.nodes.get(event.node) ?? unborn(event.node);
+    const before = view.nodes.get(event.node) ?? unstartedNodeView(event.node);
     const changed = nodeAfter(before, event, view);
     const after =
       changed.logged === undefined ? changed : loggedAfter(changed, changed.logged, event);
@@ -96,7 +96,11 @@ export function viewAfter(view: ClusterView, event: TraceEvent): ClusterView {
     if (event.kind === "appeared" && event.namedBy !== undefined) {
       for (const id of event.members) {
         if (!nodes.has(id))
-          nodes.set(id, { ...unborn(id), life: after.life, logged: unmentioned(false) });
+          nodes.set(id, {
+            ...unstartedNodeView(id),
+            life: after.life,
+            logged: emptyLoggedNode(false),
+          });
       }
     }
     return { ...view, nodes };
@@ -140,7 +144,7 @@ export function hasScriptEnded(node: NodeView | undefined): boolean {
 }
 
 /** A node that has not started yet is like a node that is down and knows nothing. */
-export function unborn(id: NodeId): NodeView {
+export function unstartedNodeView(id: NodeId): NodeView {
   return {
     id,
     life: { kind: "crashed" },
@@ -172,7 +176,7 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
   switch (event.kind) {
     case "started":
       return {
-        ...unborn(node.id),
+        ...unstartedNodeView(node.id),
         ...event.saved,
         life: { kind: "running" },
         log: append(
@@ -189,8 +193,14 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
       const { id, currentTerm, votedFor, log, logStart, savedIndex } = node;
       const kept = { currentTerm, votedFor, log, logStart, savedIndex };
       const configuration = simpleConfiguration(event.isPartial === true ? [] : event.members);
-      const logged = event.namedBy && { logged: unmentioned(event.namedBy === "others") };
-      return { ...unborn(id), ...kept, life: { kind: "running" }, configuration, ...logged };
+      const logged = event.namedBy && { logged: emptyLoggedNode(event.namedBy === "others") };
+      return {
+        ...unstartedNodeView(id),
+        ...kept,
+        life: { kind: "running" },
+        configuration,
+        ...logged,
+      };
     }
     case "crashed":
       return {

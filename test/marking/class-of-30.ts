@@ -2,7 +2,7 @@ import { readdir, readFile, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parseScenario, runScenario } from "../../src/sources/scenario/index.ts";
 import {
-  beginning,
+  initialMoment,
   TraceEncoder,
   type TraceEvent,
   type TraceMetadata,
@@ -69,7 +69,7 @@ export class Lab {
     const [started] = this.events;
     const ids = started?.kind === "started" ? started.members : [];
     const members = ids.map((id) => ({ id, name: id.replace("n", "node"), address: "" }));
-    const head = encoder.beginning({ members, ...about }, beginning);
+    const head = encoder.beginning({ members, ...about }, initialMoment);
     return [...head, ...this.events.flatMap((event) => [...encoder.event(event)]), ""].join("\n");
   }
 }

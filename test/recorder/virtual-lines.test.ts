@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import type { SourceLocation } from "../../src/rules/index.ts";
 import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { RunnableSeed } from "../../src/sources/go-tests/request/seed.ts";
-import { diagnosisIn, type TraceEvent } from "../../src/trace/index.ts";
+import { parseDiagnosis, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { formatSourceLocation, formatSupportingLine } from "../../src/views/wording/index.ts";
 import { runsFewerCases } from "../support/case-count.ts";
@@ -95,7 +95,7 @@ async function locationsOf(bug: string, rule: string, name: string): Promise<rea
     const locations = findings.find((each) => each.rule === rule)?.places;
     if (locations === undefined) continue;
     for (const each of diagnoses)
-      assert.deepEqual(diagnosisIn(JSON.stringify(each))?.cause, each.cause);
+      assert.deepEqual(parseDiagnosis(JSON.stringify(each))?.cause, each.cause);
     return locations.flatMap(textsOf).map((text) => text.replace(/\.go:\d{1,4}/, ""));
   }
   return assert.fail(`${rule} is not broken`);

@@ -1,5 +1,10 @@
 import type { Millis, NodeId } from "../../src/raft/index.ts";
-import { Flights, type ActionId, type Answer, type TraceEvent } from "../../src/trace/index.ts";
+import {
+  InFlightMessages,
+  type ActionId,
+  type Answer,
+  type TraceEvent,
+} from "../../src/trace/index.ts";
 
 /**
  * How often each fault happened in a run, by name. A count above 0 proves that the run had the
@@ -98,7 +103,7 @@ const slowWriteMillis = 50;
 /** Counts the faults in a trace. */
 export class FaultCounter {
   readonly counts = noFaults();
-  readonly #flights = new Flights();
+  readonly #flights = new InFlightMessages();
   /**
    * For each node, the newest message that has arrived from each other node. An older one that
    * arrives later was overtaken.

@@ -1,5 +1,5 @@
 import { invariant, type RuleId } from "../../raft/index.ts";
-import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
+import { initialMoment, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
 import { citeRule, type Finding, type RuleFoundIn } from "../index.ts";
 import { blameOmittedRule } from "./blame.ts";
 import { ClusterTracker } from "./cluster-tracker.ts";
@@ -102,7 +102,7 @@ export class Checker {
     checks: readonly Check[],
     onFinding: (finding: Finding) => void = () => {},
     recorded: RecordedEventKinds = "everything",
-    from = beginning,
+    from = initialMoment,
     kept?: number,
   ) {
     this.#keptEntries = kept;
@@ -148,7 +148,7 @@ export class Checker {
     this.#event = event;
     // Each test has a new cluster, in which the same term may have another leader. So the checks begin anew.
     if (event.kind === "testBegan") {
-      this.#tracker = new ClusterTracker(beginning, this.#keptEntries);
+      this.#tracker = new ClusterTracker(initialMoment, this.#keptEntries);
       this.#watchers = this.#createWatchers();
       this.#dispatchers.clear();
     }

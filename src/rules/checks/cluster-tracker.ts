@@ -12,7 +12,7 @@ import {
   type NodeId,
   type Term,
 } from "../../raft/index.ts";
-import { beginning, type EventOf, type TraceEvent } from "../../trace/index.ts";
+import { initialMoment, type EventOf, type TraceEvent } from "../../trace/index.ts";
 import {
   nodeAfterEvent,
   trackedNodeAt,
@@ -44,7 +44,7 @@ export class ClusterTracker {
    * `from` is the moment before the first event. The newest `kept` committed entries are remembered, or
    * up to twice as many. Long entries are forgotten sooner.
    */
-  constructor(from = beginning, kept = keptEntries) {
+  constructor(from = initialMoment, kept = keptEntries) {
     this.#kept = kept;
     for (const node of from.view.nodes.values()) {
       this.#nodes.set(node.id, trackedNodeAt(from, node));

@@ -1,15 +1,15 @@
 import { invariant, type Message, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import {
-  beginning,
-  Replacements,
+  initialMoment,
+  ReplacementTracker,
   viewAfter,
   type ClusterView,
   type FigureRule,
   type MessageId,
   type Moment,
-  type TraceEvent,
   type NodeStep,
+  type TraceEvent,
 } from "../../trace/index.ts";
 import { AppliedStates, type AppliedValuesQuery } from "./applied-state.ts";
 import { AssignmentHistory } from "./assignment-history.ts";
@@ -61,7 +61,7 @@ interface Chunk extends RetentionTotals {
   /** The state of the timeline at the start of the chunk. */
   readonly cut: TimelineCheckpoint;
   /** The deleted commands whose fate was still open at the start of the chunk. */
-  readonly replacements: Replacements;
+  readonly replacements: ReplacementTracker;
   readonly episodes: Episodes;
 }
 
@@ -104,13 +104,13 @@ export class History {
   #lastDuplicatedId: MessageId = 0;
 
   constructor(options: HistoryOptions = {}) {
-    const { from = beginning, landed, ...retention } = options;
+    const { from = initialMoment, landed, ...retention } = options;
     this.#retention = { ...defaultRetention, ...retention };
     this.#timeline = new Timeline(from);
     this.#journeys = new MessageJourneys(from, landed);
     this.#commits = new CommitHistory(maxCommitIndex(from));
     this.#members = MembershipHistory.of(from);
-    this.#replaced = new ReplacementHistory(new Replacements(from));
+    this.#replaced = new ReplacementHistory(new ReplacementTracker(from));
     this.#episodes = initialEpisodes(from.view);
     this.#head = new MomentBuilder(from, () => this.#journeys.message(this.#lastDuplicatedId));
     this.#chunks = [this.#chunkFrom(from)];

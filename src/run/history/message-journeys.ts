@@ -1,10 +1,10 @@
 import type { Message, Millis } from "../../raft/index.ts";
 import {
   causeOfLoss,
-  beginning,
+  initialMoment,
   type LossCause,
   type MessageId,
-  type MessageOf,
+  type MessageLookup,
   type Moment,
   type OriginalMessage,
   type TraceEvent,
@@ -72,7 +72,7 @@ export class MessageJourneys {
 
   /** A copy of all journeys as they were at the moment `seq`. */
   upTo(seq: number): MessageJourneys {
-    const journeys = new MessageJourneys(beginning, this.#landed);
+    const journeys = new MessageJourneys(initialMoment, this.#landed);
     const remember = (journey: MutableJourney): MutableJourney => {
       const isOver = journey.end !== null && journey.end.seq <= seq;
       // A message that was still under way can end differently in each branch of the run.
@@ -101,7 +101,7 @@ export class MessageJourneys {
   }
 
   /** `inFlight` finds the messages that are under way after the event. */
-  take(event: TraceEvent, inFlight: MessageOf): void {
+  take(event: TraceEvent, inFlight: MessageLookup): void {
     switch (event.kind) {
       case "sent":
         return this.#start(event, event);

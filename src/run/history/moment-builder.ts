@@ -1,17 +1,17 @@
 import type { Message, Millis, NodeId, RaftState, Timing } from "../../raft/index.ts";
 import {
-  beginning,
+  initialMoment,
   isObserved,
   lostShownMillis,
   Replay,
   viewAfter,
   type ClusterView,
-  type LostFlight,
+  type LostMessage,
   type MessageId,
-  type MessageOf,
+  type MessageLookup,
   type Moment,
-  type Refusals,
   type TraceEvent,
+  type VoteRefusals,
 } from "../../trace/index.ts";
 
 type Vote = Extract<Message, { readonly kind: "RequestVoteReply" }>;
@@ -19,8 +19,8 @@ type Vote = Extract<Message, { readonly kind: "RequestVoteReply" }>;
 /** Replays events from a moment on. After any event, `moment` returns the whole state of the cluster. */
 export class MomentBuilder {
   readonly #replay: Replay;
-  readonly #lost: Map<MessageId, LostFlight>;
-  readonly #refusals: Map<NodeId, Refusals>;
+  readonly #lost: Map<MessageId, LostMessage>;
+  readonly #refusals: Map<NodeId, VoteRefusals>;
   #seq: number;
   #time: Millis;
   #view: ClusterView;
@@ -30,7 +30,7 @@ export class MomentBuilder {
    * `messageOf` finds older messages by their id. A replay from the beginning of the trace does not need
    * it.
    */
-  constructor(from: Moment = beginning, messageOf?: MessageOf) {
+  constructor(from: Moment = initialMoment, messageOf?: MessageLookup) {
     const { states, snapshots, inFlight } = from;
     this.#replay = new Replay({ states, snapshots, inFlight, ...(messageOf && { messageOf }) });
     this.#lost = new Map(from.lost);
@@ -136,7 +136,7 @@ export class MomentBuilder {
     );
   }
 
-  #noteLost(id: MessageId, lost: LostFlight["lost"]): void {
+  #noteLost(id: MessageId, lost: LostMessage["lost"]): void {
     const flight = this.#replay.inFlight.get(id);
     if (flight !== undefined) this.#lost.set(id, { ...flight, lost });
   }

@@ -1,5 +1,10 @@
 import type { Millis } from "../../raft/index.ts";
-import type { ClusterView, Replacement, Replacements, TraceEvent } from "../../trace/index.ts";
+import type {
+  ClusterView,
+  Replacement,
+  ReplacementTracker,
+  TraceEvent,
+} from "../../trace/index.ts";
 import { firstIndexAfter, SlidingList } from "./sliding-list.ts";
 
 /** A replacement, and when its fate became certain. */
@@ -11,21 +16,21 @@ export interface DatedReplacement extends Replacement {
 
 /** Remembers which commands were replaced, for the part of the trace that is kept. */
 export class ReplacementHistory {
-  readonly #tracker: Replacements;
+  readonly #tracker: ReplacementTracker;
   readonly #found: SlidingList<DatedReplacement>;
 
-  constructor(replacements: Replacements, found: readonly DatedReplacement[] = []) {
+  constructor(replacements: ReplacementTracker, found: readonly DatedReplacement[] = []) {
     this.#tracker = replacements;
     this.#found = new SlidingList(found);
   }
 
   /** What `upTo` needs to continue from the present moment. */
-  cut(): Replacements {
+  cut(): ReplacementTracker {
     return this.#tracker.copy();
   }
 
   /** A copy as it was at the moment `seq`, at which `cut` was made. */
-  upTo(seq: number, cut: Replacements): ReplacementHistory {
+  upTo(seq: number, cut: ReplacementTracker): ReplacementHistory {
     return new ReplacementHistory(cut.copy(), this.between(0, seq));
   }
 

@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../raft/index.ts";
-import { rememberedLandings, type TraceEvent } from "../../trace/index.ts";
+import { maxRememberedMessages, type TraceEvent } from "../../trace/index.ts";
 import { firstIndexAfter } from "./sliding-list.ts";
 
 /** How much of its past a history keeps. The limit that is reached first decides. */
@@ -18,7 +18,7 @@ export const defaultRetention: Retention = {
   keep: 200_000,
   keepEntries: Infinity,
   keepCharacters: Infinity,
-  keepLanded: 2 * rememberedLandings,
+  keepLanded: 2 * maxRememberedMessages,
 };
 
 /**

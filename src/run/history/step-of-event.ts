@@ -1,7 +1,7 @@
 import { RaftNode, type Message } from "../../raft/index.ts";
 import {
   Replay,
-  type MessageOf,
+  type MessageLookup,
   type Moment,
   type NodeEvent,
   type NodeStep,
@@ -19,7 +19,7 @@ export function stepOfLastEvent(
   event: NodeEvent,
   events: readonly TraceEvent[],
   from: Moment,
-  messageOf: MessageOf,
+  messageOf: MessageLookup,
 ): NodeStep | undefined {
   const steps = stepsOf(event, events, from, messageOf);
   switch (event.kind) {
@@ -49,7 +49,7 @@ function stepsOf(
   { node }: NodeEvent,
   events: readonly TraceEvent[],
   { states, inFlight }: Moment,
-  messageOf: MessageOf,
+  messageOf: MessageLookup,
 ): readonly NumberedStep[] {
   const replay = new Replay({ states, inFlight, messageOf });
   let steps: NumberedStep[] = [];

@@ -1,8 +1,8 @@
 import type { NodeId, RaftState } from "../../raft/index.ts";
 import {
-  inputOf,
   clockOf,
-  type MessageOf,
+  inputOf,
+  type MessageLookup,
   type NodeStep,
   type TraceEvent,
 } from "../../trace/index.ts";
@@ -15,7 +15,7 @@ type EventBefore = (seq: number) => TraceEvent | undefined;
 /** The nodes and the messages under way, after the last event that was taken. */
 interface ReplayState {
   stateOf(node: NodeId): RaftState | undefined;
-  readonly message: MessageOf;
+  readonly message: MessageLookup;
 }
 
 /**

@@ -9,7 +9,7 @@ import {
 } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import {
-  beginning,
+  initialMoment,
   leaderIn,
   type ClusterView,
   type LoggedFact,
@@ -133,7 +133,7 @@ export class Timeline {
 
   /** A copy of the timeline as it was at that moment. */
   upTo({ seq, leaders, lanes, born, lastOf, commitIndex }: TimelineCheckpoint): Timeline {
-    const timeline = new Timeline(beginning);
+    const timeline = new Timeline(initialMoment);
     const marks = this.#marks.items.filter((mark) => mark.seq <= seq);
     timeline.#leaders = this.#leaders.upTo(leaders);
     timeline.#marks = new SlidingList(marks, this.#marks.end - this.#marks.items.length);

@@ -1,8 +1,8 @@
 import { compacted, type NodeId } from "../../raft/index.ts";
 import {
-  beginning,
   changesLogs,
-  Replacements,
+  initialMoment,
+  ReplacementTracker,
   viewAfter,
   type ClusterView,
   type Moment,
@@ -12,13 +12,13 @@ import {
 
 /** The fate of the commands that one node has deleted, as far as the node's own events show it. */
 export class NodeReplacementTracker {
-  readonly #replacements: Replacements;
+  readonly #replacements: ReplacementTracker;
   #view: ClusterView;
 
   /** `from` is the moment before the node's first event. */
-  constructor(self: NodeId, { view, states }: Moment = beginning) {
+  constructor(self: NodeId, { view, states }: Moment = initialMoment) {
     this.#view = { ...view, nodes: new Map([...view.nodes].filter(([id]) => id === self)) };
-    this.#replacements = new Replacements({ view: this.#view, states });
+    this.#replacements = new ReplacementTracker({ view: this.#view, states });
   }
 
   take(event: NodeEvent): readonly Replacement[] {

@@ -6,8 +6,8 @@ import {
   type ActionId,
   type ClusterHappening,
   type DropReason,
-  type Links,
   type MessageId,
+  type NetworkLinks,
   type Recorder,
 } from "../../trace/index.ts";
 import type { Message, Millis, NodeId } from "../../raft/index.ts";
@@ -45,7 +45,7 @@ export class LiveNetwork {
   readonly #inFlight = new Map<MessageId, InFlightMessage>();
   /** The messages that are in a socket, by their texts. */
   readonly #texts = new Map<string, MessageFrame>();
-  #links: Links = healthyLinks;
+  #links: NetworkLinks = healthyLinks;
   /** For each link: when its newest message arrives. The next message does not overtake it, as over TCP. */
   readonly #lastArrivalByLink = new Map<string, Millis>();
   /** When the last heartbeats or replies were sent, and how long they take. */

@@ -8,8 +8,8 @@ import {
   type MessageId,
   type NodeHappening,
   type TraceEvent,
-  type UnknownSpan,
-  type UnsureEnd,
+  type UncertainLeadershipEnd,
+  type UnknownLeaderSpan,
 } from "../../trace/index.ts";
 import { analyseLeadersInSteps, type LeaderAnalysis } from "./result/leader-analysis.ts";
 import { leaderSummaryLines, summarizeLeaders } from "./result/leader-summary.ts";
@@ -74,8 +74,8 @@ const guessedPictureText =
 class Writer implements TraceInProgress {
   readonly events: TraceEvent[] = [];
   readonly lines: (NodeStatement | undefined)[] = [];
-  readonly gaps: UnknownSpan[] = [];
-  readonly ends: UnsureEnd[] = [];
+  readonly gaps: UnknownLeaderSpan[] = [];
+  readonly ends: UncertainLeadershipEnd[] = [];
   readonly clocks: LogClock[] = [];
   view = emptyView;
   #time: Millis = 0;
@@ -85,7 +85,7 @@ class Writer implements TraceInProgress {
   readonly #sent = new Map<NodeStatement, MessageId>();
   #isGuessed = false;
   /** For each node that is shown as leader by a guess, the hollow part of its bar. */
-  readonly #openEnds = new Map<NodeId, Omit<UnsureEnd, "to"> & { to: Millis }>();
+  readonly #openEnds = new Map<NodeId, Omit<UncertainLeadershipEnd, "to"> & { to: Millis }>();
 
   *take(
     whole: LoggedCluster,

@@ -8,7 +8,7 @@ import {
   type Persistent,
 } from "../../raft/index.ts";
 import {
-  beginning,
+  initialMoment,
   type ActionId,
   type Failure,
   type Moment,
@@ -66,7 +66,7 @@ export function emptyBranchPoint(
   const nodes = founders.map((id): readonly [NodeId, NodeAtBranchPoint] => {
     return [id, { life: { kind: "unborn" }, disk: saved.get(id) ?? nothingSaved, clockError: 0 }];
   });
-  const [moment, rest, settings] = [beginning, [], {}];
+  const [moment, rest, settings] = [initialMoment, [], {}];
   return {
     seq: 0,
     rest,

@@ -8,9 +8,9 @@ import {
   linksAfter,
   type ActionId,
   type ClusterHappening,
-  type Links,
   type MessageId,
   type Moment,
+  type NetworkLinks,
   type Recorder,
 } from "../../trace/index.ts";
 import type { RandomGenerator, TimeRange } from "./random-generator.ts";
@@ -54,7 +54,7 @@ export class SimulatedNetwork {
   slowness: readonly MessageDelayRule[] = [];
   readonly #options: SimulatedNetworkOptions;
   readonly #inFlight = new Map<MessageId, InFlightMessage>();
-  #links: Links = healthyLinks;
+  #links: NetworkLinks = healthyLinks;
   readonly #replayBuffer: { readonly id: MessageId; readonly message: Message }[] = [];
   #nextMessageId = 0;
 

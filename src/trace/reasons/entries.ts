@@ -8,7 +8,12 @@ import {
   type LogIndex,
   type Term,
 } from "../../raft/index.ts";
-import { metBy, termReasonOf, type MessageOfKind, type NodeStep } from "./node-step.ts";
+import {
+  stateAfterTermUpdate,
+  termReasonOf,
+  type MessageOfKind,
+  type NodeStep,
+} from "./node-step.ts";
 
 /** What a node makes of the sender of entries or of a snapshot (§5.1, §5.2). */
 export type SenderReason =
@@ -35,8 +40,8 @@ export function senderReasonOf(
     request.kind === "AppendEntries" && ignores(step.before, "old-terms-are-refused");
   if (isOld && !acceptsOldTerm) return { kind: "refusedAsOld" };
   if (step.after.role.kind === "leader") return { kind: "rival" };
-  const met = metBy(step, request);
-  const was = leaderOf(met) === request.from ? "sendersFollower" : met.role.kind;
+  const state = stateAfterTermUpdate(step, request);
+  const was = leaderOf(state) === request.from ? "sendersFollower" : state.role.kind;
   return { kind: "followed", isOld, was };
 }
 

@@ -27,7 +27,7 @@ export function termReasonOf(
 }
 
 /** The state in which the node handled the content of a message: a newer term first makes it a follower. */
-export function metBy(step: NodeStep, message: Message): RaftState {
+export function stateAfterTermUpdate(step: NodeStep, message: Message): RaftState {
   if (termReasonOf(step, message) !== "adopted") return step.before;
   const role = { kind: "follower", leaderId: null } as const;
   return { ...step.before, currentTerm: message.term, votedFor: null, role };

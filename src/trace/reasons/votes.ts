@@ -28,7 +28,7 @@ export function voteReasonOf(voter: RaftState, request: MessageOfKind<"RequestVo
   if (votedFor !== null && votedFor !== request.from) {
     objections.push({ kind: "one-vote-per-term", rival: votedFor });
   }
-  if (isAhead(votersLogFor(voter, request))) objections.push({ kind: "up-to-date-log" });
+  if (isAhead(compareVoterLog(voter, request))) objections.push({ kind: "up-to-date-log" });
   const [first, ...others] = objections.filter(({ kind }) => !ignores(voter, kind));
   return first === undefined
     ? { kind: "granted", isRepeated: votedFor === request.from, despite: objections }
@@ -52,7 +52,7 @@ export function compareLogEnds(one: EndOfLog, other: EndOfLog): LogComparison {
 }
 
 /** How the voter's log compares with the candidate's. */
-export function votersLogFor({ log }: RaftState, candidate: EndOfLog): LogComparison {
+export function compareVoterLog({ log }: RaftState, candidate: EndOfLog): LogComparison {
   return compareLogEnds({ lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) }, candidate);
 }
 

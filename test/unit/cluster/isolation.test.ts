@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isolationOf, type Action } from "../../../src/cluster/index.ts";
-import { healthyLinks, linkName, linksAfter, type Links } from "../../../src/trace/index.ts";
+import { healthyLinks, linkName, linksAfter, type NetworkLinks } from "../../../src/trace/index.ts";
 
 const members = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -10,7 +10,7 @@ function isPart(action: Action): action is Extract<Action, { kind: "partition" |
 }
 
 /** The links after a user's action. */
-function after(links: Links, action: Action): Links {
+function after(links: NetworkLinks, action: Action): NetworkLinks {
   assert(isPart(action), action.kind);
   return linksAfter(
     links,
@@ -20,7 +20,7 @@ function after(links: Links, action: Action): Links {
   );
 }
 
-const parted = (...groups: readonly (readonly string[])[]): Links =>
+const parted = (...groups: readonly (readonly string[])[]): NetworkLinks =>
   after(healthyLinks, { kind: "partition", groups });
 
 test("a node is isolated by one partition", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../src/rules/checks/index.ts";
 import { faultNames, noFaults, runSeed } from "../../../tools/fuzz/index.ts";
-import { beginning } from "../../../src/trace/index.ts";
+import { initialMoment } from "../../../src/trace/index.ts";
 import { caseCount } from "../../support/case-count.ts";
 
 // Runs only a few seeds; `npm run seeds -- 2000` is the real search.
@@ -13,7 +13,7 @@ test(`seeds ${first} to ${first + count - 1} have no finding, and see every faul
   const faults = noFaults();
   for (let seed = first; seed < first + count; seed++) {
     // This checker forgets old entries, as in a long run. That must not cause a false alarm.
-    const forgetful = new Checker(checks, undefined, "everything", beginning, 1 + (seed % 12));
+    const forgetful = new Checker(checks, undefined, "everything", initialMoment, 1 + (seed % 12));
     const { findings, failures, faults: seen } = runSeed(seed, (event) => forgetful.take(event));
     const repeat = `repeat with: npm run seeds -- 1 --seed ${seed}`;
     assert.deepEqual(forgetful.findings, [], `with few entries kept, seed ${seed}`);

@@ -14,7 +14,7 @@ import {
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { codePoint } from "../../support/code-point.ts";
 import { caseCount } from "../../support/case-count.ts";
-import { events, record } from "./anything.ts";
+import { events, record } from "./arbitraries.ts";
 
 const voted: TraceEvent = {
   seq: 0,

@@ -7,7 +7,7 @@ import {
   linksAfter,
   type ClusterHappening,
   type Disturbance,
-  type Links,
+  type NetworkLinks,
 } from "../../../src/trace/index.ts";
 
 // Tests the state of the links after what users have done to them. Everyone who reads a trace finds
@@ -23,12 +23,12 @@ function lossy(from: string | null, to: string | null, loss: number) {
   return { kind: "disturbed", from, to, delay: { min: 0, max: 0 }, loss, action } as const;
 }
 
-function after(...happened: readonly ClusterHappening[]): Links {
+function after(...happened: readonly ClusterHappening[]): NetworkLinks {
   return happened.reduce(linksAfter, healthyLinks);
 }
 
 /** The loss of messages on each of some links; undefined for a link that is not disturbed. */
-function losses(links: Links): readonly (number | undefined)[] {
+function losses(links: NetworkLinks): readonly (number | undefined)[] {
   return ["n1 n2", "n2 n1", "n3 n1"].map((link) => {
     const [from = "", to = ""] = link.split(" ");
     return findLinkFault(links, from, to)?.loss;

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { logOf, type Entry } from "../../../src/raft/index.ts";
 import { lineLimit } from "../../../src/trace/codec.ts";
 import {
-  beginning,
   decodeTrace,
   encodeEvent,
+  initialMoment,
   TraceEncoder,
   traceText,
   type NodeHappening,
@@ -51,7 +51,7 @@ function commands(count: number, length: number): readonly Entry[] {
 
 function written(events: readonly TraceEvent[]): readonly string[] {
   const encoder = new TraceEncoder();
-  const lines = [...encoder.beginning(about, beginning)];
+  const lines = [...encoder.beginning(about, initialMoment)];
   for (const each of events) lines.push(...encoder.event(each));
   return lines;
 }

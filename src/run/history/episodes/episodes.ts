@@ -1,5 +1,5 @@
 import {
-  unborn,
+  unstartedNodeView,
   type ClusterEvent,
   type ClusterView,
   type EventOf,
@@ -43,7 +43,7 @@ export function initialEpisodes(view: ClusterView): Episodes {
   return {
     list: [],
     view,
-    furthest: [...view.nodes.values()].reduce(maxByCommitIndex, unborn("")),
+    furthest: [...view.nodes.values()].reduce(maxByCommitIndex, unstartedNodeView("")),
   };
 }
 
@@ -53,7 +53,7 @@ export function episodesAfter(before: Episodes, event: TraceEvent, view: Cluster
   const all =
     event.node === null
       ? afterClusterEvent(before.list, event)
-      : afterNodeEvent(before, event, node ?? unborn(event.node), view);
+      : afterNodeEvent(before, event, node ?? unstartedNodeView(event.node), view);
   if (all === before.list && view === before.view) return before;
   const list = all.length > before.list.length ? withoutOldest(all, view) : all;
   return { list, view, furthest: maxByCommitIndex(before.furthest, node) };

@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import type { UnknownSpan, UnsureEnd } from "../../../trace/index.ts";
+import type { UncertainLeadershipEnd, UnknownLeaderSpan } from "../../../trace/index.ts";
 import type { LeaderAnalysis } from "../result/leader-analysis.ts";
 import { leadsAtEnd } from "../result/leadership-endings.ts";
 import { historyGapText } from "../result/gap-text.ts";
@@ -25,12 +25,12 @@ export function unknownSpansOf(
   { times, shift, ahead }: { times: readonly Millis[]; shift: Millis; ahead: StatementLookahead },
 ) {
   const { gaps: reported = [], leaderships = [] } = analysis?.history ?? {};
-  const gaps = reported.map((gap): UnknownSpan => {
+  const gaps = reported.map((gap): UnknownLeaderSpan => {
     const [from = 0, to = 0] = gap.positions.map((position) => times[position]);
     return { from, to, text: historyGapText(gap) };
   });
   const doubts = gaps.map(({ from }): RoleDoubt => ({ time: from, node: null, that: "leads" }));
-  const ends: UnsureEnd[] = [];
+  const ends: UncertainLeadershipEnd[] = [];
   for (const [row, { leader: node, term, from }] of leaderships.entries()) {
     const ending = analysis?.endings[row];
     const isPrinted = ending?.kind === "stopped" || ending?.kind === "steppedDown";

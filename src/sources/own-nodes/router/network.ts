@@ -7,8 +7,8 @@ import {
   type ActionId,
   type ClusterHappening,
   type DropReason,
-  type Links,
   type MessageId,
+  type NetworkLinks,
 } from "../../../trace/index.ts";
 import type { WireMessage } from "../wire.ts";
 import type { ObservationBacklog } from "./backlog.ts";
@@ -48,7 +48,7 @@ export class RouterNetwork {
   /** The last request that was repeated. Its sender has not sent it, so it must not get a reply. */
   #repeated: MessageId | undefined;
   #flightBytes = 0;
-  #links: Links = healthyLinks;
+  #links: NetworkLinks = healthyLinks;
   #generator: number;
   #count = 0;
 

@@ -1,6 +1,6 @@
 import { lastIndex, type NodeId } from "../../../raft/index.ts";
 import { maxCommitIndex, OutageFinder, type History } from "../../../run/history/index.ts";
-import { isSplit, type TraceEvent } from "../../../trace/index.ts";
+import { isPartitioned, type TraceEvent } from "../../../trace/index.ts";
 import type { Milestone } from "./history-files.ts";
 
 /** Finds the first event of each milestone in a run. */
@@ -62,7 +62,7 @@ export class MilestoneFinder {
       case "partitioned":
       case "allHealed": {
         const { view } = this.#history.moment(event.seq + 1);
-        if (isSplit(new Set(view.nodes.keys()), view)) return "partition";
+        if (isPartitioned(new Set(view.nodes.keys()), view)) return "partition";
         return this.#found.has("partition") ? "heal" : undefined;
       }
       default:

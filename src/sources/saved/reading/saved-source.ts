@@ -9,11 +9,11 @@ import {
 import { citeRule, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import type { Bookmark, RunSink, RunSource } from "../../../run/index.ts";
 import {
-  diagnosisIn,
+  formatByRunKind,
   lineLimit,
+  parseDiagnosis,
   parseLogSummary,
   scriptEndAction,
-  storedAs,
   TraceDecoder,
   type LogSummary,
   type TraceEvent,
@@ -206,7 +206,7 @@ class RunReader {
     else if (by === gap) this.#missing.push(text);
     else if (by === logs) this.#logSummary = parseLogSummary(details);
     else if (by === diagnosis) {
-      const read = diagnosisIn(details);
+      const read = parseDiagnosis(details);
       if (read !== undefined) this.#diagnoses.push(read);
     } else if (by === scenario && hasBegun) {
       const cited = citeRule("scenario", "scenario");
@@ -255,7 +255,7 @@ class RunReader {
     const members = about?.members ?? (isNamed ? first.members.map(named) : []);
     const kind = about?.run?.kind;
     const isObserved =
-      (kind !== undefined && storedAs[kind].isObserved) || first?.kind === "testBegan";
+      (kind !== undefined && formatByRunKind[kind].isObserved) || first?.kind === "testBegan";
     const recorded = isObserved ? observedEventKinds : "everything";
     this.#into.describe({ about: about?.run ?? null, date: about?.date ?? null, recorded });
     this.#into.begin({ members, landed, ...(from && { from }) });

@@ -1,5 +1,10 @@
 import type { OpenedRun } from "../../../sources/saved/index.ts";
-import { healthyLinks, isSplit, linksAfter, type Links } from "../../../trace/index.ts";
+import {
+  healthyLinks,
+  isPartitioned,
+  linksAfter,
+  type NetworkLinks,
+} from "../../../trace/index.ts";
 import {
   requirementMet,
   requirementMissed,
@@ -30,8 +35,8 @@ function partitionOf(history: History): "none" | "split" | "healed" {
   const { start, count } = history;
   const { view } = history.moment(start.seq);
   const nodes = new Set(view.nodes.keys());
-  let links: Links = view;
-  let wasSplit = isSplit(nodes, links);
+  let links: NetworkLinks = view;
+  let wasSplit = isPartitioned(nodes, links);
   for (const event of history.events(start.seq, count)) {
     if (event.node !== null) nodes.add(event.node);
     else if (event.kind === "nodeRemoved") nodes.delete(event.member);
@@ -43,7 +48,7 @@ function partitionOf(history: History): "none" | "split" | "healed" {
       const before = links;
       links = linksAfter(before, event);
       if (links.cutLinks === before.cutLinks) continue;
-      if (isSplit(nodes, links)) wasSplit = true;
+      if (isPartitioned(nodes, links)) wasSplit = true;
       else if (wasSplit) return "healed";
     }
   }

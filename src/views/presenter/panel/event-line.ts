@@ -4,7 +4,7 @@ import {
   causeOfLoss,
   type LoggedFact,
   type LossCause,
-  type MessageOf,
+  type MessageLookup,
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { EventIcon } from "../../panel/index.ts";
@@ -27,7 +27,7 @@ const quotedLength = 120;
  */
 export function eventLineText(
   event: TraceEvent,
-  messageOf: MessageOf,
+  messageOf: MessageLookup,
   format: FormatContext,
 ): string {
   switch (event.kind) {
@@ -142,7 +142,7 @@ export interface EventLook {
  * The icon and the section of an event in the list of events. Null if its line would only repeat
  * others or bury them.
  */
-export function lookOf(event: TraceEvent, messageOf: MessageOf): EventLook | null {
+export function lookOf(event: TraceEvent, messageOf: MessageLookup): EventLook | null {
   switch (event.kind) {
     case "appeared":
       return event.namedBy === undefined ? { icon: "start", section: "" } : null;

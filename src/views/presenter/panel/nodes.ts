@@ -7,7 +7,12 @@ import {
   type Source,
 } from "../../panel/index.ts";
 import { lastIndex, lastTerm, type NodeId, type RaftState } from "../../../raft/index.ts";
-import { recogniseVariables, unborn, hasScriptEnded, type NodeView } from "../../../trace/index.ts";
+import {
+  hasScriptEnded,
+  recogniseVariables,
+  unstartedNodeView,
+  type NodeView,
+} from "../../../trace/index.ts";
 import { failureText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** True if the node may look different at the two moments. */
@@ -25,7 +30,7 @@ export function nodePicture(
   format: FormatContext,
   source: Source,
 ): NodePicture {
-  const nodeView = moment.view.nodes.get(id) ?? unborn(id);
+  const nodeView = moment.view.nodes.get(id) ?? unstartedNodeView(id);
   const state = moment.states.get(id);
   const ballots = ballotsOf(moment, id);
   const { life, role, leaderId, currentTerm, votedFor, log } = nodeView;

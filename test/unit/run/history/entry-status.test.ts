@@ -16,7 +16,7 @@ import {
   type Message,
   type RaftState,
 } from "../../../../src/raft/index.ts";
-import { beginning, emptyView, linkName, type NodeView } from "../../../../src/trace/index.ts";
+import { emptyView, initialMoment, linkName, type NodeView } from "../../../../src/trace/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, simulateRun } from "./runs.ts";
 
@@ -230,7 +230,7 @@ function momentOf(...given: readonly Given[]): Moment {
     each.down === true ? [] : [stateOf(members, at, each, nodes)],
   );
   return {
-    ...beginning,
+    ...initialMoment,
     timing: paperTiming,
     view: { ...emptyView, nodes: new Map(nodes.map((node) => [node.id, node])) },
     states: new Map(states.map((state) => [state.id, state])),

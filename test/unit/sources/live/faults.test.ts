@@ -6,7 +6,7 @@ import { lastIndex, paperOnly } from "../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import {
   emptyView,
-  Flights,
+  InFlightMessages,
   leaderIn,
   viewAfter,
   type ActionId,
@@ -47,7 +47,7 @@ function simulated(): World {
 /** A user who acts on a cluster and watches what happens. */
 class User {
   readonly #world: World;
-  readonly #flights = new Flights();
+  readonly #flights = new InFlightMessages();
   #view = emptyView;
   #seen = 0;
 

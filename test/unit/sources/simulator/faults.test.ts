@@ -10,7 +10,7 @@ import {
 import {
   causeOfLoss,
   emptyView,
-  Flights,
+  InFlightMessages,
   Replay,
   viewAfter,
   type TraceEvent,
@@ -127,7 +127,7 @@ test("a message that a user drops does not arrive, one that is held back is late
   assert(loss?.kind === "dropped" && causeOfLoss(loss) === "byHand");
   const held = run.message();
   run.act({ kind: "holdMessage", message: held.id, millis: 70 });
-  const flights = new Flights();
+  const flights = new InFlightMessages();
   for (const event of run.events) flights.take(event);
   assert.equal(flights.inFlight.get(held.id)?.arrival, held.arrival + 70);
   run.go(200);
@@ -151,7 +151,7 @@ test("a message waits for a node that stands still, and can be dropped or held b
     run.simulator.injectFault(id, { kind: "freeze", millis: 200 });
   }
   run.go(100);
-  const flights = new Flights();
+  const flights = new InFlightMessages();
   for (const event of run.events) flights.take(event);
   const [dropped = -1, held = -1] = flights.inFlight.keys();
   run.act({ kind: "dropMessage", message: dropped });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CauseParts } from "../../../../src/rules/index.ts";
 import { formatCauseParts } from "../../../../src/rules/observed/index.ts";
-import { diagnosisIn } from "../../../../src/trace/index.ts";
+import { parseDiagnosis } from "../../../../src/trace/index.ts";
 import {
   createTranslator,
   diagnosisTexts,
@@ -13,7 +13,7 @@ import { diagnosis } from "../../../support/diagnoses.ts";
 /** The lines of a saved diagnosis. Earlier releases have saved no `parts`. */
 function partsOf(text: string, fact?: string, parts?: CauseParts): readonly string[] {
   const cause = { ...diagnosis.cause, text, fact, parts, repeats: 0 };
-  const read = diagnosisIn(JSON.stringify({ ...diagnosis, cause })) ?? assert.fail();
+  const read = parseDiagnosis(JSON.stringify({ ...diagnosis, cause })) ?? assert.fail();
   return diagnosisTexts(read, createTranslator({}));
 }
 

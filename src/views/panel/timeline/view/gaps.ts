@@ -1,4 +1,4 @@
-import type { UnknownSpan } from "../../../../trace/index.ts";
+import type { UnknownLeaderSpan } from "../../../../trace/index.ts";
 import { nameIn } from "../../cluster/node-status.ts";
 import { firstThatFits } from "../../drawing/view/text-size.ts";
 import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
@@ -27,7 +27,7 @@ export class TimelineGaps {
     { picture, shape, scale, t }: TimelineOverviewContext,
     lanes: TimelineLanesContext | null,
   ): void {
-    const placed = ({ from, to, text }: UnknownSpan, { at }: Scale) => {
+    const placed = ({ from, to, text }: UnknownLeaderSpan, { at }: Scale) => {
       if (at(to) < shape.left || at(from) > shape.right) return [];
       const x = Math.min(Math.max(shape.left, at(from)), shape.right - minWidth);
       return [{ x, width: Math.max(minWidth, Math.min(shape.right, at(to)) - x), text }];

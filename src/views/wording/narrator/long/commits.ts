@@ -11,12 +11,12 @@ import {
 } from "./explanation.ts";
 import {
   commitReasonOf,
-  confirmationIn,
-  copiesCounted,
-  wentBackTo,
-  type NodeStep,
+  findNewAcknowledgement,
+  knownReplicas,
+  loweredNextIndex,
+  type KnownReplicas,
   type MessageOfKind,
-  type CountedCopies,
+  type NodeStep,
 } from "../../../../trace/index.ts";
 
 // Explains what a leader learns about the other nodes' logs, and what it then commits (§5.3, §5.4.2).
@@ -44,7 +44,7 @@ export function explainCommit(step: NodeStep): readonly Explanation[] {
   return [byRule("majority-commits", text), byRule("own-term-commits", earlier)];
 }
 
-function holdersText({ configuration, holders }: CountedCopies): string {
+function holdersText({ configuration, holders }: KnownReplicas): string {
   return shareText(configuration, (node) => holders.has(node));
 }
 
@@ -80,13 +80,13 @@ export function strayReply(
 export function explainConfirmation(step: NodeStep): readonly Explanation[] {
   // The reply to a heartbeat tells the leader nothing new. And if entries were committed or held back,
   // `explainCommit` explains that.
-  const confirmation = confirmationIn(step);
+  const confirmation = findNewAcknowledgement(step);
   if (confirmation === undefined || commitReasonOf(step) !== undefined) return [];
   const { id, commitIndex } = step.before;
   const { from, index } = confirmation;
   const holds = `${from}'s log now matches ${id}'s up to entry ${index}`;
   if (index <= commitIndex) return [bySection("§5.3", `${holds}, which is already committed.`)];
-  const copies = copiesCounted(step, index);
+  const copies = knownReplicas(step, index);
   const text = `${holds}. That entry is stored on ${holdersText(copies)}; committing it takes ${majorityText(copies.configuration)}.`;
   return [byRule("majority-commits", text)];
 }
@@ -103,7 +103,7 @@ function explainRefusal(
   { prevLogIndex, conflictTerm }: Refusal,
 ): readonly Explanation[] {
   const { id, log } = step.before;
-  const next = wentBackTo(step, from);
+  const next = loweredNextIndex(step, from);
   if (next === undefined) {
     const text = `${id} ignores the rejection from ${from}: it answers an outdated request.`;
     return [bySection("§5.3", text)];

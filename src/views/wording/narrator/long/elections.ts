@@ -18,7 +18,12 @@ import {
   tooLate,
   type Explanation,
 } from "./explanation.ts";
-import { metBy, votesAfter, type NodeStep, type MessageOfKind } from "../../../../trace/index.ts";
+import {
+  stateAfterTermUpdate,
+  votesAfter,
+  type MessageOfKind,
+  type NodeStep,
+} from "../../../../trace/index.ts";
 
 // Explains why a node becomes a candidate, and how its election ends (§5.2, dissertation §3.10 and §9.6).
 
@@ -175,7 +180,7 @@ export function explainTimeoutNow(
 ): readonly Explanation[] {
   const { before, after } = step;
   if (request.term < before.currentTerm) return [tooLate(step, request)];
-  const { id, role, currentTerm } = metBy(step, request);
+  const { id, role, currentTerm } = stateAfterTermUpdate(step, request);
   if (after.currentTerm > currentTerm) return [];
   const stands = `it is already a candidate in term ${currentTerm}`;
   const why = role.kind === "follower" ? "it has no vote in this cluster" : stands;

@@ -6,7 +6,7 @@ import {
   type RuleId,
 } from "../../../../raft/index.ts";
 import { byRule, type Explanation } from "./explanation.ts";
-import { observe, type NodeStep } from "../../../../trace/index.ts";
+import { observeStateChanges, type NodeStep } from "../../../../trace/index.ts";
 
 /**
  * In a simulation, a node can ignore rules of Raft. This finds the ignored rules that would have changed
@@ -32,7 +32,7 @@ function outcomeOf({ before, input, now }: NodeStep, ignoring: readonly RuleId[]
   const node = RaftNode.at(state);
   try {
     const effects = node.step(input, now);
-    return JSON.stringify([observe(state, node.state), effects]);
+    return JSON.stringify([observeStateChanges(state, node.state), effects]);
   } catch (error) {
     if (!(error instanceof InvariantViolation)) throw error;
     return error.message;

@@ -12,13 +12,13 @@ import {
 } from "../../../../raft/index.ts";
 import { byRule, bySection, logEndPhrase, millisText, type Explanation } from "./explanation.ts";
 import {
-  metBy,
-  termReasonOf,
+  compareVoterLog,
   isAhead,
+  stateAfterTermUpdate,
+  termReasonOf,
   voteReasonOf,
-  votersLogFor,
-  type NodeStep,
   type MessageOfKind,
+  type NodeStep,
   type VoteObjection,
   type VoteReason,
 } from "../../../../trace/index.ts";
@@ -32,7 +32,7 @@ export function explainRequestVote(step: NodeStep, request: VoteRequest): readon
   const ignored = disregarded(step, request);
   if (ignored !== undefined) return [ignored];
   if (termReasonOf(step, request) === "notAdopted") return [];
-  const met = metBy(step, request);
+  const met = stateAfterTermUpdate(step, request);
   const reason = voteReasonOf(met, request);
   if (reason.kind === "granted") return grantReasons(reason, met, request);
   const refusal = `${met.id} refuses to vote for ${request.from}`;
@@ -51,13 +51,13 @@ export function explainPreVote(step: NodeStep, request: PreVoteRequest): readonl
   const refusal = `${id} would not vote for ${from}`;
   const faith = faithInLeader(step);
   if (faith !== undefined) return [bySection("dissertation §9.6", `${refusal}: ${faith}.`)];
-  const met = metBy(step, request);
+  const met = stateAfterTermUpdate(step, request);
   if (term > met.currentTerm) return [];
   if (term < met.currentTerm) {
     const text = `${refusal}: ${from} is still in term ${term}, and ${id} is in term ${met.currentTerm}.`;
     return [byRule("old-terms-are-refused", text)];
   }
-  if (isAhead(votersLogFor(met, request))) {
+  if (isAhead(compareVoterLog(met, request))) {
     return [byRule("up-to-date-log", `${refusal}: ${behindText(request, met)}.`)];
   }
   const text = `${id} would vote for ${from} in term ${term + 1}: it has not heard from a leader, and ${from}'s log, which ${endOfTheirs(request)}, is at least as up to date as its own.`;
@@ -112,7 +112,7 @@ function grantReasons(
         ? `${given} again: it only repeats its earlier vote.`
         : `${given}: it has not voted in this term yet.`;
   const vote = byRule("one-vote-per-term", first);
-  const ownLog = votersLogFor(voter, request);
+  const ownLog = compareVoterLog(voter, request);
   if (isAhead(ownLog)) return [vote];
   const theirs = `${from}'s log ${endOfTheirs(request)}`;
   const text =

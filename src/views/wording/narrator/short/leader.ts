@@ -13,9 +13,9 @@ import {
 import { joined, type Translate } from "../../index.ts";
 import {
   commitReasonOf,
-  confirmationIn,
-  copiesCounted,
-  type CountedCopies,
+  findNewAcknowledgement,
+  knownReplicas,
+  type KnownReplicas,
   type MessageOfKind,
 } from "../../../../trace/index.ts";
 import {
@@ -49,7 +49,7 @@ export function appendReplyRemarks(
   const more =
     range === undefined ? [] : [aside(t("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
   if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, t), ...more];
-  if (confirmationIn(step)) return [countRemark(step, outcome.matchIndex, t), ...more];
+  if (findNewAcknowledgement(step)) return [countRemark(step, outcome.matchIndex, t), ...more];
   return more.length > 0 ? more : [aside(t("{0} hears that {1} follows it.", node, peer), "§5.2")];
 }
 
@@ -57,7 +57,7 @@ export function appendReplyRemarks(
 function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
   const { after: leader } = step;
   const [node, entry] = [nodeName(leader.id), formatOwnRange(step, index, index, t)];
-  const copies = copiesCounted(step, index);
+  const copies = knownReplicas(step, index);
   const { count, all } = countsOf(copies);
   if (index <= leader.commitIndex) {
     return aside(
@@ -143,7 +143,7 @@ export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Rem
   return [turningPoint(withEarlier, hasEarlierTerms ? "§5.4.2" : "§5.3")];
 }
 
-function countsOf({ holders, configuration }: CountedCopies) {
+function countsOf({ holders, configuration }: KnownReplicas) {
   return { count: holders.size, all: configuration.voters.length };
 }
 

@@ -9,8 +9,8 @@ import {
 } from "../../../../raft/index.ts";
 import type { Translate } from "../../index.ts";
 import {
+  compareVoterLog,
   voteReasonOf,
-  votersLogFor,
   votesAfter,
   type MessageOfKind,
   type VoteObjection,
@@ -76,7 +76,7 @@ function formatObjection(
 /** Why the voter's log is more up to date than the candidate's. */
 function formatVoterAhead(voter: RaftState, request: VoteRequest, t: Translate): string {
   const [candidate, own] = [nodeName(request.from), lastTerm(voter.log)];
-  if (votersLogFor(voter, request) === "longer") {
+  if (compareVoterLog(voter, request) === "longer") {
     return t("both logs end in term {0}, and its own is longer than {1}'s", own, candidate);
   }
   return request.lastLogIndex === 0

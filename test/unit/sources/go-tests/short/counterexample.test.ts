@@ -16,7 +16,7 @@ import {
   type RoundTrace,
   type RoundTraceLine,
 } from "../../../../../src/sources/go-tests/short/round-trace.ts";
-import { diagnosisIn } from "../../../../../src/trace/index.ts";
+import { parseDiagnosis } from "../../../../../src/trace/index.ts";
 import {
   counterexampleLines,
   formatCounterexample,
@@ -98,7 +98,7 @@ function explained(
     ...causes,
   };
   const stored = JSON.stringify(withMistakeAndLogs(diagnosis, own, logs));
-  return diagnosisIn(stored)?.harm ?? assert.fail(stored);
+  return parseDiagnosis(stored)?.harm ?? assert.fail(stored);
 }
 
 function logOf(node: number, snapshotIndex: number, commands: string): FinalNodeLog {

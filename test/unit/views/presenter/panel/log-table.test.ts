@@ -10,7 +10,7 @@ import {
   type Entry,
   type Log,
 } from "../../../../../src/raft/index.ts";
-import { beginning, viewAfter, type Moment } from "../../../../../src/trace/index.ts";
+import { initialMoment, viewAfter, type Moment } from "../../../../../src/trace/index.ts";
 
 // Tests what the log table shows of entries that a snapshot has replaced.
 
@@ -22,7 +22,7 @@ const cut = append(logAfter(3, 2), entries.slice(3));
 
 /** A moment at which nodes have just started with these logs. All entries are committed. */
 function momentOf(logs: readonly Log[]): Moment {
-  let { view } = beginning;
+  let { view } = initialMoment;
   for (const [at, log] of logs.entries()) {
     const saved = { currentTerm: 3, votedFor: null, log };
     const started = { kind: "started", members: [], timing: paperTiming, seed: 1, saved } as const;
@@ -30,7 +30,7 @@ function momentOf(logs: readonly Log[]): Moment {
     view = viewAfter(view, { ...started, ...stamp });
     view = viewAfter(view, { kind: "committed", index: 5, ...stamp });
   }
-  return { ...beginning, view };
+  return { ...initialMoment, view };
 }
 
 function rowsOf(logs: readonly Log[], first = 1) {

@@ -12,7 +12,12 @@ import {
   type RaftState,
   type RuleId,
 } from "../../../../../../src/raft/index.ts";
-import { clockOf, inputOf, observe, Replay } from "../../../../../../src/trace/index.ts";
+import {
+  clockOf,
+  inputOf,
+  observeStateChanges,
+  Replay,
+} from "../../../../../../src/trace/index.ts";
 import { explainStep } from "../../../../../../src/views/wording/narrator/long/explain-step.ts";
 import type { Explanation } from "../../../../../../src/views/wording/narrator/long/explanation.ts";
 import { caseCount } from "../../../../../support/case-count.ts";
@@ -92,7 +97,8 @@ function steps(): Steps {
     watch(seed, (seen) => {
       const { before, after, input, explanations, where } = seen;
       for (const explanation of explanations) checkText(explanation, where);
-      if (observe(before, after).some(({ kind }) => decisive.has(kind))) found.decisive.push(seen);
+      if (observeStateChanges(before, after).some(({ kind }) => decisive.has(kind)))
+        found.decisive.push(seen);
       const message = input.kind === "receive" ? input.message : undefined;
       if (message?.kind === "RequestVote") found.votes.push({ ...seen, message });
       if (message?.kind === "AppendEntries") found.entries.push({ ...seen, message });

@@ -2,7 +2,7 @@ import type { Message, Millis } from "../raft/index.ts";
 import type { MessageId, OriginalMessage, TraceEvent } from "./event.ts";
 
 /** A message that is under way. */
-export interface Flight {
+export interface InFlightMessage {
   readonly message: Message;
   readonly sent: Millis;
   /** When the network plans to deliver the message. Null if it never will; then `dropped` follows. */
@@ -11,38 +11,38 @@ export interface Flight {
   readonly original?: OriginalMessage;
 }
 
-interface Landed {
+interface EndedMessage {
   readonly id: MessageId;
   readonly message: Message;
 }
 
 /** Finds a message by its id. */
-export type MessageOf = (id: MessageId) => Message | undefined;
+export type MessageLookup = (id: MessageId) => Message | undefined;
 
 /** The state to start from, if the first event to follow is not event 0. */
-export interface FlightsOptions {
-  readonly inFlight?: ReadonlyMap<MessageId, Flight>;
+export interface InFlightOptions {
+  readonly inFlight?: ReadonlyMap<MessageId, InFlightMessage>;
   /**
-   * Finds any message of the trace. Without this function, `Flights` remembers the messages that ended
+   * Finds any message of the trace. Without this function, `InFlightMessages` remembers the messages that ended
    * last.
    */
-  readonly messageOf?: MessageOf;
+  readonly messageOf?: MessageLookup;
 }
 
 /** The messages under way. Each event updates them. */
-export class Flights {
-  readonly #flights: Map<MessageId, Flight>;
-  readonly #messageOf: MessageOf | undefined;
+export class InFlightMessages {
+  readonly #flights: Map<MessageId, InFlightMessage>;
+  readonly #messageOf: MessageLookup | undefined;
   /** Messages that ended a short while ago, in a ring. The network can still copy them. */
-  readonly #landed: Landed[] = [];
-  #landings = 0;
+  readonly #recentlyEnded: EndedMessage[] = [];
+  #endedCount = 0;
 
-  constructor({ inFlight, messageOf }: FlightsOptions = {}) {
+  constructor({ inFlight, messageOf }: InFlightOptions = {}) {
     this.#flights = new Map(inFlight);
     this.#messageOf = messageOf;
   }
 
-  get inFlight(): ReadonlyMap<MessageId, Flight> {
+  get inFlight(): ReadonlyMap<MessageId, InFlightMessage> {
     return this.#flights;
   }
 
@@ -61,7 +61,7 @@ export class Flights {
       }
       case "duplicated": {
         // We ask `messageOf` for the copy, because it may have forgotten the original.
-        const message = this.message(event.id) ?? this.#landedAs(event.id, event.copy);
+        const message = this.message(event.id) ?? this.#findEnded(event.id, event.copy);
         if (message === undefined) return;
         this.#flights.set(event.copy, { message, sent: event.time, arrival: event.arrival });
         return;
@@ -75,7 +75,7 @@ export class Flights {
       }
       case "received":
       case "dropped":
-        return this.#land(event.id);
+        return this.#markEnded(event.id);
       case "testBegan":
         this.#flights.clear();
         return;
@@ -83,22 +83,25 @@ export class Flights {
     }
   }
 
-  #landedAs(id: MessageId, copy: MessageId): Message | undefined {
+  #findEnded(id: MessageId, copy: MessageId): Message | undefined {
     if (this.#messageOf !== undefined) return this.#messageOf(copy);
-    return this.#landed.find((landed) => landed.id === id)?.message;
+    return this.#recentlyEnded.find((ended) => ended.id === id)?.message;
   }
 
-  #land(id: MessageId): void {
+  #markEnded(id: MessageId): void {
     const flight = this.#flights.get(id);
     if (flight === undefined) return;
     this.#flights.delete(id);
     if (this.#messageOf !== undefined) return;
-    this.#landed[this.#landings++ % rememberedLandings] = { id, message: flight.message };
+    this.#recentlyEnded[this.#endedCount++ % maxRememberedMessages] = {
+      id,
+      message: flight.message,
+    };
   }
 }
 
 /** The network can copy a message until this many other messages have ended after it. */
-export const rememberedLandings = 1024;
+export const maxRememberedMessages = 1024;
 
 /** The panel shows a lost message for this long after its loss, in the cluster's time. */
 export const lostShownMillis = 700;

@@ -38,7 +38,7 @@ interface Subject {
 const viewport = { width: 1280, height: 800 };
 const windowSeconds = 10;
 /**
- * Our page draws less after 3 s without news or an input, and again less after 60 s: see `Attention`. The last news
+ * Our page draws less after 3 s without news or an input, and again less after 60 s: see `IdleTracker`. The last news
  * is the commit of the new leader's entry, up to 2 s after its election.
  */
 const [calmAfterSeconds, unattendedAfterSeconds] = [5, 61];

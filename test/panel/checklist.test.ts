@@ -1,7 +1,7 @@
 /** Tests the page of the lab's list, in Chromium: everybody can read it, and it works by keys alone. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Checklist, Item } from "../../src/views/checklist/index.ts";
+import type { Checklist, ChecklistItem } from "../../src/views/checklist/index.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { drawn } from "./preview.ts";
@@ -9,7 +9,12 @@ import { serverOfPage } from "./server-of-page.ts";
 
 const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
-function item(id: string, state: Item["state"], text = "", isPrimary?: boolean): Item {
+function item(
+  id: string,
+  state: ChecklistItem["state"],
+  text = "",
+  isPrimary?: boolean,
+): ChecklistItem {
   const button = isPrimary === undefined ? null : { key: id, label: `Do ${id}`, isPrimary };
   const question = id === "crash" ? { text: "Who leads now?", answer: "" } : null;
   return {

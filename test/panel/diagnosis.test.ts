@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Source } from "../../src/views/panel/index.ts";
+import type { SourceInfo } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { actAndRespond, drawn, showSample } from "./preview.ts";
@@ -36,7 +36,7 @@ async function failure(context: { after(close: () => Promise<void>): void }) {
     textOf: (selector: string) => page.locator(selector).innerText(),
     ran: async () =>
       (await requests()).findLast((each) => JSON.stringify(each).includes('"kind":"run"')),
-    describe: async (change: Partial<Source>) => {
+    describe: async (change: Partial<SourceInfo>) => {
       await post({ kind: "changed", change: { source: { ...source, ...change } } });
       await drawn(page);
     },

@@ -1,4 +1,4 @@
-import type { FlightPicture, PanelUpdate, Picture } from "../../src/views/panel/index.ts";
+import type { FlightPicture, PanelPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { liveSource } from "../support/sources.ts";
 import type { PreviewServer } from "./preview.ts";
@@ -86,7 +86,7 @@ export async function framesOf(
 }
 
 /** The same cluster, live, with `count` messages that stay on their way during the whole measurement. */
-function busy(picture: Picture, count: number): Picture {
+function busy(picture: PanelPicture, count: number): PanelPicture {
   const ids = picture.members.map(({ id }) => id);
   const { time } = picture.clock;
   const flights = Array.from({ length: count }, (_, at): FlightPicture => {
@@ -109,7 +109,7 @@ function busy(picture: Picture, count: number): Picture {
   return { ...picture, source: liveSource, clock, flights };
 }
 
-function step({ clock, nodes }: Picture, time: number): PanelUpdate {
+function step({ clock, nodes }: PanelPicture, time: number): PanelUpdate {
   const node = nodes[Math.floor(time / 33) % nodes.length];
   const changed = node === undefined ? [] : [{ ...node, electionDeadline: time + 2000 }];
   const change = { clock: { ...clock, time, end: time }, nodes: changed };

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import {
   decodePanelRequest,
   type HostLimits,
+  type PanelPicture,
   type PanelUpdate,
-  type Picture,
-  type Source,
+  type SourceInfo,
 } from "../../src/views/panel/index.ts";
 import { ofTheHost } from "../support/host-commands.ts";
 import { loadSample, openSample, type Sample } from "../support/sample-pictures.ts";
@@ -15,7 +15,7 @@ import { serverOfPage } from "./server-of-page.ts";
 
 interface Scene {
   readonly sample: string;
-  readonly source?: Partial<Source>;
+  readonly source?: Partial<SourceInfo>;
   readonly limits?: HostLimits;
   /** What the user clicks, to bring more buttons into the page. */
   readonly clicks?: readonly string[];
@@ -89,6 +89,6 @@ async function sampleOf(scene: Scene, limits: HostLimits, run: string): Promise<
   return { ...sample, opened: { kind: "opened", run, picture, strings: {} } };
 }
 
-function pictureOf(update: PanelUpdate): Picture {
+function pictureOf(update: PanelUpdate): PanelPicture {
   return update.kind === "opened" ? update.picture : assert.fail();
 }

@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Page } from "playwright-core";
-import { loadDrawing, type PictureKind } from "../../src/views/pictures/index.ts";
+import { loadPictureRenderer, type PictureKind } from "../../src/views/pictures/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
 const sample = openSample("normal", null);
-const { draw } = await loadDrawing();
+const { draw } = await loadPictureRenderer();
 
 async function pageWithSample(context: TestContext): Promise<Preview> {
   const preview = await server.open({ theme: "light", width: 1500, height: 1000 });

@@ -1,8 +1,8 @@
 import { Run, type RunSource } from "../../src/run/index.ts";
 import { formatSceneNode } from "../../src/views/panel/beats/scene-labels.ts";
-import { timerOf } from "../../src/views/panel/cluster/node-status.ts";
-import { sidesOf } from "../../src/views/panel/cluster/partition.ts";
-import type { Picture } from "../../src/views/panel/index.ts";
+import { remainingTimer } from "../../src/views/panel/cluster/node-status.ts";
+import { partitionSides } from "../../src/views/panel/cluster/partition.ts";
+import type { PanelPicture } from "../../src/views/panel/index.ts";
 import { messagePosition } from "../../src/views/panel/ring/message-position.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
@@ -23,14 +23,14 @@ export async function beatFacts(source: RunSource<unknown>) {
 
 export type BeatFacts = ReturnType<typeof factsOf>;
 
-function factsOf(picture: Picture) {
+function factsOf(picture: PanelPicture) {
   const { beat, nodes, clock } = picture;
   if (beat?.scene == null) throw new Error("this beat has no simple picture");
   const { scene } = beat;
   const { parts, values, logs, clients, messages, marks, invited } = scene;
-  const each = (text: (node: Picture["nodes"][number]) => string | number, between = " ") =>
+  const each = (text: (node: PanelPicture["nodes"][number]) => string | number, between = " ") =>
     nodes.map(text).join(between);
-  const [side] = sidesOf(picture);
+  const [side] = partitionSides(picture);
   const seen = messages.flatMap((message) => {
     const position = messagePosition(message, clock.time, message.text === "" ? 4 : Infinity);
     const { from, to, text } = message;
@@ -39,7 +39,7 @@ function factsOf(picture: Picture) {
   });
   const timers = nodes
     .flatMap((node) => {
-      const timer = node.role === "leader" ? null : timerOf(node, picture, clock.time);
+      const timer = node.role === "leader" ? null : remainingTimer(node, picture, clock.time);
       return timer === null || !parts.includes("timers") ? [] : { id: node.id, ...timer };
     })
     .toSorted((one, other) => one.part - other.part);

@@ -13,7 +13,7 @@ import {
   type BeatPicture,
   type PanelUpdate,
   type Selection,
-  type Source,
+  type SourceInfo,
 } from "../../src/views/panel/index.ts";
 import type { NodeId } from "../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
@@ -35,7 +35,7 @@ const weather = { ...fairWeather, delay: { min: 300, max: 600 }, disk: { min: 5,
 export class SampleRun {
   readonly history = new History();
   readonly session: InstanceType<typeof PanelSession>;
-  source: Source = liveSource;
+  source: SourceInfo = liveSource;
   /** The runs that the panel can show in turn. */
   runs: readonly OpenRun[] = [];
 

@@ -1,16 +1,16 @@
 /** Screens of the practice page, made by hand: fuller than our own puzzles and questions, to test the page. */
 import type {
   Board,
+  BoardFrame,
   BoardMessage,
   BoardNode,
   Film,
-  BoardFrame,
   MoveOffer,
   PartOutcome,
+  PracticeScreen,
   PuzzleScreen,
   QuestionScreen,
-  PracticeScreen,
-  ShownPart,
+  ShownQuestionPart,
 } from "../../src/views/practice/index.ts";
 
 const nameOf = (id: string) => id.replace("n", "node");
@@ -161,7 +161,7 @@ export function sampleQuestion(
 ): QuestionScreen {
   const board = sampleBoard(5, 1);
   const none = { id: "none", at: null, label: "None" };
-  const asked: readonly Omit<ShownPart, "outcome">[] = [
+  const asked: readonly Omit<ShownQuestionPart, "outcome">[] = [
     {
       prompt: "Who can be elected?",
       picks: "many",

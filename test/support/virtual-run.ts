@@ -1,10 +1,10 @@
 import type { NodeId } from "../../src/raft/index.ts";
 import type { TraceEvent, VariableChange } from "../../src/trace/index.ts";
-import type { Source } from "../../src/views/panel/index.ts";
+import type { SourceInfo } from "../../src/views/panel/index.ts";
 import { command, Observer } from "./observed-run.ts";
 import { recordedSource } from "./sources.ts";
 
-export const virtualSource: Source = {
+export const virtualSource: SourceInfo = {
   ...recordedSource("TestBackup3B", { outcome: "passed" }),
   about: { kind: "recording", test: "TestBackup3B", seed: "4711" },
 };

@@ -1,4 +1,4 @@
-import { inNames } from "../../views/wording/sentences/index.ts";
+import { replaceIdsWithNames } from "../../views/wording/sentences/index.ts";
 import type { Checked } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
@@ -38,7 +38,10 @@ export async function checkCluster(
   });
   for (const each of formatted) host.output.warn(formatFileDifference(each, format));
   if (formatted.length > 0) host.output.info(editedFileHint(host));
-  const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, format) }));
+  const found = findings.map(({ code, text }) => ({
+    check: code,
+    text: replaceIdsWithNames(text, format),
+  }));
   const { severity, text, offers } = checkSummary(
     {
       findings: found.map((finding) => finding.text),

@@ -3,8 +3,8 @@ import { sleep } from "../../platform/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import {
   clientResponseText,
+  overwrittenCommandsText,
   refusalText,
-  replacementText,
 } from "../../views/wording/sentences/index.ts";
 import { submit, type SubmitResult } from "../../run/index.ts";
 import type { Confirmed, Refused, Stored } from "../host/command-results.ts";
@@ -330,7 +330,7 @@ function replacedText(
   for (const replacement of history.replacedBetween(since, history.count)) {
     const own = replacement.commands.find(({ entry }) => entry.command === command);
     if (replacement.node === node && own !== undefined) {
-      return replacementText({ ...replacement, commands: [own] }, format);
+      return overwrittenCommandsText({ ...replacement, commands: [own] }, format);
     }
   }
   return t("Another leader's entry has replaced this one on {0}.", format.nameOf(node));

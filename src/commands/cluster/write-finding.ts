@@ -1,5 +1,9 @@
 import { detailsOf, type Finding } from "../../rules/index.ts";
-import { eventText, inNames, type FormatContext } from "../../views/wording/sentences/index.ts";
+import {
+  eventText,
+  replaceIdsWithNames,
+  type FormatContext,
+} from "../../views/wording/sentences/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import type { HostOutput } from "../host/host.ts";
@@ -15,7 +19,7 @@ export function writeFinding(
 ): void {
   const { code, section, text, because, at } = finding;
   const proof = [...because, at].map((event) => `\n    ${proofText(event, format)}`).join("");
-  const formatted = inNames(text, format);
+  const formatted = replaceIdsWithNames(text, format);
   const head = format.t("Finding ({0}): {1} The events that prove it:", code, formatted);
   const consequence = format.t("Why it matters ({0}): {1}", section, detailsOf(finding));
   output.error(`${head}${proof}\n    ${consequence}`);

@@ -1,4 +1,8 @@
-import { eventText, inNames, eventLevelOf } from "../../views/wording/sentences/index.ts";
+import {
+  eventLevelOf,
+  eventText,
+  replaceIdsWithNames,
+} from "../../views/wording/sentences/index.ts";
 import { showOutputAction } from "../host/host.ts";
 import { ThrottledNotifier } from "./throttled-notifier.ts";
 import type { CommandContext } from "./command.ts";
@@ -21,7 +25,7 @@ export function notifyOfProblems({ host, lab, panel }: CommandContext): { dispos
   lab.onDidFind(({ running, what }) => {
     // A bug of a student gives many findings, and their notifications would cover the panel that lists them.
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
-    const formatted = inNames(what.text, running.format);
+    const formatted = replaceIdsWithNames(what.text, running.format);
     if (what.certainty === "proved") {
       notifier.notify("error", host.t("A rule of Raft is broken: {0}", formatted));
     } else notifier.notify("warning", host.t("A rule of Raft may be broken: {0}", formatted));

@@ -3,13 +3,13 @@ import type { Run } from "../../run/index.ts";
 import {
   panelCommands,
   type BeatPicture,
-  type ClosedBecause,
+  type CommandTarget,
   type HostLimits,
+  type PanelClosedReason,
   type PanelCommand,
   type PanelRequest,
   type PanelUpdate,
-  type Source,
-  type Target,
+  type SourceInfo,
 } from "../../views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
 import { showOutputAction, type Host } from "../host/host.ts";
@@ -43,7 +43,7 @@ export abstract class Panel {
   readonly #sessions = new WeakMap<Run, PanelSession>();
   readonly #guides = new WeakMap<Run, Guide>();
   readonly #scenarioEndCallbacks = new WeakMap<Run, () => void>();
-  readonly #edited = new WeakMap<Run, Pick<Source, "edited">>();
+  readonly #edited = new WeakMap<Run, Pick<SourceInfo, "edited">>();
   readonly #diagnosed = new WeakSet<Run>();
   /** The run that the session shows. */
   #sessionRun: Run | undefined;
@@ -102,7 +102,7 @@ export abstract class Panel {
   protected abstract post(update: PanelUpdate): Promise<void>;
   /** What the page says while there is no run to show. */
   protected abstract withoutRun(): {
-    readonly why: ClosedBecause;
+    readonly why: PanelClosedReason;
     readonly hasLastRun: boolean;
     readonly hadOwnNodes?: boolean;
   };
@@ -292,7 +292,7 @@ export abstract class Panel {
     if (run !== undefined) this.showRun(run);
   }
 
-  async #execute(command: PanelCommand, target: Target): Promise<void> {
+  async #execute(command: PanelCommand, target: CommandTarget): Promise<void> {
     // Log Files also closes the logs, which the same command in the palette does not.
     await (Object.keys(target).length === 0 && command !== "openReplicatedLog"
       ? this.#host.execute(`raftLab.${command}`)

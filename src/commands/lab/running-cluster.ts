@@ -12,7 +12,7 @@ import {
 } from "../../run/index.ts";
 import type { LiveCluster } from "../../sources/live/index.ts";
 import type { ReplayRecipe, RunPosition } from "../../sources/simulator/index.ts";
-import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
+import { createNameLookup, type FormatContext } from "../../views/wording/sentences/index.ts";
 
 /** A cluster that runs in step with real time until it is closed. */
 export interface HostedCluster extends Cluster, RunControl {
@@ -82,7 +82,11 @@ export function runningCluster(
     isSimulated,
     watch,
     history,
-    format: { t, nameOf: namesOf(cluster.known, history), isOwnProgram: () => isOwnProgram },
+    format: {
+      t,
+      nameOf: createNameLookup(cluster.known, history),
+      isOwnProgram: () => isOwnProgram,
+    },
     sessions: new ClientSessions(nameClient, () => cluster.logTime),
     perform: (action, signal) => run.perform(action, signal),
     start(listener) {

@@ -84,7 +84,7 @@ export async function goToBookmark(
 function goBeside(direction: 1 | -1, { host, panel }: CommandContext): Bookmark | Refused {
   const { session } = panel;
   if (session === undefined) return refuseWithoutRun(host);
-  const bookmark = session.bookmarks.beside(session.seq, direction);
+  const bookmark = session.bookmarks.adjacent(session.seq, direction);
   return bookmark === undefined ? refuseWithoutBookmark(host) : go(bookmark, session, panel, host);
 }
 
@@ -130,7 +130,7 @@ async function chosenBookmark(
       : host.t("its events are no longer kept"),
     bookmark,
   }));
-  const next = session.bookmarks.beside(session.seq, 1);
+  const next = session.bookmarks.adjacent(session.seq, 1);
   const choice = await host.pickOne({
     title,
     placeholder: host.t("Which bookmark?"),

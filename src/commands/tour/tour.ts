@@ -1,6 +1,6 @@
 import type { Run } from "../../run/index.ts";
 import type { BeatPicture, ReaderGuess } from "../../views/panel/index.ts";
-import { chaptersOf, type Beats } from "../../views/presenter/index.ts";
+import { chaptersOf, type BeatPlayer } from "../../views/presenter/index.ts";
 import type { Guide, Panel } from "../lab/panel.ts";
 
 export interface TourOptions {
@@ -21,7 +21,7 @@ export class Tour implements Guide {
   /** Each beat of the tour: its run, and its position among that run's beats. */
   readonly #stops: readonly { readonly run: Run; readonly at: number }[];
   readonly #chapters: BeatPicture["chapters"];
-  readonly #players = new Map<Run, Beats>();
+  readonly #players = new Map<Run, BeatPlayer>();
 
   constructor(options: TourOptions) {
     this.#options = options;

@@ -1,5 +1,5 @@
 import { gameLimits, type Game, type GameTurn } from "../../sources/scenario/index.ts";
-import type { Board, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { Board, BoardFrame, BoardSpot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { createBoard, type BoardOptions } from "./create-board.ts";
 import { lastMoveRemarks, selectMainRemarks } from "./move-remarks.ts";
@@ -49,9 +49,9 @@ function limitSentences(game: Game, t: Translate): readonly CitedSentence[] {
 }
 
 /** The nodes that have acted in these turns, and the entries that they have written or, as leaders, committed. */
-export function changedSpots(turns: readonly GameTurn[], board: Board): readonly Spot[] {
+export function changedSpots(turns: readonly GameTurn[], board: Board): readonly BoardSpot[] {
   const events = turns.flatMap((turn) => turn.events);
-  return board.nodes.flatMap(({ id: node, log, role }): readonly Spot[] => {
+  return board.nodes.flatMap(({ id: node, log, role }): readonly BoardSpot[] => {
     const own = events.filter((event) => event.node === node);
     if (own.length === 0) return [];
     const indexes = own.flatMap((event) => {
@@ -61,7 +61,7 @@ export function changedSpots(turns: readonly GameTurn[], board: Board): readonly
     const entries = [...new Set(indexes)].filter((index) => index <= log.length);
     return [
       { kind: "node", node },
-      ...entries.map((index): Spot => ({ kind: "entry", node, index })),
+      ...entries.map((index): BoardSpot => ({ kind: "entry", node, index })),
     ];
   });
 }

@@ -1,6 +1,6 @@
 import { slice } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest } from "../../sources/scenario/index.ts";
-import type { Board, BoardNode, BoardRequest } from "../../views/practice/index.ts";
+import type { Board, BoardClientRequest, BoardNode } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { boardMessageOf } from "./board-message.ts";
 import {
@@ -56,7 +56,7 @@ function noteOf({ state, disk, isWriting }: GameNode, t: Translate): string {
   return isNewTerm && isLogSaved ? t("term not on disk yet") : t("log not on disk yet");
 }
 
-function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
+function clientRequestOf(request: GameRequest, t: Translate): BoardClientRequest {
   const { operation } = request;
   const node = nodeName(request.node);
   const response = formatResponse(request, t);

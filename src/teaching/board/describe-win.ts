@@ -1,7 +1,7 @@
 import { sameEntry, unreachable } from "../../raft/index.ts";
 import type { Game, WinEvidence } from "../../sources/scenario/index.ts";
-import { inNames } from "../../views/wording/sentences/index.ts";
-import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
+import { replaceIdsWithNames } from "../../views/wording/sentences/index.ts";
+import { joinWithAnd, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import {
   formatEntryWithIndex,
   formatReadResult,
@@ -21,7 +21,8 @@ function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate)
   switch (winEvidence.kind) {
     case "breaks": {
       const { text, section } = winEvidence.finding;
-      if (stake === undefined) return { text: inNames(text, { t, nameOf: nodeName }), section };
+      if (stake === undefined)
+        return { text: replaceIdsWithNames(text, { t, nameOf: nodeName }), section };
       const lacks = t(
         "{0} has been elected without {1}, although that entry was committed.",
         nodeName(stake.node),
@@ -140,7 +141,7 @@ function expectationText(
   { expectation, nodes }: Extract<WinEvidence, { kind: "holds" }>,
   t: Translate,
 ): string {
-  const names = joined(nodes.map(nodeName), t);
+  const names = joinWithAnd(nodes.map(nodeName), t);
   switch (expectation.kind) {
     case "role":
       return nodes.map((node) => roleText(nodeName(node), expectation.role, t)).join(" ");

@@ -5,7 +5,7 @@ import {
   type Game,
   type WinEvidence,
 } from "../../sources/scenario/index.ts";
-import type { Spot } from "../../views/practice/index.ts";
+import type { BoardSpot } from "../../views/practice/index.ts";
 
 /** The entry that a win is about, and the node that lacks it, has deleted it or has committed it. */
 export interface GoalEntry extends EntryWithIndex {
@@ -60,7 +60,7 @@ function onlyApplied(
 }
 
 /** The goal entry's node, and the copies of the entry. If none is left, the entry that has taken its place. */
-export function goalEntrySpots(goalEntry: GoalEntry, { nodes }: Game): readonly Spot[] {
+export function goalEntrySpots(goalEntry: GoalEntry, { nodes }: Game): readonly BoardSpot[] {
   const { index } = goalEntry;
   const logs = nodes.map(({ id, state, disk }) => ({ id, log: (state ?? disk).log }));
   const holders = logs.filter(({ log }) => logHolds(log, goalEntry));
@@ -70,6 +70,6 @@ export function goalEntrySpots(goalEntry: GoalEntry, { nodes }: Game): readonly 
       : logs.filter(({ id, log }) => id === goalEntry.node && index <= lastIndex(log));
   return [
     { kind: "node", node: goalEntry.node },
-    ...positions.map(({ id }): Spot => ({ kind: "entry", node: id, index })),
+    ...positions.map(({ id }): BoardSpot => ({ kind: "entry", node: id, index })),
   ];
 }

@@ -3,14 +3,14 @@ import type { Game, GameNode, GameRequest, GameTurn } from "../../sources/scenar
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import {
-  aside,
   formatReadResult,
   formatShortCommand,
-  neglect,
+  ignoredRuleRemark,
+  keyRemark,
+  minorRemark,
   nodeName,
   remark,
   stepRemarks,
-  turningPoint,
   type BoardStep,
   type Remark,
 } from "../../views/wording/narrator/index.ts";
@@ -75,10 +75,10 @@ function lifeRemarks(
         "{0} stops: it has reached a state that cannot occur in Raft.",
         nodeName(event.node),
       );
-      return [turningPoint(text, "")];
+      return [keyRemark(text, "")];
     }
     case "dropped":
-      return [aside(t("Nobody is told that a message is lost."), "")];
+      return [minorRemark(t("Nobody is told that a message is lost."), "")];
     default:
       return [];
   }
@@ -130,7 +130,7 @@ function diskRemarks(
     const node = nodeName(before.id);
     return ignores(before, "save-before-answering")
       ? [
-          neglect(
+          ignoredRuleRemark(
             t("{0} sends its message before its disk has saved its state.", node),
             "save-before-answering",
             t,
@@ -158,7 +158,7 @@ function clientRemarks(
   if (operation.kind === "read") {
     return answer.kind === "read"
       ? [
-          turningPoint(
+          keyRemark(
             t(
               "{0} tells the client that {1}.",
               node,
@@ -174,7 +174,7 @@ function clientRemarks(
     formatShortCommand(operation.command),
   ];
   if (answer.kind === "committed") {
-    return [turningPoint(t("{0} tells {1} that {2} is committed.", node, client, command), "§5.3")];
+    return [keyRemark(t("{0} tells {1} that {2} is committed.", node, client, command), "§5.3")];
   }
   if (answer.kind !== "superseded") return [];
   return [remark(t("{0} tells {1} that {2} was not committed.", node, client, command), "§5.3")];
@@ -186,5 +186,5 @@ function retryRemarks({ node, requests }: EventOf<"requested">, t: Translate): r
     "{0} recognises the retry, and does not append the command again.",
     nodeName(node),
   );
-  return [turningPoint(text, "§8")];
+  return [keyRemark(text, "§8")];
 }

@@ -1,6 +1,6 @@
 import { invariant } from "../../raft/index.ts";
 import type { Game, GameTurn } from "../../sources/scenario/index.ts";
-import type { BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { BoardFrame, BoardSpot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { createBoard, type BoardOptions } from "./create-board.ts";
 import { lastMoveRemarks, selectMainRemarks } from "./move-remarks.ts";
@@ -19,7 +19,7 @@ export type FrameScript =
       /** If missing, the most important things that the lines have caused. */
       readonly effects?: readonly CitedSentence[];
       /** If missing, the nodes that have acted, and their new entries. */
-      readonly marked?: readonly Spot[];
+      readonly marked?: readonly BoardSpot[];
     };
 
 /** Plays one frame in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */

@@ -1,5 +1,11 @@
 import { invariant } from "../../raft/index.ts";
-import type { Button, Checklist, Item, Note, Project } from "../../views/checklist/index.ts";
+import type {
+  Checklist,
+  ChecklistButton,
+  ChecklistItem,
+  ChecklistNote,
+  ChecklistProject,
+} from "../../views/checklist/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
@@ -58,7 +64,7 @@ export function createChecklist(
   const trust = now.isUntrusted === true ? workspaceTrustOffer(wanted, t) : undefined;
   const next = trust?.actions[0] ?? nextOffered ?? nextStep?.action;
   const actions = new Map<string, ChecklistAction>();
-  const buttonOf = (action: ChecklistAction | null): Button | null => {
+  const buttonOf = (action: ChecklistAction | null): ChecklistButton | null => {
     const key = JSON.stringify(action);
     if (action !== null && trust !== undefined && needsTrust(action)) return null;
     // Two steps often wait for the same action. Only the first offers it.
@@ -67,13 +73,13 @@ export function createChecklist(
     return { key, label: checklistActionLabel(action, t), isPrimary: key === JSON.stringify(next) };
   };
   const projects = [...(trust === undefined ? [] : [trust]), ...offers].map(
-    ({ title, text, actions: offered }): Project => {
+    ({ title, text, actions: offered }): ChecklistProject => {
       return { title, text, buttons: offered.flatMap((action) => buttonOf(action) ?? []) };
     },
   );
   const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
-  const items = steps.map(({ id, state, text, action }): Item => {
+  const items = steps.map(({ id, state, text, action }): ChecklistItem => {
     const title = labStepTitle(id, task, t);
     const hint = (scripts && raftosStepHint(id, t)) ?? labStepHint(id, hasLogFiles, t);
     const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, t) };
@@ -105,15 +111,19 @@ function needsStepForRules({ requirements }: LabProgress): boolean {
 /** A folder that is opened later has a lab of its own, so it is offered only before the start. */
 function storageNote(
   hasBegun: boolean,
-  buttonOf: (action: ChecklistAction) => Button | null,
+  buttonOf: (action: ChecklistAction) => ChecklistButton | null,
   t: Translate,
-): Note {
+): ChecklistNote {
   const text = t("No folder is open, so your files and report go to VS Code's storage.");
   return { text, isProblem: false, button: hasBegun ? null : buttonOf({ kind: "openFolder" }) };
 }
 
 /** A teacher's questions replace ours. They belong to no step, so only the report asks them. */
-function questionOf(id: LabStepId, { task, answers }: LabProgress, t: Translate): Item["question"] {
+function questionOf(
+  id: LabStepId,
+  { task, answers }: LabProgress,
+  t: Translate,
+): ChecklistItem["question"] {
   const text = labQuestions(t)[id];
   if (text === undefined || task.questions.length > 0) return null;
   return { text, answer: answers.find(({ question }) => question === text)?.answer ?? "" };
@@ -121,9 +131,9 @@ function questionOf(id: LabStepId, { task, answers }: LabProgress, t: Translate)
 
 function noteOf(
   { taskFile, requirements }: LabProgress,
-  buttonOf: (action: ChecklistAction) => Button | null,
+  buttonOf: (action: ChecklistAction) => ChecklistButton | null,
   t: Translate,
-): Note | null {
+): ChecklistNote | null {
   if (taskFile === null) return null;
   const { path, name, problem } = taskFile;
   if (problem === null) {

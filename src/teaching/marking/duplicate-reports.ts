@@ -1,5 +1,5 @@
 import { addToGroup, getOrInsert } from "../../platform/index.ts";
-import { createTranslator, joined } from "../../views/wording/index.ts";
+import { createTranslator, joinWithAnd } from "../../views/wording/index.ts";
 import { nameKey } from "../answers/index.ts";
 import type { FilledInReport, MarkedSubmission } from "./marked-submission.ts";
 import { uniqueSubmissionNames } from "./results/summary.ts";
@@ -38,11 +38,11 @@ export function duplicateReportNotes(submissions: readonly MarkedSubmission[]): 
     }
     for (const [key, group] of peopleByKey) {
       if (key !== "" && group.length > 1)
-        getOrInsert(partsByPeople, joined(group, t), () => new Set()).add(part);
+        getOrInsert(partsByPeople, joinWithAnd(group, t), () => new Set()).add(part);
     }
   }
   return Array.from(
     partsByPeople,
-    ([names, parts]) => `The reports of ${names} have the same ${joined([...parts], t)}.`,
+    ([names, parts]) => `The reports of ${names} have the same ${joinWithAnd([...parts], t)}.`,
   );
 }

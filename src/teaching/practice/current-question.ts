@@ -1,4 +1,4 @@
-import type { QuestionScreen, ShownPart } from "../../views/practice/index.ts";
+import type { QuestionScreen, ShownQuestionPart } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import {
   nameKey,
@@ -82,7 +82,7 @@ export class CurrentQuestion {
     const { situation, board, parts } = this.question;
     const picks = this.#picksIn(answers);
     // Only these fields go to the page. The others would give away the answer.
-    const shown = parts.slice(0, picks.length + 1).map((part, at): ShownPart => {
+    const shown = parts.slice(0, picks.length + 1).map((part, at): ShownQuestionPart => {
       const { prompt, picks: howMany, options, marked } = part;
       const picked = picks[at];
       const outcome = picked === undefined ? null : checkPartAnswer(part, picked);

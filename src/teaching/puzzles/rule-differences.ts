@@ -4,7 +4,7 @@ import type {
   BoardEntry,
   BoardMessage,
   BoardNode,
-  Spot,
+  BoardSpot,
 } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -21,7 +21,7 @@ export interface WithAndWithoutRule<T> {
 export interface RuleDifference {
   readonly text: string;
   /** Where the board with the rule shows it. */
-  readonly spots: readonly Spot[];
+  readonly spots: readonly BoardSpot[];
   /** Set if the difference is only that this node commits less. */
   readonly uncommitted?: { readonly node: NodeId; readonly index: LogIndex };
 }
@@ -112,7 +112,7 @@ function commitDifference(
   if (own === other) return undefined;
   const { id: node, name } = kept;
   const index = Math.max(own, other);
-  const spots: readonly Spot[] =
+  const spots: readonly BoardSpot[] =
     index <= kept.log.length ? [{ kind: "entry", node, index }] : [{ kind: "node", node }];
   if (own > other) return { text: t("{0} commits entry {1}.", name, index), spots };
   const text = t("{0} does not commit entry {1} yet.", name, index);
@@ -134,7 +134,7 @@ function changedMessage(
     kind === "request"
       ? t("{0} sends a request to {1}: “{2}”.", nodeName(from), nodeName(to), says)
       : t("{0} replies to {1}: “{2}”.", nodeName(from), nodeName(to), says);
-  const spots: readonly Spot[] = [
+  const spots: readonly BoardSpot[] = [
     { kind: "node", node: from },
     { kind: "message", key },
   ];

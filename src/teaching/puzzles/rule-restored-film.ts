@@ -1,5 +1,5 @@
 import { Game, type GameTurn } from "../../sources/scenario/index.ts";
-import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { BoardFrame, BoardSpot, Film } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { createBoard, createBoardFrame, lastMoveText } from "../board/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -115,7 +115,7 @@ function missedText(skipped: number, t: Translate): string {
     : t("{0} Of these moves, {1} are no longer possible.", missed, skipped);
 }
 
-function distinct(spots: readonly Spot[]): readonly Spot[] {
+function distinct(spots: readonly BoardSpot[]): readonly BoardSpot[] {
   return [...new Map(spots.map((spot) => [JSON.stringify(spot), spot])).values()];
 }
 

@@ -1,27 +1,27 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
-import type { Option } from "../../views/practice/index.ts";
-import { joined, type Translate } from "../../views/wording/index.ts";
+import type { AnswerOption } from "../../views/practice/index.ts";
+import { joinWithAnd, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./check-answer.ts";
 import type { PartWithAnswer } from "./question.ts";
 
 export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], t: Translate): string {
   const names = nodes.map(({ id }) => nodeName(id));
-  return joined(names, t);
+  return joinWithAnd(names, t);
 }
 
-export function nodeOption(node: NodeId): Option {
+export function nodeOption(node: NodeId): AnswerOption {
   return { id: node, at: { kind: "node", node }, label: nodeName(node) };
 }
 
 /** One option for each column of the logs, up to `last`. */
-export function indexOptions(last: LogIndex, t: Translate): readonly Option[] {
+export function indexOptions(last: LogIndex, t: Translate): readonly AnswerOption[] {
   return indexesAfter(0, last).map((index) => {
     return { id: String(index), at: { kind: "index", index }, label: t("Index {0}", index) };
   });
 }
 
-export function noneOption(t: Translate): Option {
+export function noneOption(t: Translate): AnswerOption {
   return { id: "none", at: null, label: t("None") };
 }
 

@@ -1,5 +1,5 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
-import type { Spot } from "../../views/practice/index.ts";
+import type { BoardSpot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { nodeNamesOf } from "./answer-options.ts";
@@ -60,7 +60,10 @@ export function prefixesOf(log: readonly Term[]): readonly LogPrefix[] {
 }
 
 /** The entry in every log that has it. */
-export function entryCopySpots(entry: LogPrefix, nodes: readonly GeneratedLog[]): readonly Spot[] {
+export function entryCopySpots(
+  entry: LogPrefix,
+  nodes: readonly GeneratedLog[],
+): readonly BoardSpot[] {
   return nodes
     .filter((node) => holdsEntry(node, entry))
     .map(({ id }) => ({ kind: "entry", node: id, index: entry.length }));

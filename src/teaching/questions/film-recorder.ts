@@ -1,5 +1,5 @@
 import { invariant, majorityOf, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
-import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { BoardFrame, BoardSpot, Film } from "../../views/practice/index.ts";
 import type { CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
@@ -26,12 +26,16 @@ export class FilmRecorder extends QuestionGame {
   readonly #frames: BoardFrame[] = [];
   #commands = 0;
 
-  show(move: string, effects: readonly CitedSentence[] = [], marked: readonly Spot[] = []): void {
+  show(
+    move: string,
+    effects: readonly CitedSentence[] = [],
+    marked: readonly BoardSpot[] = [],
+  ): void {
     this.#frames.push({ board: this.board, move, effects, marked });
   }
 
   /** The first frame. Its text says at which moment the film begins. */
-  showStart(text: string, marked: readonly Spot[] = []): void {
+  showStart(text: string, marked: readonly BoardSpot[] = []): void {
     this.show("", [{ text, section: "" }], marked);
   }
 
@@ -253,6 +257,6 @@ export class FilmRecorder extends QuestionGame {
   }
 }
 
-function entrySpot(node: NodeId, index: LogIndex): Spot {
+function entrySpot(node: NodeId, index: LogIndex): BoardSpot {
   return { kind: "entry", node, index };
 }

@@ -1,6 +1,6 @@
 import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
-import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
+import { joinWithAnd, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import {
@@ -217,7 +217,7 @@ function whyPossible(
     {
       text: t(
         "Yes. They arise if some messages are lost, and the leaders are {0}.",
-        joined(leaders, t),
+        joinWithAnd(leaders, t),
       ),
       section: "",
     },

@@ -1,6 +1,6 @@
 import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../raft/index.ts";
 import { Game, parseScenario, type MessageEnvelope } from "../../sources/scenario/index.ts";
-import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { Board, BoardFrame, BoardMessage, BoardSpot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { boardMessageOf, createBoard, playFrame, type FrameScript } from "../board/index.ts";
 import type { GeneratedLog, GeneratedNode } from "./reachable-states.ts";
@@ -86,7 +86,7 @@ export class QuestionGame {
     return { commitIndex, matchIndexOf: (id) => progressOf(role, id)?.matchIndex ?? 0 };
   }
 
-  firstFrame(marked: readonly Spot[] = []): BoardFrame {
+  firstFrame(marked: readonly BoardSpot[] = []): BoardFrame {
     return { board: this.board, move: "", effects: [], marked };
   }
 

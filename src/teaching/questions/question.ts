@@ -1,4 +1,4 @@
-import type { Board, Film, Part } from "../../views/practice/index.ts";
+import type { Board, Film, QuestionPart } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 
 /** The kinds of questions. `lab.jsonc` and files with answers store these ids. */
@@ -17,7 +17,7 @@ export interface Question {
   readonly proof: () => Generator<void, Film>;
 }
 
-export interface PartWithAnswer extends Part {
+export interface PartWithAnswer extends QuestionPart {
   /** The ids of exactly the options that are right. */
   readonly right: readonly string[];
   /** The rule, applied to this board. */

@@ -1,5 +1,5 @@
 import { invariant, type NodeId, type Term } from "../../raft/index.ts";
-import type { Film, Spot } from "../../views/practice/index.ts";
+import type { BoardSpot, Film } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { explainLogInvariant, type LogFlaw } from "./log-flaws.ts";
@@ -113,7 +113,7 @@ function showRefusal(
   t: Translate,
 ): void {
   const { id } = flaw.node;
-  const underWay = (): readonly Spot[] =>
+  const underWay = (): readonly BoardSpot[] =>
     recorder.board.messages.map(({ key }) => ({ kind: "message", key }));
   recorder.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
   recorder.show(

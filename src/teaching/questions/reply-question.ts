@@ -1,7 +1,7 @@
 import { invariant, type Term } from "../../raft/index.ts";
 import type { MessageEnvelope } from "../../sources/scenario/index.ts";
 import { RandomGenerator } from "../../sources/simulator/index.ts";
-import type { Film, Spot } from "../../views/practice/index.ts";
+import type { BoardSpot, Film } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { receiverConditions, type EntriesRequest, type PendingRpc } from "./receiver-conditions.ts";
@@ -37,7 +37,7 @@ export function replyQuestion(seed: number, t: Translate): Question {
 
 /** One step of a real node: the request, and what came of it. */
 interface Exchange extends PendingRpc {
-  readonly marked: readonly Spot[];
+  readonly marked: readonly BoardSpot[];
   readonly isYes: boolean;
   readonly replyTerm: Term;
   readonly logAfter: readonly Term[];
@@ -60,7 +60,7 @@ function exchangeOf(game: QuestionGame, letter: MessageEnvelope): Exchange {
   const request = letter.message;
   invariant(request.kind === "RequestVote" || request.kind === "AppendEntries", "a request waits");
   const [sender, receiver] = [game.diskOf(request.from), game.diskOf(request.to)];
-  const marked = game.board.messages.map(({ key }): Spot => ({ kind: "message", key }));
+  const marked = game.board.messages.map(({ key }): BoardSpot => ({ kind: "message", key }));
   game.play(deliverMoveLine(letter));
   const reply = game.newest(receiver.id, sender.id).message;
   return {

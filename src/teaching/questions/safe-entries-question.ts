@@ -1,6 +1,6 @@
 import { invariant, majorityOf, type LogIndex, type NodeId } from "../../raft/index.ts";
 import { RandomGenerator } from "../../sources/simulator/index.ts";
-import type { Film, Option } from "../../views/practice/index.ts";
+import type { AnswerOption, Film } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
@@ -147,8 +147,8 @@ function caseOf(
   return { leadership, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
 }
 
-function optionsOf({ leader, log }: GeneratedLeadership, t: Translate): readonly Option[] {
-  const entries = log.map((term, at): Option => {
+function optionsOf({ leader, log }: GeneratedLeadership, t: Translate): readonly AnswerOption[] {
+  const entries = log.map((term, at): AnswerOption => {
     const index = at + 1;
     const label = t("Entry {0} of term {1}", index, term);
     return { id: `${leader}:${index}`, at: { kind: "entry", node: leader, index }, label };

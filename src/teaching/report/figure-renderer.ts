@@ -1,6 +1,6 @@
 import type { Member } from "../../cluster/index.ts";
 import {
-  messagesAround,
+  messageWindow,
   type DrawnPicture,
   type PictureKind,
   type PictureRequest,
@@ -133,7 +133,7 @@ function seenSpan({ from, to }: PictureSpan, { picture }: PictureRequest["opened
   const [first] = messages;
   return {
     from:
-      messages.length < messagesAround.limit || first === undefined
+      messages.length < messageWindow.limit || first === undefined
         ? from
         : Math.max(from, first.sent),
     to,

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../raft/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
-import { joined } from "../../views/wording/index.ts";
+import { joinWithAnd } from "../../views/wording/index.ts";
 
 /** A sentence with more names than this is hard to read. */
 const maxNames = 6;
@@ -12,7 +12,7 @@ export function formatNodeList(nodes: readonly NodeId[], { t, nameOf }: FormatCo
 
 /** Like `formatNodeList`, for names instead of the ids of nodes. */
 export function formatNodeNameList(names: readonly string[], t: FormatContext["t"]): string {
-  return names.length > maxNames ? t("{0} nodes", names.length) : joined(names, t);
+  return names.length > maxNames ? t("{0} nodes", names.length) : joinWithAnd(names, t);
 }
 
 /** Sorts numbers in names by value, so that `node2` comes before `node10`. */

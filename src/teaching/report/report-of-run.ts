@@ -3,7 +3,7 @@ import type { Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
+import { createNameLookup, type FormatContext } from "../../views/wording/sentences/index.ts";
 import type { TraceMetadata } from "../../trace/index.ts";
 import { timeText, unobservedStateNote } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up-section.ts";
@@ -147,7 +147,7 @@ function runContent(
 function namesIn({ parts }: ReportDetails): FormatContext["nameOf"] {
   const newcomer = (node: NodeId) =>
     parts.flatMap(({ history }) => history.newcomer(node) ?? [])[0];
-  return namesOf(
+  return createNameLookup(
     parts.flatMap(({ members }) => members),
     { newcomer },
   );

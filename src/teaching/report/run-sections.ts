@@ -1,7 +1,11 @@
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import { formatLinkChanges, isOfLinks, isSameWork } from "../../views/presenter/index.ts";
+import {
+  areLinkEvents,
+  formatLinkChanges,
+  isSameNetworkChange,
+} from "../../views/presenter/index.ts";
 import { eventText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../views/wording/narrator/index.ts";
 import type { TraceMetadata } from "../../trace/index.ts";
@@ -56,7 +60,7 @@ export interface ReportContext {
 
 /**
  * In milliseconds. A picture covers at most this time, because the panel knows no older messages
- * (`messagesAround`).
+ * (`messageWindow`).
  */
 const maxSpanMillis = 18_000;
 
@@ -405,7 +409,7 @@ function groupText(group: Group, format: FormatContext): string {
     return format.t("The cluster starts again, and {0} stays down", format.nameOf(event.node));
   if (isFreshStart) return format.t("The cluster starts again, with all its nodes and links");
   const events = group.map((each) => each.event);
-  const text = isOfLinks(events) ? formatLinkChanges(events, format) : eventText(event, format);
+  const text = areLinkEvents(events) ? formatLinkChanges(events, format) : eventText(event, format);
   return event.kind === "failed" ? withoutPaths(text) : text;
 }
 
@@ -418,7 +422,7 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
     const group = groups.at(-1);
     const before = group?.at(-1);
     const isSame =
-      before?.part.run === incident.part.run && isSameWork(before.event, incident.event);
+      before?.part.run === incident.part.run && isSameNetworkChange(before.event, incident.event);
     if (group !== undefined && isSame) group.push(incident);
     else groups.push([incident]);
   }

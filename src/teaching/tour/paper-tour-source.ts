@@ -1,6 +1,6 @@
 import { feedEvents, runWithPauses, type RunSource } from "../../run/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { namesOf } from "../../views/wording/sentences/index.ts";
+import { createNameLookup } from "../../views/wording/sentences/index.ts";
 import { paperTourBeats } from "./paper-beats.ts";
 import { recordTour, type RecordedTour } from "./record-paper-tour.ts";
 
@@ -14,7 +14,7 @@ export function paperTourSource(t: Translate, hasRealCluster: boolean): RunSourc
     async feed(into, signal) {
       const recorded = await runWithPauses(recordTour(), into, signal);
       const { events, members, seed } = recorded;
-      const beats = paperTourBeats(recorded, namesOf(members), t, hasRealCluster);
+      const beats = paperTourBeats(recorded, createNameLookup(members), t, hasRealCluster);
       into.describe({ about: { kind: "simulation", recipe: { seed } }, beats });
       into.begin({ members });
       await feedEvents(events, into, signal);

@@ -1,4 +1,4 @@
-import type { Checklist, Item } from "./protocol.ts";
+import type { Checklist, ChecklistItem } from "./protocol.ts";
 
 /** What only the page knows: which step is open, and what is being typed. */
 export class ListState {
@@ -48,13 +48,13 @@ export class ListState {
     this.chosen = undefined;
   }
 
-  answerAt({ id, question }: Item): string {
+  answerAt({ id, question }: ChecklistItem): string {
     return this.#typed.get(id)?.text ?? question?.answer ?? "";
   }
 
   /** The step that was done last stays open for its question, because the panel still shows what has happened. */
-  openIn({ items, current }: Checklist): Item | undefined {
-    const waits = (item: Item): boolean =>
+  openIn({ items, current }: Checklist): ChecklistItem | undefined {
+    const waits = (item: ChecklistItem): boolean =>
       this.#asks(item) && this.answerAt(item) === "" && !this.passed.has(item.id);
     const isFinished = items.at(-1)?.state === "done";
     return (
@@ -63,7 +63,7 @@ export class ListState {
     );
   }
 
-  #asks({ id, state, question }: Item): boolean {
+  #asks({ id, state, question }: ChecklistItem): boolean {
     return state === "done" && question !== null && this.#latest.includes(id);
   }
 }

@@ -1,28 +1,28 @@
 /** The lab as a list. Its texts are translated already, so the page only draws them. */
 export interface Checklist {
   /** Only if the workspace needs trust, or has a Raft of the student's own. That comes first, and the list gets a heading. */
-  readonly lead?: { readonly projects: readonly Project[]; readonly heading: string };
+  readonly lead?: { readonly projects: readonly ChecklistProject[]; readonly heading: string };
   /** A sentence above the list: whose task this is, or what is wrong with it. */
-  readonly note: Note | null;
-  readonly items: readonly Item[];
+  readonly note: ChecklistNote | null;
+  readonly items: readonly ChecklistItem[];
   /** The id of the step that is to be done next. */
   readonly current: string;
   readonly labels: { readonly next: string; readonly answer: string };
 }
 
-export interface Project {
+export interface ChecklistProject {
   readonly title: string;
   readonly text: string;
-  readonly buttons: readonly Button[];
+  readonly buttons: readonly ChecklistButton[];
 }
 
-export interface Note {
+export interface ChecklistNote {
   readonly text: string;
   readonly isProblem: boolean;
-  readonly button: Button | null;
+  readonly button: ChecklistButton | null;
 }
 
-export interface Item {
+export interface ChecklistItem {
   readonly id: string;
   readonly title: string;
   /** `broken`: the files show a fault. The other steps are only still to do. */
@@ -35,10 +35,10 @@ export interface Item {
   readonly question: { readonly text: string; readonly answer: string } | null;
   /** What is missing, or what was seen; empty if the title says enough. */
   readonly text: string;
-  readonly button: Button | null;
+  readonly button: ChecklistButton | null;
 }
 
-export interface Button {
+export interface ChecklistButton {
   /** Names the button's command. A click on a button that has changed meanwhile does nothing. */
   readonly key: string;
   readonly label: string;

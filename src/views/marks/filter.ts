@@ -2,9 +2,9 @@ import * as v from "valibot";
 import { marksColumnIds, type MarkedRow, type MarksColumnId } from "./protocol.ts";
 
 /** Which submissions are shown: all, those that lost points, those to mark by hand, or those that miss one requirement. */
-export type Filter = "all" | "failed" | "byHand" | MarksColumnId;
+export type MarksFilter = "all" | "failed" | "byHand" | MarksColumnId;
 
-export function matchesMarksFilter(row: MarkedRow, filter: Filter): boolean {
+export function matchesMarksFilter(row: MarkedRow, filter: MarksFilter): boolean {
   if (filter === "all") return true;
   if (filter === "failed") return !row.byHand && !hasFullMarks(row);
   if (filter === "byHand") return row.byHand;

@@ -1,12 +1,12 @@
-import type { Strings } from "../wording/index.ts";
+import type { Translations } from "../wording/index.ts";
 
-export type { Strings };
+export type { Translations };
 
 /** An update from the extension host to the page. */
 export type MarksUpdate = {
   readonly kind: "marked";
   readonly marks: Marks;
-  readonly strings: Strings;
+  readonly strings: Translations;
 };
 
 export interface Marks {

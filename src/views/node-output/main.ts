@@ -3,8 +3,8 @@ import { connectToHost } from "../frame/view/index.ts";
 import {
   nodeOutputModelAfter,
   readArrangement,
-  type Arrangement,
   type NodeOutputModel,
+  type OutputArrangement,
 } from "./model.ts";
 import type { NodeOutputCommand, NodeOutputUpdate } from "./protocol.ts";
 import { NodeOutputGrid } from "./view/node-output-grid.ts";
@@ -21,7 +21,7 @@ class Page {
 
   constructor() {
     const { send, saveState, savedState } = this.#host;
-    const keep = (arrangement: Arrangement | null) => saveState({ arrangement });
+    const keep = (arrangement: OutputArrangement | null) => saveState({ arrangement });
     const arrangement = readArrangement(savedState);
     this.#grid = new NodeOutputGrid({ send, keep, arrangement });
     this.#closed.className = "nothing";

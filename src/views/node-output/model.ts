@@ -1,27 +1,27 @@
 import * as v from "valibot";
 import type {
-  NumberedLine,
+  NodeOutputMetadata,
   NodeOutputUpdate,
-  NothingBecause,
-  Strings,
-  NodeOutputHeading,
+  NoOutputReason,
+  NumberedLine,
+  Translations,
 } from "./protocol.ts";
 
 /** How the node output is shown. */
-export type Arrangement = "columns" | "merged";
+export type OutputArrangement = "columns" | "merged";
 
 /** What the page knows. */
 export type NodeOutputModel =
   | { readonly kind: "loading" }
-  | { readonly kind: "closed"; readonly why: NothingBecause; readonly strings: Strings }
-  | OpenModel;
+  | { readonly kind: "closed"; readonly why: NoOutputReason; readonly strings: Translations }
+  | OpenNodeOutputModel;
 
-export interface OpenModel {
+export interface OpenNodeOutputModel {
   readonly kind: "open";
-  readonly metadata: NodeOutputHeading;
+  readonly metadata: NodeOutputMetadata;
   readonly lines: readonly NumberedLine[];
   readonly before: readonly NumberedLine[];
-  readonly strings: Strings;
+  readonly strings: Translations;
 }
 
 /** The model after an update. */
@@ -50,17 +50,17 @@ export const minColumnWidth = 190;
 
 /** The arrangement that the user has chosen. If they have not chosen, columns if they fit. */
 export function arrangementFor(
-  chosen: Arrangement | null,
+  chosen: OutputArrangement | null,
   nodes: number,
   width: number,
-): Arrangement {
+): OutputArrangement {
   return chosen ?? (timeWidth + nodes * minColumnWidth <= width ? "columns" : "merged");
 }
 
 const state = v.object({ arrangement: v.nullable(v.picklist(["columns", "merged"])) });
 
 /** Reads the arrangement that an earlier page has kept; null if there is none. */
-export function readArrangement(raw: unknown): Arrangement | null {
+export function readArrangement(raw: unknown): OutputArrangement | null {
   const { success, output } = v.safeParse(state, raw);
   return success ? output.arrangement : null;
 }

@@ -1,33 +1,33 @@
 import type { NodeOutputLine } from "../../run/node-output/index.ts";
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
-import type { Strings } from "../wording/index.ts";
+import type { Translations } from "../wording/index.ts";
 
-export type { Strings };
+export type { Translations };
 
 /** An update from the extension host to the page. */
 export type NodeOutputUpdate =
   /** There is no node output to show. */
-  | { readonly kind: "closed"; readonly why: NothingBecause; readonly strings: Strings }
+  | { readonly kind: "closed"; readonly why: NoOutputReason; readonly strings: Translations }
   /**
    * All that the page needs. It comes at the start, and whenever the page must show other lines than
    * before.
    */
   | {
       readonly kind: "opened";
-      readonly metadata: NodeOutputHeading;
+      readonly metadata: NodeOutputMetadata;
       readonly lines: readonly NumberedLine[];
       /** For each node, its last line before `lines`. */
       readonly before: readonly NumberedLine[];
-      readonly strings: Strings;
+      readonly strings: Translations;
     }
   /** New lines, which follow those that the page has already. */
   | {
       readonly kind: "changed";
-      readonly metadata: NodeOutputHeading;
+      readonly metadata: NodeOutputMetadata;
       readonly lines: readonly NumberedLine[];
     };
 
-export type NothingBecause = "noCluster" | "starting" | "stopping" | "untrusted" | "playedLog";
+export type NoOutputReason = "noCluster" | "starting" | "stopping" | "untrusted" | "playedLog";
 
 export interface NumberedLine extends NodeOutputLine {
   /** The number of the line among all lines of all nodes. */
@@ -35,7 +35,7 @@ export interface NumberedLine extends NodeOutputLine {
 }
 
 /** All that the page knows apart from the lines. */
-export interface NodeOutputHeading {
+export interface NodeOutputMetadata {
   readonly nodes: readonly OutputNodeStatus[];
   /** How many events have happened at the moment that the panel shows; null while it is live. */
   readonly moment: number | null;
@@ -61,7 +61,7 @@ export interface OutputNodeStatus {
 }
 
 /** Keys of the panel that go through time. They work on this page, too. package.json has the same ones. */
-export const travelKeys = {
+export const timeTravelKeys = {
   ",": "stepBack",
   ".": "stepForward",
   e: "nextEvent",
@@ -72,7 +72,7 @@ export const travelKeys = {
 export const nodeOutputCommands = [
   "startCluster",
   "startTour",
-  ...Object.values(travelKeys),
+  ...Object.values(timeTravelKeys),
 ] as const;
 
 export type NodeOutputCommand = (typeof nodeOutputCommands)[number];

@@ -32,7 +32,7 @@ export interface Row {
   readonly cells: readonly Cell[];
 }
 
-export interface Columns {
+export interface OutputColumnOptions {
   readonly nodes: readonly NodeId[];
   readonly closeMillis: number;
   /** For each node, its last line before those in the rows. */
@@ -45,7 +45,10 @@ export interface Columns {
  * A row holds lines that are close in time. Times without any line take no room. An election or a crash
  * begins a new row, so that it stands at the top, beside its time.
  */
-export function rowsOf(lines: readonly NumberedLine[], columns: Columns): readonly Row[] {
+export function sideBySideRows(
+  lines: readonly NumberedLine[],
+  columns: OutputColumnOptions,
+): readonly Row[] {
   const lanes = lanesBefore(columns);
   return groupsOf(lines, columns.closeMillis).map((group) => ({
     key: group[0].at,
@@ -58,7 +61,10 @@ export function rowsOf(lines: readonly NumberedLine[], columns: Columns): readon
 }
 
 /** Puts each line in a row of its own. The time is only shown if it differs from the row above. */
-export function rowsByTime(lines: readonly NumberedLine[], columns: Columns): readonly Row[] {
+export function mergedRows(
+  lines: readonly NumberedLine[],
+  columns: OutputColumnOptions,
+): readonly Row[] {
   const lanes = lanesBefore(columns);
   return lines.map((line, index) => ({
     key: line.at,
@@ -85,7 +91,7 @@ function groupsOf(lines: readonly NumberedLine[], closeMillis: number): readonly
 /** Lines of these kinds begin a new row, because a reader looks for them in the output of every node. */
 const turns: ReadonlySet<NumberedLine["sign"]> = new Set(["leads", "election", "down", "started"]);
 
-function lanesBefore({ before }: Columns): Map<NodeId, NodeAfterLine> {
+function lanesBefore({ before }: OutputColumnOptions): Map<NodeId, NodeAfterLine> {
   return new Map(before.map((line) => [line.node, laneAfter(line)]));
 }
 

@@ -1,11 +1,16 @@
 import { connectToHost } from "../frame/view/index.ts";
-import { Attention, isRoutineChange } from "./attention.ts";
+import { IdleTracker, isHeartbeatOnlyChange } from "./idle-tracker.ts";
 import { BeatView } from "./beats/view/beat-view.ts";
-import { DisplayClock } from "./clock.ts";
-import { Frames } from "./frames.ts";
-import { applyPanelUpdate, choiceBy, loading, type PanelModel } from "./model.ts";
+import { DisplayClock } from "./display-clock.ts";
+import { FrameScheduler } from "./frame-scheduler.ts";
 import {
-  needsDetails,
+  applyPanelUpdate,
+  choiceForSelection,
+  loadingPanelModel,
+  type PanelModel,
+} from "./model.ts";
+import {
+  opensWithDetails,
   type PageExportRequest,
   type PanelUpdate,
   type Selection,
@@ -15,8 +20,8 @@ import { restoreFocusOnReturn, watchFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
 import { FailedView } from "./view/failed-view.ts";
 import { isMotionReduced } from "./drawing/view/motion.ts";
-import { painted } from "./view/painter.ts";
-import { browserScreen } from "./view/screen.ts";
+import { svgToPngUrl } from "./view/svg-to-png.ts";
+import { browserFrameSource } from "./view/browser-frame-source.ts";
 import { StageView } from "./view/stage-view.ts";
 import { offerTextMenu } from "./view/text-menu.ts";
 import type { ViewContext } from "./drawing/view/view.ts";
@@ -43,8 +48,8 @@ class Page {
   readonly #beats = new BeatView(this.#host.send, () => this.#drawNext());
   readonly #closed: ClosedView;
   readonly #failed = new FailedView();
-  readonly #attention = new Attention();
-  readonly #frames = new Frames(browserScreen(), () => {
+  readonly #idleTracker = new IdleTracker();
+  readonly #frames = new FrameScheduler(browserFrameSource(), () => {
     try {
       this.#draw();
     } catch (error) {
@@ -72,7 +77,7 @@ class Page {
     };
     this.#stage = this.#newStage();
     this.#closed = new ClosedView(this.#context);
-    this.#model = { ...loading, ...readSavedState(this.#host.savedState) };
+    this.#model = { ...loadingPanelModel, ...readSavedState(this.#host.savedState) };
   }
 
   open(): void {
@@ -120,7 +125,7 @@ class Page {
   #toggleDetails(): void {
     const { picture, showsDetails } = this.#model;
     this.#model = { ...this.#model, showsDetails: !showsDetails };
-    if (picture !== null && !needsDetails(picture.source)) {
+    if (picture !== null && !opensWithDetails(picture.source)) {
       this.#host.send({ kind: "preferDetails", isOn: !showsDetails });
     }
     this.#drawNext();
@@ -146,21 +151,21 @@ class Page {
     const mayDiffer = update.kind === "opened" && (selection !== null || picture?.detail !== null);
     if (isSelected || mayDiffer) this.#host.send({ kind: "select", selection });
     if (picture !== null) this.#clock.sync(picture.clock, performance.now());
-    this.#attention.take(picture, performance.now());
+    this.#idleTracker.take(picture, performance.now());
     this.#reportIdleState();
     const goesOn = before.picture?.clock.runs === true && picture?.clock.runs === true;
     if (!goesOn || update.kind !== "changed") return this.#drawNext();
-    if (!isRoutineChange(update.change)) this.#drawnWhole = Number.NEGATIVE_INFINITY;
+    if (!isHeartbeatOnlyChange(update.change)) this.#drawnWhole = Number.NEGATIVE_INFINITY;
     this.#frames.drawSoon();
   }
 
   #wake(): void {
-    this.#attention.wake(performance.now());
+    this.#idleTracker.wake(performance.now());
     this.#reportIdleState();
   }
 
   #reportIdleState(): void {
-    const isUnattended = this.#attention.isUnattended(performance.now());
+    const isUnattended = this.#idleTracker.isUnattended(performance.now());
     if (isUnattended === this.#isUnattended) return;
     this.#isUnattended = isUnattended;
     this.#host.send({ kind: "attention", isUnattended });
@@ -169,12 +174,12 @@ class Page {
   /** Does what the host needs from the page for an export, and responds. */
   #respond(request: PageExportRequest): void {
     const response =
-      request.kind === "paint" ? painted(request.svg, request.scale) : this.#stage.lanes;
+      request.kind === "paint" ? svgToPngUrl(request.svg, request.scale) : this.#stage.lanes;
     this.#host.send({ kind: "answered", ticket: request.ticket, answer: response });
   }
 
   #select(selection: Selection | null): void {
-    const choice = choiceBy(selection, this.#model);
+    const choice = choiceForSelection(selection, this.#model);
     if (choice !== undefined) return this.#host.send({ kind: "predict", choice });
     if (selection === null) this.#stage.leaveInspector();
     this.#model = { ...this.#model, selection };
@@ -200,7 +205,7 @@ class Page {
     const runs = this.#model.picture?.clock.runs === true;
     const isReduced = runs && isMotionReduced();
     const now = performance.now();
-    const isAtRest = this.#attention.isAtRest(now);
+    const isAtRest = this.#idleTracker.isAtRest(now);
     const time = this.#clock.at(isReduced ? now - (now % hopMillis) : now, isAtRest);
     const pause = this.#isUnattended ? pauseMillis.unattended : pauseMillis.atRest;
     this.#frames.minPauseMillis = isAtRest ? pause : 0;

@@ -1,37 +1,37 @@
 import { unreachable, type NodeId } from "../../raft/index.ts";
-import { nodeAtFault, shownDiagnosis } from "./cluster/failure.ts";
+import { nodeAtFault, shownDiagnosis } from "./cluster/shown-diagnosis.ts";
 import {
   hasDiagnosis,
   maxEventLines,
-  needsDetails,
+  opensWithDetails,
   virtualSeedOf,
-  type ClosedBecause,
   type EventLine,
   type FlightPicture,
   type HostLimits,
   type NodeEntry,
+  type PanelClosedReason,
+  type PanelPicture,
   type PanelUpdate,
-  type Picture,
   type PictureChange,
   type Selection,
-  type Strings,
   type TimelineChange,
   type TimelinePicture,
+  type Translations,
 } from "./protocol/protocol.ts";
 
 /** All that the page knows. A part that an update does not change stays the same object. */
 export interface PanelModel extends HostLimits {
   readonly phase: "loading" | "closed" | "open";
-  readonly closedBecause: ClosedBecause | null;
+  readonly closedBecause: PanelClosedReason | null;
   /** In phase `closed`: true if the user can open the last run. */
   readonly hasLastRun: boolean;
   /** In phase `closed`: true if the last run was one of the student's own nodes. */
   readonly hadOwnNodes: boolean;
   /** The run that all of this belongs to; null if there was none yet. */
   readonly run: string | null;
-  readonly strings: Strings;
+  readonly strings: Translations;
   /** Null unless `open`. */
-  readonly picture: Picture | null;
+  readonly picture: PanelPicture | null;
   /** What the user has selected. The host sends its details as `picture.detail`. */
   readonly selection: Selection | null;
   /** The entry on whose line the cursor is, in a node's log file. */
@@ -46,7 +46,7 @@ export interface PanelModel extends HostLimits {
   readonly hadCluster: boolean;
 }
 
-export const loading: PanelModel = {
+export const loadingPanelModel: PanelModel = {
   phase: "loading",
   closedBecause: null,
   hasLastRun: false,
@@ -84,7 +84,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
       const { why, hasLastRun = false, hadOwnNodes = false, lacking, strings } = update;
       const { hadCluster } = model;
       const closed = { phase: "closed", closedBecause: why, hasLastRun, hadOwnNodes } as const;
-      return { ...loading, ...closed, ...(lacking && { lacking }), strings, hadCluster };
+      return { ...loadingPanelModel, ...closed, ...(lacking && { lacking }), strings, hadCluster };
     }
     case "opened": {
       const { run, picture, strings } = update;
@@ -97,7 +97,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
       const showsDetails =
         isSame && model.picture !== null
           ? model.showsDetails
-          : needsDetails(picture.source) || update.prefersDetails === true;
+          : opensWithDetails(picture.source) || update.prefersDetails === true;
       const open = {
         phase: "open",
         closedBecause: null,
@@ -126,14 +126,17 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
 }
 
 /** The choice of the question that a click on this selection makes; undefined if it makes none. */
-export function choiceBy(selection: Selection | null, { picture }: PanelModel): number | undefined {
+export function choiceForSelection(
+  selection: Selection | null,
+  { picture }: PanelModel,
+): number | undefined {
   if (selection?.kind !== "node") return undefined;
   const choice = picture?.beat?.choices.findIndex(({ node }) => node === selection.node) ?? -1;
   return choice === -1 ? undefined : choice;
 }
 
 /** The picture with its changed parts in place of the old ones. */
-export function applyPictureChange(picture: Picture, change: PictureChange): Picture {
+export function applyPictureChange(picture: PanelPicture, change: PictureChange): PanelPicture {
   const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
   const { events, episodes, entryTally, event, reason, findings, detail, beat, runs } = change;
   const { bookmarks, rules, forecast, replaced, prints, printMarks } = change;
@@ -170,10 +173,10 @@ export function applyPictureChange(picture: Picture, change: PictureChange): Pic
 
 /** A node for each member, as it is now. */
 function nodesAfter(
-  { nodes }: Pick<Picture, "nodes">,
-  members: Picture["members"],
-  changed: Picture["nodes"],
-): Picture["nodes"] {
+  { nodes }: Pick<PanelPicture, "nodes">,
+  members: PanelPicture["members"],
+  changed: PanelPicture["nodes"],
+): PanelPicture["nodes"] {
   const byId = new Map([...nodes, ...changed].map((node) => [node.id, node]));
   return members.flatMap(({ id }) => byId.get(id) ?? []);
 }
@@ -183,9 +186,9 @@ function nodesAfter(
  * behind the host, and the user must see the message arrive.
  */
 function flightsAfter(
-  picture: Picture,
+  picture: PanelPicture,
   { flights = [], landed = [], clock }: PictureChange,
-): Pick<Picture, "flights" | "messages"> {
+): Pick<PanelPicture, "flights" | "messages"> {
   if (flights.length === 0 && landed.length === 0) {
     const { messages } = picture;
     return { flights: withoutOld(picture.flights, clock?.time), messages };
@@ -267,7 +270,7 @@ function since<Item extends { readonly from: number }>(
 /** When a seed runs again, the user wants to read the variables of the same node. */
 function nodeToFollow(
   { picture: before, selection }: PanelModel,
-  { source }: Picture,
+  { source }: PanelPicture,
 ): Selection | null {
   const seed = virtualSeedOf(source.about);
   const isSameSeed = seed !== undefined && seed === virtualSeedOf(before?.source.about ?? null);

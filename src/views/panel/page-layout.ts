@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import { maxUngroupedRows } from "./log-table/model.ts";
-import { logTableHeight, logTableShape, maxFullHeightRows } from "./log-table/shape.ts";
+import { logTableDimensions, logTableHeight, maxFullHeightRows } from "./log-table/dimensions.ts";
 import { maxNodesInRing } from "./ring/ring-layout.ts";
 
 /** Which parts of the page are shown, and where. Every node must be visible, and a selection never hides the ring. */
@@ -60,7 +60,7 @@ export interface PageLayoutOptions {
 }
 
 /** The width of the right column, which holds the inspector. */
-export const railWidth = 312;
+export const inspectorColumnWidth = 312;
 
 /**
  * From the first width on, Details always has a column for the inspector. From the second width on, such a
@@ -68,7 +68,7 @@ export const railWidth = 312;
  */
 const [widthForRail, minForRail] = [1280, 720];
 /** Below this width the log table is drawn small. */
-export const narrowBelow = 520;
+export const narrowBreakpoint = 520;
 /**
  * From the first width on, a ring fits beside the log table. From the second width on, the ring always
  * stands there.
@@ -107,11 +107,14 @@ export function computePageLayout(room: PageLayoutOptions): PageLayout {
   const { width, nodes, hasSelection, focus } = room;
   if (focus !== null && !hasSelection) return spokenOf(focus, room);
   if (room.isSlide === true) return slide(room);
-  if (room.canScroll === true && width < narrowBelow && nodes <= maxFullHeightRows)
+  if (room.canScroll === true && width < narrowBreakpoint && nodes <= maxFullHeightRows)
     return column(room);
   if (room.isDebuggingLayout === true && width < widthForRail) return split(room);
   if ((room.showsDetails || room.isDebuggingLayout === true) && width >= widthForRail) {
-    return { ...withoutInspector({ ...room, width: width - railWidth }), inspector: "rail" };
+    return {
+      ...withoutInspector({ ...room, width: width - inspectorColumnWidth }),
+      inspector: "rail",
+    };
   }
   const plan = withoutInspector(room);
   return hasSelection ? withInspector(plan, room) : plan;
@@ -146,7 +149,7 @@ function withInspector(plan: PageLayout, room: PageLayoutOptions): PageLayout {
     const hasLegend = plan.hasLegend && plan.ring === "beside";
     return { ...roomy, hasLegend, hasEvents: false, inspector, belowHeight };
   }
-  const minWidth = plan.ring === "beside" ? minForBoth + railWidth : minForRail;
+  const minWidth = plan.ring === "beside" ? minForBoth + inspectorColumnWidth : minForRail;
   if (room.width >= minWidth) return { ...plan, inspector: "rail" };
   if (plan.ring !== "none") return { ...plan, hasEvents: false, inspector: "table" };
   return { ...plan, ...lowest(room.nodes), hasEvents: false, inspector: "below" };
@@ -196,7 +199,7 @@ function spokenOf(
     case "ring":
       return { ...nothing, ring: "alone" };
     case "logTable": {
-      const isLow = parts.height < heightOfLogTable({ ...parts, width: narrowBelow }, false);
+      const isLow = parts.height < heightOfLogTable({ ...parts, width: narrowBreakpoint }, false);
       return { ...nothing, ring: "none", isLow };
     }
     case "timeline": {
@@ -214,7 +217,11 @@ function heightOfLogTable(
   { nodes, width, showsDetails }: PageLayoutOptions,
   isLow: boolean,
 ): number {
-  const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow, showsDetails });
+  const shape = logTableDimensions(nodes, {
+    isNarrow: width < narrowBreakpoint,
+    isLow,
+    showsDetails,
+  });
   const rows = Math.min(nodes, maxUngroupedRows);
   return logTableHeight(shape, rows);
 }

@@ -9,7 +9,7 @@ export interface Clip {
  * than one line, is kept whole if it begins inside. The file itself has no clips, because some
  * viewers do not support them.
  */
-export function clipped(path: string, { left, right }: Clip): string {
+export function clipPath(path: string, { left, right }: Clip): string {
   return path
     .split(/(?=M)/)
     .map((part) => {

@@ -2,13 +2,13 @@
 export type StyleVariables = (name: string) => string | undefined;
 
 /** Replaces `var()` and `color-mix()` in a value of a style sheet. */
-export function plainValue(value: string, variables: StyleVariables): string {
+export function resolveCssValue(value: string, variables: StyleVariables): string {
   if (!value.includes("(")) return value;
   // The innermost function comes first, so that the outer ones get plain colours.
   const plain = value.replace(/(var|color-mix)\(([^()]*)\)/, (_, name: string, text: string) =>
     name === "var" ? valueOf(text, variables) : mixed(text),
   );
-  return plain === value ? value : plainValue(plain, variables);
+  return plain === value ? value : resolveCssValue(plain, variables);
 }
 
 function valueOf(text: string, variables: StyleVariables): string {

@@ -1,4 +1,4 @@
-import type { PageElement } from "./page.ts";
+import type { FakeElement } from "./fake-dom.ts";
 
 /**
  * Diagonal stripes. The page fills shapes with a pattern, but some viewers of files do not support
@@ -13,7 +13,7 @@ export interface Hatch {
 }
 
 /** The stripes that fill a rectangle, as one path. */
-export function hatchIn(rect: PageElement, { stroke, opacity, width, gap }: Hatch): string {
+export function hatchPath(rect: FakeElement, { stroke, opacity, width, gap }: Hatch): string {
   const of = (name: string) => Number(rect.getAttribute(name) ?? 0);
   const [left, top] = [of("x"), of("y")];
   const [right, bottom] = [left + of("width"), top + of("height")];

@@ -1,8 +1,8 @@
-import { clipped, type Clip } from "./clip.ts";
-import { hatchIn, type Hatch } from "./hatch.ts";
-import type { PageElement } from "./page.ts";
-import { ComputedStyle } from "./styles.ts";
-import { sans } from "./text-width.ts";
+import { clipPath, type Clip } from "./clip.ts";
+import { hatchPath, type Hatch } from "./hatch.ts";
+import type { FakeElement } from "./fake-dom.ts";
+import { ComputedStyle } from "./computed-style.ts";
+import { sansFonts } from "./text-width.ts";
 
 /** The values that an SVG viewer uses for attributes that are missing. */
 const defaults: Readonly<Record<string, string>> = {
@@ -39,12 +39,12 @@ export interface SvgFrame {
  * can hold many pictures.
  */
 export function serializeSvg(
-  root: PageElement,
+  root: FakeElement,
   { width, height, title, description }: SvgFrame,
 ): string {
   const look = new ComputedStyle(root);
   const writer = new Writer(root, look);
-  const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${sans}">`;
+  const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${sansFonts}">`;
   const metadata = `<title>${escaped(title)}</title><desc>${escaped(description)}</desc>`;
   const background = `<rect width="${width}" height="${height}" fill="#ffffff"/>`;
   return `${start}${metadata}${background}${writer.children(root, look, { opacity: 1, clip: null })}</svg>\n`;
@@ -60,12 +60,12 @@ class Writer {
   readonly #hatches: ReadonlyMap<string, Hatch>;
   readonly #clips: ReadonlyMap<string, Clip>;
 
-  constructor(root: PageElement, look: ComputedStyle) {
+  constructor(root: FakeElement, look: ComputedStyle) {
     this.#hatches = hatchesIn(root, look);
     this.#clips = clipsIn(root);
   }
 
-  children(element: PageElement, look: ComputedStyle, around: Around): string {
+  children(element: FakeElement, look: ComputedStyle, around: Around): string {
     const { children } = element;
     return children
       .map((child, at) => {
@@ -75,7 +75,7 @@ class Writer {
       .join("");
   }
 
-  #element(element: PageElement, look: ComputedStyle, around: Around): string {
+  #element(element: FakeElement, look: ComputedStyle, around: Around): string {
     const { name } = element;
     if (look.values["display"] === "none" || element.hidden) return "";
     const opacity = around.opacity * Number(look.values["opacity"] ?? 1);
@@ -92,19 +92,19 @@ class Writer {
     if (name === "text") return textOf(element, look, shape);
     const hatch = this.#hatches.get(look.values["fill"] ?? "");
     if (hatch === undefined) return shapeOf(name, look.values, shape);
-    const lines = hatchIn(element, hatch);
+    const lines = hatchPath(element, hatch);
     return lines + shapeOf(name, { ...look.values, fill: "none" }, shape);
   }
 }
 
 /** Definitions that other elements refer to. They stand near the root. */
-function definitionsIn(root: PageElement, kind: string): readonly PageElement[] {
+function definitionsIn(root: FakeElement, kind: string): readonly FakeElement[] {
   return [root, ...root.children]
     .flatMap(({ children }) => children.filter(({ name }) => name === "defs"))
     .flatMap(({ children }) => children.filter(({ name }) => name === kind));
 }
 
-function hatchesIn(root: PageElement, look: ComputedStyle): ReadonlyMap<string, Hatch> {
+function hatchesIn(root: FakeElement, look: ComputedStyle): ReadonlyMap<string, Hatch> {
   const hatches = definitionsIn(root, "pattern").flatMap((pattern) =>
     pattern.children.map((line): [string, Hatch] => {
       const { stroke = "", opacity = "1", ...values } = look.within(line, "first").values;
@@ -118,7 +118,7 @@ function hatchesIn(root: PageElement, look: ComputedStyle): ReadonlyMap<string, 
   return new Map(hatches);
 }
 
-function clipsIn(root: PageElement): ReadonlyMap<string, Clip> {
+function clipsIn(root: FakeElement): ReadonlyMap<string, Clip> {
   const clips = definitionsIn(root, "clipPath").flatMap((clip) =>
     clip.children.map((rect): [string, Clip] => {
       const [left, width] = [Number(rect.getAttribute("x")), Number(rect.getAttribute("width"))];
@@ -128,7 +128,7 @@ function clipsIn(root: PageElement): ReadonlyMap<string, Clip> {
   return new Map(clips);
 }
 
-function referenceTo(element: PageElement): string {
+function referenceTo(element: FakeElement): string {
   return `url(#${element.getAttribute("id")})`;
 }
 
@@ -143,7 +143,7 @@ function shapeOf(name: string, values: ComputedStyle["values"], shape: string): 
  * A text with an outline is written twice: first the outline, then the letters. Otherwise some
  * viewers would draw the outline over the letters.
  */
-function textOf(element: PageElement, { values }: ComputedStyle, shape: string): string {
+function textOf(element: FakeElement, { values }: ComputedStyle, shape: string): string {
   const font = looks(values, lettered);
   const text = escaped(element.textContent);
   const plain = `<text${shape}${font}${looks(values, ["fill"])}>${text}</text>`;
@@ -157,14 +157,14 @@ function looks(values: ComputedStyle["values"], names: readonly string[]): strin
   return names
     .map((name) => {
       const value = (values[name] ?? defaults[name] ?? "").replace("transparent", "none");
-      if (value === defaults[name] || value === sans || value === "") return "";
+      if (value === defaults[name] || value === sansFonts || value === "") return "";
       return name.startsWith("stroke") && !hasLine ? "" : ` ${name}="${value.replace(/px$/, "")}"`;
     })
     .join("");
 }
 
 /** True if an element draws nothing, whatever its style is. */
-function isEmpty(element: PageElement): boolean {
+function isEmpty(element: FakeElement): boolean {
   switch (element.name) {
     case "path":
       return (element.getAttribute("d") ?? "") === "";
@@ -180,18 +180,18 @@ function isEmpty(element: PageElement): boolean {
   }
 }
 
-function attributesOf(element: PageElement, clip: Clip | null): string {
+function attributesOf(element: FakeElement, clip: Clip | null): string {
   return (shapes[element.name] ?? [])
     .map((name) => {
       const whole = element.getAttribute(name);
-      const value = name === "d" && clip !== null ? clipped(whole ?? "", clip) : whole;
+      const value = name === "d" && clip !== null ? clipPath(whole ?? "", clip) : whole;
       return value === null ? "" : ` ${name}="${rounded(value)}"`;
     })
     .join("");
 }
 
 /** `translate(10px, 5px) rotate(3deg)` in CSS is `translate(10 5) rotate(3)` in a file. */
-function transformOf(element: PageElement): string {
+function transformOf(element: FakeElement): string {
   const inStyle = element.style.set
     .get("transform")
     ?.replaceAll(/px|deg/g, "")

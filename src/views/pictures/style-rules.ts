@@ -1,7 +1,7 @@
 // Written from media/panel.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
 
 /** The variables of the page in the light theme, on white paper. */
-export const variables: Readonly<Record<string, string>> = {
+export const lightThemeVariables: Readonly<Record<string, string>> = {
   "--fg": "#3b3b3b",
   "--muted": "#666666",
   "--hair": "#dedede",

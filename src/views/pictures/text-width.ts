@@ -1,6 +1,6 @@
-/** The fonts of a picture. The first three fonts of `sans` have letters of the same widths. */
-export const sans = "Arial, Helvetica, Liberation Sans, sans-serif";
-export const mono = "Menlo, Consolas, DejaVu Sans Mono, Liberation Mono, monospace";
+/** The fonts of a picture. The first three fonts of `sansFonts` have letters of the same widths. */
+export const sansFonts = "Arial, Helvetica, Liberation Sans, sans-serif";
+export const monoFonts = "Menlo, Consolas, DejaVu Sans Mono, Liberation Mono, monospace";
 
 /** The widths of the letters from space to tilde, in thousandths of the font size. */
 const regular = widthsOf(
@@ -33,7 +33,7 @@ function widthsOf(text: string): readonly number[] {
 const spare = 1.13;
 
 /** The width that a text needs, in pixels. */
-export function widthOf(
+export function estimateTextWidth(
   text: string,
   {
     size,
@@ -57,7 +57,7 @@ export function widthOf(
 }
 
 /** A stand-in for the part of a canvas that measures texts. */
-export function canvasOf(): {
+export function createFakeCanvas(): {
   font: string;
   measureText(text: string): { readonly width: number };
 } {
@@ -66,7 +66,9 @@ export function canvasOf(): {
     measureText(text) {
       const size = Number(/([\d.]{1,9})px/.exec(this.font)?.[1] ?? 11);
       const isBold = /^[6-9]00 /.test(this.font);
-      return { width: widthOf(text, { size, isBold, isMono: this.font.endsWith("monospace") }) };
+      return {
+        width: estimateTextWidth(text, { size, isBold, isMono: this.font.endsWith("monospace") }),
+      };
     },
   };
 }

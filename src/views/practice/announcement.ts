@@ -1,6 +1,6 @@
 import type { CitedSentence, Translate } from "../wording/index.ts";
 import type { Film, BoardFrame } from "./board.ts";
-import { answersIn, isSameExercise } from "./page-state.ts";
+import { answeredPartCount, isSameExercise } from "./page-state.ts";
 import type { PuzzleScreen, PracticeScreen } from "./protocol.ts";
 
 /** What a screen reader says when a screen follows another one; empty if there is nothing new. */
@@ -24,8 +24,8 @@ export function announcementOf(
       ? puzzleAnnouncement(before.exercise, exercise, t).join("\n")
       : "";
   }
-  const outcome = exercise.parts[answersIn(screen) - 1]?.outcome;
-  if (answersIn(screen) === answersIn(before) || !outcome) return "";
+  const outcome = exercise.parts[answeredPartCount(screen) - 1]?.outcome;
+  if (answeredPartCount(screen) === answeredPartCount(before) || !outcome) return "";
   return [verdictText(outcome.isRight, t), ...textsOf(outcome.why)].join("\n");
 }
 

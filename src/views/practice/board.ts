@@ -7,7 +7,7 @@ export interface Board {
   /** The messages that wait for the player, oldest first. */
   readonly messages: readonly BoardMessage[];
   /** What the clients have asked and were told, oldest first. */
-  readonly requests: readonly BoardRequest[];
+  readonly requests: readonly BoardClientRequest[];
 }
 
 /** A node. A question sets to null what it does not tell, and the page then shows nothing for it. */
@@ -52,14 +52,14 @@ export interface BoardMessage {
   readonly isDelivered: boolean;
 }
 
-export interface BoardRequest {
+export interface BoardClientRequest {
   readonly asked: string;
   /** Null while the client waits. */
   readonly response: string | null;
 }
 
 /** Something in the picture that can be clicked or pointed at. */
-export type Spot =
+export type BoardSpot =
   | { readonly kind: "node"; readonly node: NodeId }
   | { readonly kind: "entry"; readonly node: NodeId; readonly index: LogIndex }
   /** A column of the logs. */
@@ -74,7 +74,7 @@ export interface BoardFrame {
   /** What the move caused, and by which rule. */
   readonly effects: readonly CitedSentence[];
   /** Where to look. */
-  readonly marked: readonly Spot[];
+  readonly marked: readonly BoardSpot[];
 }
 
 /** Moves that the page plays by itself. It shows the conclusion at the last frame. */

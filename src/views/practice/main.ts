@@ -3,11 +3,11 @@ import { connectToHost } from "../frame/view/index.ts";
 import { createTranslator } from "../wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
 import {
-  answersIn,
+  answeredPartCount,
   initialPageState,
   isSameExercise,
   pageStateAfter,
-  playingFrom,
+  playbackStateAt,
   readingMillis,
   type PageState,
 } from "./page-state.ts";
@@ -67,7 +67,7 @@ class Page {
     if (before === undefined || !isSameExercise(before, screen)) return "title";
     if (screen.film !== null) return before.film === null ? "play" : undefined;
     if (before.film !== null) return this.#opener;
-    if (answersIn(screen) > answersIn(before)) return "verdict";
+    if (answeredPartCount(screen) > answeredPartCount(before)) return "verdict";
     return isWon(screen) && !isWon(before) ? "win" : undefined;
   }
 
@@ -111,7 +111,7 @@ class Page {
     const { frame, isPlaying } = this.#state;
     const shown = film?.frames[frame];
     if (!isPlaying || !film || shown === undefined || frame === film.frames.length - 1) return;
-    const next = playingFrom(film, frame + 1);
+    const next = playbackStateAt(film, frame + 1);
     this.#filmTimer = setTimeout(() => this.#change(next), readingMillis(shown));
   }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import { joined, roleText, type Translate } from "../wording/index.ts";
+import { joinWithAnd, roleText, type Translate } from "../wording/index.ts";
 import type { Board, BoardNode } from "./board.ts";
 
 export function nameOnBoard({ nodes }: Board, id: NodeId): string {
@@ -33,5 +33,5 @@ export function formatVotes(
 /** Whose votes a candidate has; empty for other nodes. */
 export function formatVoters({ votes }: BoardNode, board: Board, t: Translate): string {
   const names = votes.map((id) => nameOnBoard(board, id));
-  return names.length === 0 ? "" : t("votes from {0}", joined(names, t));
+  return names.length === 0 ? "" : t("votes from {0}", joinWithAnd(names, t));
 }

@@ -36,7 +36,7 @@ export function pageStateAfter(
   const film =
     screen.film === null || earlier?.film?.title === screen.film.title
       ? {}
-      : playingFrom(screen.film, 0);
+      : playbackStateAt(screen.film, 0);
   const { exercise } = screen;
   if (exercise.kind === "puzzle") {
     const { hints, frame, made } = exercise;
@@ -50,9 +50,9 @@ export function pageStateAfter(
     );
     return { ...kept, ...film, hint, numbers };
   }
-  if (earlier !== undefined && answersIn(earlier) === answersIn(screen))
+  if (earlier !== undefined && answeredPartCount(earlier) === answeredPartCount(screen))
     return { ...kept, ...film };
-  const part = earlier === undefined ? exercise.parts.length - 1 : answersIn(screen) - 1;
+  const part = earlier === undefined ? exercise.parts.length - 1 : answeredPartCount(screen) - 1;
   return { ...kept, ...film, picked: [], part };
 }
 
@@ -63,7 +63,7 @@ export function isSameExercise(
   return (
     before !== undefined &&
     identityOf(before) === identityOf(screen) &&
-    answersIn(before) <= answersIn(screen)
+    answeredPartCount(before) <= answeredPartCount(screen)
   );
 }
 
@@ -76,14 +76,14 @@ function identityOf({ exercise }: PracticeScreen): string {
 }
 
 /** How many parts of a question are answered. */
-export function answersIn({ exercise }: PracticeScreen): number {
+export function answeredPartCount({ exercise }: PracticeScreen): number {
   return exercise.kind === "puzzle"
     ? 0
     : exercise.parts.filter(({ outcome }) => outcome !== null).length;
 }
 
 /** The numbers of the messages in a frame. They are the same, whichever way one steps through the film. */
-export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
+export function messageNumbersInFrame({ frames }: Film, frame: number): MessageNumbers {
   return frames
     .slice(0, frame + 1)
     .reduce<MessageNumbers>(
@@ -94,7 +94,10 @@ export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
 }
 
 /** A film that is played shows this frame, and goes on unless it stops there. */
-export function playingFrom({ stop }: Film, frame: number): Pick<PageState, "frame" | "isPlaying"> {
+export function playbackStateAt(
+  { stop }: Film,
+  frame: number,
+): Pick<PageState, "frame" | "isPlaying"> {
   return { frame, isPlaying: frame !== stop?.at };
 }
 

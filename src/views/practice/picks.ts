@@ -1,10 +1,10 @@
-import type { Option, Part, ShownPart } from "./protocol.ts";
+import type { AnswerOption, QuestionPart, ShownQuestionPart } from "./protocol.ts";
 
 /** The picks after a click on an option. A text option, such as "None", is picked alone. */
 export function picksAfter(
-  part: Part,
+  part: QuestionPart,
   picked: readonly string[],
-  { id, at }: Option,
+  { id, at }: AnswerOption,
 ): readonly string[] {
   if (part.picks === "one") return [id];
   if (picked.includes(id)) return picked.filter((each) => each !== id);
@@ -18,7 +18,7 @@ export function picksAfter(
 export type OptionState = "open" | "picked" | "right" | "wrong" | "missed" | "left";
 
 export function optionState(
-  { outcome }: ShownPart,
+  { outcome }: ShownQuestionPart,
   picked: readonly string[],
   id: string,
 ): OptionState {

@@ -1,12 +1,12 @@
-import type { Strings, CitedSentence } from "../wording/index.ts";
-import type { Board, Film, BoardFrame, Spot } from "./board.ts";
+import type { CitedSentence, Translations } from "../wording/index.ts";
+import type { Board, BoardFrame, BoardSpot, Film } from "./board.ts";
 
 // The messages between the practice page and the extension host. The host decides everything; the page
 // keeps only the focus, the picks that are not sent yet, and its position in a film.
 
 export interface PracticeUpdate {
   readonly screen: PracticeScreen;
-  readonly strings: Strings;
+  readonly strings: Translations;
 }
 
 export interface PracticeScreen {
@@ -56,7 +56,7 @@ export interface MoveOffer {
   readonly line: string;
   readonly kind: OfferKind;
   /** The button is shown at this node or message. */
-  readonly at: Spot;
+  readonly at: BoardSpot;
   /** The button's text, such as "Deliver". */
   readonly label: string;
   /** The whole move in words, for tooltips and screen readers. */
@@ -82,7 +82,7 @@ export interface QuestionScreen {
   readonly situation: string;
   readonly board: Board;
   /** The parts that are answered, and then the open one, if there is one. */
-  readonly parts: readonly ShownPart[];
+  readonly parts: readonly ShownQuestionPart[];
   /** Null until the first part is answered, because the number of parts can give that answer away. */
   readonly partCount: number | null;
   /** Null until every part is answered. */
@@ -90,23 +90,23 @@ export interface QuestionScreen {
 }
 
 /** One thing that a question asks. */
-export interface Part {
+export interface QuestionPart {
   readonly prompt: string;
   /** Whether several options can be picked. A part never takes an empty answer. */
   readonly picks: "one" | "many";
-  readonly options: readonly Option[];
+  readonly options: readonly AnswerOption[];
   /** The nodes, entries or messages that the prompt is about. The page points at them while the part is open. */
-  readonly marked: readonly Spot[];
+  readonly marked: readonly BoardSpot[];
 }
 
-export interface Option {
+export interface AnswerOption {
   readonly id: string;
   /** What to click in the picture. Null for a button beside it, such as "None"; it is picked alone. */
-  readonly at: Spot | null;
+  readonly at: BoardSpot | null;
   readonly label: string;
 }
 
-export interface ShownPart extends Part {
+export interface ShownQuestionPart extends QuestionPart {
   /** Null while the part is open. */
   readonly outcome: PartOutcome | null;
 }

@@ -1,16 +1,16 @@
 import type { NodeId } from "../../raft/index.ts";
 import type { Board, BoardMessage } from "./board.ts";
-import { distanceBetween, pointsAlong, type Rectangle, type Xy } from "./plane.ts";
-import { tokensOn, type MessageArrow, type MessageToken } from "./token-positions.ts";
+import { distanceBetween, pointsAlong, type Rectangle, type Xy } from "./geometry.ts";
+import { placeMessageTokens, type MessageArrow, type MessageToken } from "./token-positions.ts";
 
 /** What each node has beside it in the ring. The rest is in its row of the logs. */
-export type Beside = "stateAndMoves" | "moves" | "nothing";
+export type NodeSideContent = "stateAndMoves" | "moves" | "nothing";
 
 /** The room for the ring, in pixels. */
-export interface RingRoom {
+export interface RingSpace {
   readonly width: number;
   readonly height: number;
-  readonly beside: Beside;
+  readonly beside: NodeSideContent;
 }
 
 export interface RingPlan {
@@ -20,7 +20,7 @@ export interface RingPlan {
   readonly centre: Xy;
   readonly nodes: ReadonlyMap<NodeId, Xy>;
   /** Where the buttons of each node are, if the nodes have only their moves beside them. */
-  readonly buttons: ReadonlyMap<NodeId, ButtonRoom>;
+  readonly buttons: ReadonlyMap<NodeId, ButtonArea>;
   /** By the key of the message. */
   readonly arrows: ReadonlyMap<string, MessageArrow>;
   /** The keys of the last messages of each link. Their arrows are drawn, and only they can have a token. */
@@ -28,7 +28,7 @@ export interface RingPlan {
   readonly tokens: ReadonlyMap<string, MessageToken>;
 }
 
-export interface ButtonRoom extends Rectangle {
+export interface ButtonArea extends Rectangle {
   /** In a corner, the buttons stand one above the other. */
   readonly side: "row" | "corner";
 }
@@ -42,7 +42,7 @@ const widestRow = 200;
  * Where the nodes and the waiting messages are. The positions of the nodes depend only on the room. If a link has
  * no room for all its messages, the last ones in the board's list get the tokens.
  */
-export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
+export function ringPlan({ nodes, messages }: Board, room: RingSpace): RingPlan {
   const { width, height, beside } = room;
   const isRoomy = beside === "stateAndMoves";
   const count = nodes.length;
@@ -70,7 +70,7 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
       return [id, { x: centre.x + offset, y: centre.y - down * Math.cos(angle) }];
     }),
   );
-  const buttons = new Map<NodeId, ButtonRoom>();
+  const buttons = new Map<NodeId, ButtonArea>();
   if (beside === "moves") {
     for (const [id, at] of positions) buttons.set(id, buttonRoomAt(at, centre, reach, room));
   }
@@ -87,7 +87,7 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
     return arrow === undefined ? [] : [{ arrow, keys }];
   });
   const inFront = new Set(links.flatMap(({ keys }) => keys.slice(-perLink)));
-  const tokens = tokensOn(links, perLink, {
+  const tokens = placeMessageTokens(links, perLink, {
     width,
     height,
     scale,
@@ -99,7 +99,7 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
 }
 
 /** The room around the ring for what its nodes have beside them. */
-function roomAround({ beside, width }: RingRoom, nodes: number) {
+function roomAround({ beside, width }: RingSpace, nodes: number) {
   if (beside === "stateAndMoves") return { above: 14, below: nodes > 3 ? 30 : 54, aside: 132 };
   if (beside === "nothing") return { above: 0, below: 0, aside: 0 };
   const rows = nodes > 3 ? 1 : width < 305 ? 3 : 2;
@@ -107,7 +107,7 @@ function roomAround({ beside, width }: RingRoom, nodes: number) {
 }
 
 /** The nodes of the upper half have their buttons above them, and the others below them. */
-function buttonRoomAt({ x, y }: Xy, centre: Xy, reach: number, room: RingRoom): ButtonRoom {
+function buttonRoomAt({ x, y }: Xy, centre: Xy, reach: number, room: RingSpace): ButtonArea {
   const { width, height } = room;
   const [isMiddle, isLeft] = [Math.abs(x - centre.x) < 1, x < centre.x];
   if (y > centre.y + 1) {

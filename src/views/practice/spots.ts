@@ -1,8 +1,8 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Spot } from "./board.ts";
+import type { BoardSpot } from "./board.ts";
 
 /** The same text for equal spots. */
-export function spotKey(spot: Spot): string {
+export function spotKey(spot: BoardSpot): string {
   switch (spot.kind) {
     case "node":
       return `node ${spot.node}`;
@@ -17,7 +17,7 @@ export function spotKey(spot: Spot): string {
   }
 }
 
-export function hasSpot(spots: readonly Spot[], spot: Spot): boolean {
+export function hasSpot(spots: readonly BoardSpot[], spot: BoardSpot): boolean {
   const key = spotKey(spot);
   return spots.some((each) => spotKey(each) === key);
 }

@@ -5,7 +5,7 @@ import {
   pointsAlong,
   type Rectangle,
   type Xy,
-} from "./plane.ts";
+} from "./geometry.ts";
 
 /** The arrow from the sender to the receiver. */
 export interface MessageArrow {
@@ -28,7 +28,7 @@ export const tokenRadius = 10;
 /** The distance between the middles of a number and of its term. */
 export const tokenLength = 19;
 /** How far the token behind it looks out, up and to the right, if a token stands for others. */
-export const pileShift = 3;
+export const tokenStackOffset = 3;
 
 /** The messages that wait on one arrow. */
 interface Link {
@@ -63,7 +63,7 @@ interface WantedToken extends Omit<MessageToken, "at"> {
  * else. Where that needs it, the tokens lose their terms, and then their counts too. A message that still has
  * no place gets no token; the last links are served first.
  */
-export function tokensOn(
+export function placeMessageTokens(
   links: readonly Link[],
   perLink: number,
   environment: Environment,
@@ -154,7 +154,7 @@ function discsOf(
   { scale }: Environment,
 ): readonly Disc[] {
   const middles = isLong ? [-tokenLength / 2, 0, tokenLength / 2] : [0];
-  const shift = others > 0 ? pileShift / 2 : 0;
+  const shift = others > 0 ? tokenStackOffset / 2 : 0;
   return middles.map((dx) => ({
     at: { x: x + (dx + shift) * scale, y: y - shift * scale },
     radius: (tokenRadius + shift * Math.SQRT2) * scale,

@@ -2,7 +2,7 @@ import { render } from "lit";
 import { unreachable } from "../../raft/index.ts";
 import { connectToHost } from "../frame/view/index.ts";
 import type { ReportUpdate, ShownReport } from "./protocol.ts";
-import { barView, type Saving } from "./view/bar.ts";
+import { reportToolbarView, type SaveStatus } from "./view/toolbar.ts";
 import { ReportSheet } from "./view/sheet.ts";
 import type { ReportPageRequest } from "./decode-request.ts";
 
@@ -16,7 +16,7 @@ class Page {
     this.#drawBar();
   });
   #report: ShownReport | undefined;
-  #saving: Saving = { kind: "untouched" };
+  #saving: SaveStatus = { kind: "untouched" };
   #turn = 0;
 
   open(): void {
@@ -49,7 +49,7 @@ class Page {
 
   #drawBar(): void {
     if (this.#report === undefined) return;
-    const view = barView({
+    const view = reportToolbarView({
       report: this.#report,
       saving: this.#saving,
       answers: this.#sheet.answers,

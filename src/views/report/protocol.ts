@@ -1,4 +1,4 @@
-import type { Strings } from "../wording/index.ts";
+import type { Translations } from "../wording/index.ts";
 
 /** An update from the host to the page. */
 export type ReportUpdate =
@@ -16,9 +16,9 @@ export interface ShownReport {
   readonly fields: readonly { readonly key: FieldName; readonly text: string }[];
   readonly actions: readonly ReportAction[];
   readonly isReadOnly: boolean;
-  /** Whether the file carries a run, node files or practice, so that it can be marked alone. */
+  /** Whether the file embeds a run, node files or practice, so that it can be marked alone. */
   readonly carries: boolean;
-  readonly strings: Strings;
+  readonly strings: Translations;
 }
 
 export const fieldKinds = ["name", "date", "studentNumber", "answer", "earlierAnswer"] as const;

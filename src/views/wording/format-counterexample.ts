@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Cause, Diagnosis, SourceLocation, Violation } from "../../rules/index.ts";
-import { aligned } from "./aligned.ts";
+import { alignColumns } from "./align-columns.ts";
 import { formatSourceLocation } from "./format-diagnosis.ts";
 import type { Translate } from "./translate.ts";
 import { formatLogs, type FormattedLogs } from "./format-logs.ts";
@@ -35,7 +35,10 @@ export function formatCounterexample(violation: Violation, t: Translate): Format
 }
 
 /** Whether a step already states the fact and the first location of this cause. */
-export function isMarkedIn(violation: Violation | undefined, cause: Cause | null): boolean {
+export function isCauseInCounterexample(
+  violation: Violation | undefined,
+  cause: Cause | null,
+): boolean {
   return cause !== null && violation?.mistake?.check === cause.check;
 }
 
@@ -59,7 +62,7 @@ export function counterexampleLines({
     ];
   });
   if (logs === null) return [title, ...stepLines];
-  const table = aligned([logs.head, ...logs.rows.map(({ name, cells }) => [name, ...cells])]);
+  const table = alignColumns([logs.head, ...logs.rows.map(({ name, cells }) => [name, ...cells])]);
   return [title, ...stepLines, logs.caption, ...table.map((row) => `  ${row}`)];
 }
 

@@ -24,7 +24,7 @@ export function causeHeading(diagnosis: Diagnosis, t: Translate): string {
   const { cause, earlier, service, library } = diagnosis;
   const sound = soundRaftTexts(diagnosis, t);
   if (cause === null) return [t("The cause is not known."), ...sound].join(" ");
-  if (!hasFact(cause)) return t("The recording does not show the cause.");
+  if (!hasObservedFact(cause)) return t("The recording does not show the cause.");
   if (library !== undefined) {
     return cause.isHint
       ? t("This may be a bug of {0} itself:", library)
@@ -52,7 +52,7 @@ export function symptomTexts({ service }: Diagnosis, t: Translate): readonly str
 }
 
 /** The requests that show a failure of a service, each with its tries below it, and what was checked. */
-export function serviceTexts({ service }: Diagnosis): readonly string[] {
+export function serviceFailureTexts({ service }: Diagnosis): readonly string[] {
   const { requests = [], notes = [] } = service ?? {};
   const histories = requests.flatMap(({ text, steps }) => [
     text,
@@ -61,13 +61,13 @@ export function serviceTexts({ service }: Diagnosis): readonly string[] {
   return [...histories, ...notes];
 }
 
-export function serviceHeading({ service }: Diagnosis, t: Translate): string {
+export function serviceFailureHeading({ service }: Diagnosis, t: Translate): string {
   const count = service?.requests.length ?? 0;
   if (count === 0) return t("What was checked");
   return count === 1 ? t("The call") : t("The {0} calls", count);
 }
 
-export function earlierLabel({ isHint }: Cause, t: Translate): string {
+export function earlierCauseLabel({ isHint }: Cause, t: Translate): string {
   return isHint ? t("An earlier hint:") : t("An earlier mistake:");
 }
 
@@ -82,14 +82,14 @@ function guessTexts({ parts }: Cause, t: Translate): readonly string[] {
 /** A cause for a text of one line: its fact, or else its guess. */
 export function causeText(cause: Cause, t: Translate): string {
   const text = causePartsOf(cause).fact ?? guessTexts(cause, t).join("");
-  return cause.repeats === 0 ? text : `${text} (${repeatsText(cause.repeats, t)})`;
+  return cause.repeats === 0 ? text : `${text} (${repeatCountText(cause.repeats, t)})`;
 }
 
 /** The first line of a diagnosis: what was seen, or the tester's complaint if the cause is not known. */
-export function headlineOf(diagnosis: Diagnosis, t: Translate): string {
+export function diagnosisHeadline(diagnosis: Diagnosis, t: Translate): string {
   const fact = diagnosis.cause === null ? null : causePartsOf(diagnosis.cause).fact;
   if (fact !== null) return withFullStop(fact);
-  return endingText(diagnosis, t) ?? t("The tester gave no reason.");
+  return testerComplaintText(diagnosis, t) ?? t("The tester gave no reason.");
 }
 
 /** The lines below the fact: its details, why it happened, the advice, a guess, and how often it happened. */
@@ -120,7 +120,7 @@ export function reasonsTexts(cause: Cause, t: Translate): readonly string[] {
 /** The lines of a diagnosis that every host shows: the headline, and then the reasons. */
 export function diagnosisTexts(diagnosis: Diagnosis, t: Translate): readonly string[] {
   const { cause } = diagnosis;
-  return [headlineOf(diagnosis, t), ...(cause === null ? [] : reasonsTexts(cause, t))];
+  return [diagnosisHeadline(diagnosis, t), ...(cause === null ? [] : reasonsTexts(cause, t))];
 }
 
 /** The same lines for a cause alone, such as an earlier mistake. */
@@ -130,11 +130,11 @@ export function causeTexts(cause: Cause, t: Translate): readonly string[] {
 }
 
 /** Whether the recording shows anything. Otherwise there is no cause, or only a guess from the source. */
-export function hasFact(cause: Cause | null): boolean {
+export function hasObservedFact(cause: Cause | null): boolean {
   return cause !== null && causePartsOf(cause).fact !== null;
 }
 
-export function repeatsText(repeats: number, t: Translate): string {
+export function repeatCountText(repeats: number, t: Translate): string {
   return repeats === 1 ? t("and at least 1 more time") : t("and at least {0} more times", repeats);
 }
 
@@ -229,13 +229,13 @@ export function evidenceTexts(
 }
 
 /** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */
-export function endingText({ complaint }: Diagnosis, t: Translate): string | undefined {
+export function testerComplaintText({ complaint }: Diagnosis, t: Translate): string | undefined {
   const [firstLine = ""] = complaint.split("\n", 1);
   return firstLine === "" ? undefined : t("The test ended with: {0}", firstLine.trim());
 }
 
 /** The tester's complaint, unless it is the headline. */
 export function complaintBelowHeadline(diagnosis: Diagnosis, t: Translate): readonly string[] {
-  const ending = endingText(diagnosis, t);
-  return ending !== undefined && hasFact(diagnosis.cause) ? [ending] : [];
+  const ending = testerComplaintText(diagnosis, t);
+  return ending !== undefined && hasObservedFact(diagnosis.cause) ? [ending] : [];
 }

@@ -1,10 +1,10 @@
 // Where a sentence is written. The examples are about a second vote in one term.
 //
 // - An event, a message or an entry: `sentences/`.
-// - The panel's headline: `panel/cluster/sentence.ts`. Its rows: `presenter/panel/episode-rows.ts`.
+// - The panel's headline: `panel/cluster/headline.ts`. Its rows: `presenter/panel/episode-rows.ts`.
 // - Why a node did something: `narrator/long/votes.ts` for the panel, `narrator/short/votes.ts` for puzzles. The
 //   reasons are data in `trace/reasons`.
-// - The summary of a run: `summary.ts`, from `ObservedChecker.coverage`.
+// - The summary of a run: `verdict-summary.ts`, from `ObservedChecker.coverage`.
 // - The result of Check My Lab: `lab-result/`.
 // - A rule, and why it matters: `rules/book.ts`, under the id `one-vote-per-term`.
 // - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/ignored-rules.ts`, under the same id.
@@ -13,12 +13,12 @@
 //   node files and node output, and `sources/logs/rules/votes.ts` for another program's log.
 // - The result about logs, and what precedes a change of leader: `sources/logs/result`.
 
-export { createTranslator, type Strings, type Translate } from "./translate.ts";
+export { createTranslator, type Translate, type Translations } from "./translate.ts";
 export { bareTimeText, minutesText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";
 export { withFullStop } from "./full-stop.ts";
 export { logLengthText } from "./log-length-text.ts";
-export { joined, namesOrCount } from "./joined.ts";
+export { joinWithAnd, namesOrCount } from "./join-with-and.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
 export { unobservedStateNote } from "./unobserved-state-note.ts";
 export type { CitedSentence, ForecastSentence } from "./cited-sentence.ts";
@@ -27,21 +27,21 @@ export {
   causeText,
   causeTexts,
   complaintBelowHeadline,
+  diagnosisHeadline,
   diagnosisText,
   diagnosisTexts,
-  earlierLabel,
-  endingText,
+  earlierCauseLabel,
   evidenceHeading,
   evidenceTexts,
   formatSourceLocation,
   formatSupportingLine,
-  hasFact,
-  headlineOf,
+  hasObservedFact,
   reasonsTexts,
-  repeatsText,
-  serviceHeading,
-  serviceTexts,
+  repeatCountText,
+  serviceFailureHeading,
+  serviceFailureTexts,
   symptomTexts,
+  testerComplaintText,
 } from "./format-diagnosis.ts";
 export {
   formatLabResult,
@@ -49,11 +49,11 @@ export {
   type FormattedLabPart,
   type FormattedLabResult,
 } from "./lab-result/format-lab-result.ts";
-export { aligned } from "./aligned.ts";
+export { alignColumns } from "./align-columns.ts";
 export {
   counterexampleLines,
   formatCounterexample,
-  isMarkedIn,
+  isCauseInCounterexample,
   violationTexts,
   violationTitle,
   type FormattedCounterexample,
@@ -64,4 +64,4 @@ export type { FormattedBug } from "./lab-result/format-bugs.ts";
 export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
 export { exportPrivacyNotice } from "./privacy-notice.ts";
 export { recordingSummary } from "./recording-summary.ts";
-export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./summary.ts";
+export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./verdict-summary.ts";

@@ -3,11 +3,11 @@
 import type { NodeId } from "../../raft/index.ts";
 import { book, type BookRuleId, type SummaryRow } from "../../rules/index.ts";
 import type { Translate } from "./translate.ts";
-import { clientRequestsOf, type SummedNodes } from "./summed-nodes.ts";
+import { clientRequestCount, type OwnNodesSummaryInput } from "./own-nodes-summary-input.ts";
 
 type RowId = SummaryRow["id"];
 type RowResult = Pick<SummaryRow, "status" | "text">;
-type RowFinding = SummedNodes["findings"][number];
+type RowFinding = OwnNodesSummaryInput["findings"][number];
 
 const yes = (text: string): RowResult => ({ status: "yes", text });
 const no = (text: string): RowResult => ({ status: "no", text });
@@ -31,7 +31,7 @@ const restartRules: ReadonlySet<BookRuleId | null> = new Set([
 ]);
 
 /** Says what works, in the order in which a student builds a Raft. */
-export function ownNodesRows(nodes: SummedNodes, t: Translate): readonly SummaryRow[] {
+export function ownNodesRows(nodes: OwnNodesSummaryInput, t: Translate): readonly SummaryRow[] {
   const row = (id: RowId, title: string, seen: RowResult): SummaryRow => {
     return { id, title, ...withFindings(id, seen, nodes, t) };
   };
@@ -45,7 +45,12 @@ export function ownNodesRows(nodes: SummedNodes, t: Translate): readonly Summary
 }
 
 /** An error makes its row a "no". A hint proves nothing, so it only takes a "yes" away. */
-function withFindings(id: RowId, seen: RowResult, nodes: SummedNodes, t: Translate): RowResult {
+function withFindings(
+  id: RowId,
+  seen: RowResult,
+  nodes: OwnNodesSummaryInput,
+  t: Translate,
+): RowResult {
   const own = nodes.findings.filter((finding) => rowOf(finding, nodes) === id);
   const claimOf = ({ rule }: RowFinding) => (rule === null ? "" : book[rule].claim);
   const error = own.find(isError);
@@ -68,7 +73,10 @@ function isError({ certainty }: RowFinding): boolean {
 }
 
 /** The first three rows are about the time before the first fault. */
-function rowOf({ rule, at: { seq } }: RowFinding, { findings, result }: SummedNodes): RowId {
+function rowOf(
+  { rule, at: { seq } }: RowFinding,
+  { findings, result }: OwnNodesSummaryInput,
+): RowId {
   const { elected, firstFaultSeq = Infinity, firstRestartSeq = Infinity } = result.progress;
   if (restartRules.has(rule)) return "survivesRestarts";
   // An earlier mistake can do its damage after a restart, which is then not to blame.
@@ -79,7 +87,7 @@ function rowOf({ rule, at: { seq } }: RowFinding, { findings, result }: SummedNo
   return electionRules.has(rule) ? "elects" : "replicates";
 }
 
-function starts(nodes: SummedNodes, t: Translate): RowResult {
+function starts(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
   const { obstacle, silent, warnings } = nodes.result;
   if (obstacle !== undefined)
     return obstacle.isOfProgram ? no(obstacle.text) : notTested(obstacle.text);
@@ -95,7 +103,7 @@ function starts(nodes: SummedNodes, t: Translate): RowResult {
   return notTested(t("No message came from {0}. Check the nodes' output and addresses.", names));
 }
 
-function elects(nodes: SummedNodes, t: Translate): RowResult {
+function elects(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
   const { result, series, hasLed } = nodes;
   const { elected } = result.progress;
   if (result.messages === 0) return notTested(t("This needs messages between the nodes."));
@@ -106,7 +114,7 @@ function elects(nodes: SummedNodes, t: Translate): RowResult {
   return yes(t("{0} was elected in term {1}.", nameOf(elected.node, nodes), elected.term));
 }
 
-function replicates(nodes: SummedNodes, t: Translate): RowResult {
+function replicates(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
   const { progress, coverage, clients, hasUnsentWrites } = nodes.result;
   if (lacksLeader(nodes)) return notTested(t("This needs a leader."));
   if (hasUnsentWrites)
@@ -124,7 +132,7 @@ function replicates(nodes: SummedNodes, t: Translate): RowResult {
   return notTested(t("Followers accepted entries, but no commit was seen."));
 }
 
-function survivesFaults(nodes: SummedNodes, t: Translate): RowResult {
+function survivesFaults(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
   const { progress, clients } = nodes.result;
   const missing = missingForFaults(nodes, t);
   if (missing !== undefined) return notTested(missing);
@@ -143,7 +151,7 @@ function survivesFaults(nodes: SummedNodes, t: Translate): RowResult {
   return yes(`${evidence} ${t("Their reads may still be wrong.")}`);
 }
 
-function survivesRestarts(nodes: SummedNodes, t: Translate): RowResult {
+function survivesRestarts(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
   const { progress, hasLostTerm } = nodes.result;
   if (hasLostTerm)
     return no(t("A node restarted without its term. Many courses do not ask you to save it."));
@@ -164,26 +172,26 @@ function survivesRestarts(nodes: SummedNodes, t: Translate): RowResult {
   return yes(t("All nodes were killed and restarted, and continued their log."));
 }
 
-function missingForFaults(nodes: SummedNodes, t: Translate): string | undefined {
+function missingForFaults(nodes: OwnNodesSummaryInput, t: Translate): string | undefined {
   if (lacksLeader(nodes)) return t("This needs a leader.");
   // Only the editor runs nodes without a series, and only the terminal runs a series without faults.
   if (nodes.series === undefined) return t("Choose Test with Faults while your nodes run.");
   return nodes.series.aims === undefined ? t("Run again with --faults.") : undefined;
 }
 
-function lacksLeader({ hasLed, series }: SummedNodes): boolean {
+function lacksLeader({ hasLed, series }: OwnNodesSummaryInput): boolean {
   return !hasLed || series?.ending === "noLeader";
 }
 
 /** Many leaders begin their term with an empty entry, which tests next to nothing. Those of raftos do not. */
-function lacksEntries({ wire, result }: SummedNodes): boolean {
+function lacksEntries({ wire, result }: OwnNodesSummaryInput): boolean {
   const { entries, leaderships } = result.coverage.exercised;
   return !result.progress.hasSentWrite && entries <= (wire === "raftos" ? 0 : leaderships);
 }
 
-function howToGetEntries(nodes: SummedNodes, t: Translate): string {
+function howToGetEntries(nodes: OwnNodesSummaryInput, t: Translate): string {
   const { wire, result, series } = nodes;
-  const wasAsked = clientRequestsOf(nodes) > 0;
+  const wasAsked = clientRequestCount(nodes) > 0;
   if (wire === "raftos") return t("Let your leader set a replicated value.");
   if (result.clients.writes > 0)
     return t(
@@ -198,17 +206,17 @@ function howToGetEntries(nodes: SummedNodes, t: Translate): string {
 }
 
 /** Whether a lost entry would have shown, in the messages or in a read. */
-function areLogsChecked({ result: { coverage, clients } }: SummedNodes): boolean {
+function areLogsChecked({ result: { coverage, clients } }: OwnNodesSummaryInput): boolean {
   const isUnchecked = coverage.unjudged.some(
     ({ rules, since }) => since !== "restart" && rules.includes("committed-stays"),
   );
   return !isUnchecked || clients.verdict === "linearizable";
 }
 
-function hasReached(aim: string, { series }: SummedNodes): boolean {
+function hasReached(aim: string, { series }: OwnNodesSummaryInput): boolean {
   return series?.aims?.some(({ id, isReached }) => id === aim && isReached) ?? false;
 }
 
-function nameOf(node: NodeId, { members }: SummedNodes): string {
+function nameOf(node: NodeId, { members }: OwnNodesSummaryInput): string {
   return members.find(({ id }) => id === node)?.name ?? node;
 }

@@ -2,17 +2,17 @@ import { unreadMessagesText, type OwnNodesSummary, type SummaryRow } from "../..
 import { ownNodesRows } from "./own-nodes-rows.ts";
 import type { Translate } from "./translate.ts";
 import {
-  exercisedIn,
+  coverageGapLines,
   findingCounts,
-  limitLines,
+  formatExercised,
   verdictGapsIn,
   type VerdictGap,
-} from "./summary.ts";
-import { clientRequestsOf, type SummedNodes } from "./summed-nodes.ts";
+} from "./verdict-summary.ts";
+import { clientRequestCount, type OwnNodesSummaryInput } from "./own-nodes-summary-input.ts";
 import { unobservedStateNote } from "./unobserved-state-note.ts";
 
 /** The summary of a run of a student's own nodes. It never says that they are correct. */
-export function ownNodesSummary(nodes: SummedNodes, t: Translate): OwnNodesSummary {
+export function ownNodesSummary(nodes: OwnNodesSummaryInput, t: Translate): OwnNodesSummary {
   const { result, series } = nodes;
   const rows = ownNodesRows(nodes, t);
   const hasMessages = result.messages > 0;
@@ -30,7 +30,7 @@ export function ownNodesSummary(nodes: SummedNodes, t: Translate): OwnNodesSumma
   return {
     rows,
     result: [resultText(nodes, rows, t), t("Exercised: {0}.", exercisedBy(nodes, t).join(", "))],
-    notes: limitLines({ gaps: nodes.hasLed ? clientGaps(nodes, t) : [], notes }, t),
+    notes: coverageGapLines({ gaps: nodes.hasLed ? clientGaps(nodes, t) : [], notes }, t),
     details: detailLines(nodes, t),
   };
 }
@@ -39,7 +39,7 @@ export function rowStatusText({ status }: SummaryRow, t: Translate): string {
   return { yes: t("yes"), no: t("no"), notTested: t("not tested") }[status];
 }
 
-function detailLines(nodes: SummedNodes, t: Translate): readonly string[] {
+function detailLines(nodes: OwnNodesSummaryInput, t: Translate): readonly string[] {
   const { result, series } = nodes;
   const aims = (isReached: boolean) =>
     (series?.aims ?? []).flatMap((aim) => (aim.isReached === isReached ? aim.text : [])).join(", ");
@@ -48,12 +48,16 @@ function detailLines(nodes: SummedNodes, t: Translate): readonly string[] {
   return [
     ...(reached === "" ? [] : [t("Reached: {0}.", reached)]),
     ...(missed === "" ? [] : [t("Not reached: {0}.", missed)]),
-    ...limitLines({ gaps, notes: otherMissing(nodes) }, t),
+    ...coverageGapLines({ gaps, notes: otherMissing(nodes) }, t),
     unobservedStateNote(t),
   ];
 }
 
-function resultText(nodes: SummedNodes, rows: readonly SummaryRow[], t: Translate): string {
+function resultText(
+  nodes: OwnNodesSummaryInput,
+  rows: readonly SummaryRow[],
+  t: Translate,
+): string {
   const { findings, hasLed, result } = nodes;
   const errors = findings.filter(({ certainty }) => certainty === "proved").length;
   const counts = findingCounts(errors, findings.length - errors, t);
@@ -78,7 +82,7 @@ function resultText(nodes: SummedNodes, rows: readonly SummaryRow[], t: Translat
   return t("No broken rule was found in this run: {0}.", counts);
 }
 
-function exercisedBy(nodes: SummedNodes, t: Translate): readonly string[] {
+function exercisedBy(nodes: OwnNodesSummaryInput, t: Translate): readonly string[] {
   const { messages, coverage, clients } = nodes.result;
   const { writes, reads } = clients;
   const answers = [
@@ -87,12 +91,12 @@ function exercisedBy(nodes: SummedNodes, t: Translate): readonly string[] {
   ];
   return [
     messages === 1 ? t("1 message") : t("{0} messages", messages),
-    ...exercisedIn(coverage, t),
-    ...(clientRequestsOf(nodes) === 0 ? [] : answers),
+    ...formatExercised(coverage, t),
+    ...(clientRequestCount(nodes) === 0 ? [] : answers),
   ];
 }
 
-function clientGaps({ result }: SummedNodes, t: Translate): readonly VerdictGap[] {
+function clientGaps({ result }: OwnNodesSummaryInput, t: Translate): readonly VerdictGap[] {
   const { problem, example, lines = [] } = result.clientReading ?? {};
   if (problem === undefined) return [];
   const advice = t("Put these lines into raft-nodes.jsonc, and correct them:");
@@ -106,14 +110,14 @@ function clientGaps({ result }: SummedNodes, t: Translate): readonly VerdictGap[
 }
 
 /** Why the replies to clients were not checked, unless a row or the gap about the client's calls says so. */
-function clientTexts(nodes: SummedNodes): readonly string[] {
+function clientTexts(nodes: OwnNodesSummaryInput): readonly string[] {
   const { clients, clientReading } = nodes.result;
   const isExplained = clientReading?.problem !== undefined && clients.reads === 0;
-  return !nodes.hasLed || clientRequestsOf(nodes) === 0 || isExplained ? [] : clients.missing;
+  return !nodes.hasLed || clientRequestCount(nodes) === 0 || isExplained ? [] : clients.missing;
 }
 
 /** What has happened to the run and its processes, apart from the findings. */
-function endTexts({ result, series }: SummedNodes, t: Translate): readonly string[] {
+function endTexts({ result, series }: OwnNodesSummaryInput, t: Translate): readonly string[] {
   const { warnings, leaderlessSeconds } = result;
   const ends = warnings.filter((one) => one.kind === "exited" && !one.hasDied && !one.isPlanned);
   const errors = warnings.filter(({ kind }) => kind === "traceback");
@@ -132,7 +136,10 @@ function endTexts({ result, series }: SummedNodes, t: Translate): readonly strin
   ].filter((text) => typeof text === "string");
 }
 
-function oldFilesTexts({ result: { oldFiles = 0 } }: SummedNodes, t: Translate): readonly string[] {
+function oldFilesTexts(
+  { result: { oldFiles = 0 } }: OwnNodesSummaryInput,
+  t: Translate,
+): readonly string[] {
   if (oldFiles === 0) return [];
   return [
     oldFiles === 1
@@ -144,14 +151,17 @@ function oldFilesTexts({ result: { oldFiles = 0 } }: SummedNodes, t: Translate):
   ];
 }
 
-function savedFilesTexts({ result: { kept } }: SummedNodes, t: Translate): readonly string[] {
+function savedFilesTexts(
+  { result: { kept } }: OwnNodesSummaryInput,
+  t: Translate,
+): readonly string[] {
   if (kept?.folder == null) return kept?.problems ?? [];
   const files = kept.files === 1 ? t("1 file") : t("{0} files", kept.files);
   return [t("What the nodes wrote is kept in {0}: {1}.", kept.folder, files), ...kept.problems];
 }
 
 /** The sentences of the run that neither the result nor a gap has said. */
-function otherMissing(nodes: SummedNodes): readonly string[] {
+function otherMissing(nodes: OwnNodesSummaryInput): readonly string[] {
   const { missing, idle, coverage, clients } = nodes.result;
   const said = [...idle, ...clients.missing, ...coverage.unread.map(unreadMessagesText)];
   return missing.filter((sentence) => !said.includes(sentence));

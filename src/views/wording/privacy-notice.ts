@@ -1,16 +1,16 @@
 import type { Diagnosis } from "../../rules/index.ts";
-import { joined } from "./joined.ts";
+import { joinWithAnd } from "./join-with-and.ts";
 import type { Translate } from "./translate.ts";
 
 /** A run that is about to be put into a web page. */
-export interface RunToSend {
+export interface RunToExport {
   readonly events: readonly { readonly kind: string }[];
   readonly diagnoses?: readonly Diagnosis[] | undefined;
   readonly about: { readonly kind: string } | null;
 }
 
 /** Says what an exported page shows of the user's program or logs; undefined if it shows nothing of them. */
-export function exportPrivacyNotice(run: RunToSend, t: Translate): string | undefined {
+export function exportPrivacyNotice(run: RunToExport, t: Translate): string | undefined {
   const { events, diagnoses = [], about } = run;
   const has = (kind: string) => events.some((event) => event.kind === kind);
   const files = [...new Set(diagnoses.flatMap(quotedFiles))].join(", ");
@@ -21,7 +21,10 @@ export function exportPrivacyNotice(run: RunToSend, t: Translate): string | unde
     ...(about?.kind === "logs" ? [t("names and quotes from the logs")] : []),
   ];
   if (parts.length === 0) return undefined;
-  return t("The page contains {0}. Anybody who gets the file can read this.", joined(parts, t));
+  return t(
+    "The page contains {0}. Anybody who gets the file can read this.",
+    joinWithAnd(parts, t),
+  );
 }
 
 function quotedFiles({ cause, earlier, evidence = [], service }: Diagnosis): readonly string[] {

@@ -2,15 +2,15 @@ import type { Cause } from "../../rules/index.ts";
 import { harshFaultsUncheckedReason, type Coverage } from "../../rules/observed/index.ts";
 import type { Translate } from "./translate.ts";
 import {
-  exercisedIn,
   findingCounts,
+  formatExercised,
   verdictGapsIn,
   type VerdictGap,
   type VerdictSummary,
-} from "./summary.ts";
+} from "./verdict-summary.ts";
 
 /** The result of recorded tests, as far as their summary needs it. */
-export interface SummedTests {
+export interface TestsSummaryInput {
   readonly exitCode: number | null;
   readonly tests: readonly { readonly name: string; readonly outcome: string }[];
   /** Whether the tests have run without the recorder. */
@@ -23,7 +23,7 @@ export interface SummedTests {
 }
 
 /** A search in which no seed has failed. */
-export interface SummedSearch {
+export interface SearchSummaryInput {
   readonly seeds: number;
   readonly judged: number;
   readonly unread: number;
@@ -35,8 +35,8 @@ export interface SummedSearch {
 
 /** The summary of recorded tests, or of the `search` whose seeds they add up. */
 export function recordingSummary(
-  recorded: SummedTests,
-  search: SummedSearch | null,
+  recorded: TestsSummaryInput,
+  search: SearchSummaryInput | null,
   t: Translate,
 ): VerdictSummary {
   const { tests, messages, missing, coverage } = recorded;
@@ -53,13 +53,13 @@ export function recordingSummary(
         ];
   return {
     result: search === null ? testsResult(recorded, t) : searchResult(search, t),
-    exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, t)],
+    exercised: tests.length === 0 ? [] : [sent, ...formatExercised(coverage, t)],
     gaps,
     notes: missing,
   };
 }
 
-function testsResult(recorded: SummedTests, t: Translate): string {
+function testsResult(recorded: TestsSummaryInput, t: Translate): string {
   const { exitCode, tests, findings, diagnoses } = recorded;
   const failed = diagnoses.map(({ test }) => test);
   if (recorded.isPlain === true && failed.length === 0) {
@@ -99,7 +99,7 @@ function testsResult(recorded: SummedTests, t: Translate): string {
     : t("No failure in {0}: {1}.", all, counts);
 }
 
-function searchResult(search: SummedSearch, t: Translate): string {
+function searchResult(search: SearchSummaryInput, t: Translate): string {
   const { seeds, tests, millis } = search;
   if (seeds === 0) return t("No seed has run to its end.");
   const [all, seconds] = [seedCountText(seeds, t), (millis / 1000).toFixed(1)];
@@ -111,7 +111,7 @@ function searchResult(search: SummedSearch, t: Translate): string {
 }
 
 /** What has checked how many seeds. */
-function checkersText({ seeds, judged, withVariables }: SummedSearch, t: Translate): string {
+function checkersText({ seeds, judged, withVariables }: SearchSummaryInput, t: Translate): string {
   return withVariables === 0
     ? t("The tester checked {0}, and the rules {1}.", seeds, judged)
     : t(
@@ -123,7 +123,7 @@ function checkersText({ seeds, judged, withVariables }: SummedSearch, t: Transla
 }
 
 function searchGaps(
-  { seeds, judged, unread, harsh }: SummedSearch,
+  { seeds, judged, unread, harsh }: SearchSummaryInput,
   t: Translate,
 ): readonly VerdictGap[] {
   const cutShort = seeds - judged - unread;

@@ -1,11 +1,11 @@
 /** The translations of a page's texts. The key is the English text. In English, there are none. */
-export type Strings = Readonly<Record<string, string>>;
+export type Translations = Readonly<Record<string, string>>;
 
 /** Translates a text into the user's language, and fills in `{0}`, `{1}` … */
 export type Translate = (text: string, ...values: readonly (string | number)[]) => string;
 
-export function createTranslator(strings: Strings): Translate {
-  const known = sayings.get(strings);
+export function createTranslator(strings: Translations): Translate {
+  const known = translators.get(strings);
   if (known !== undefined) return known;
   const t: Translate = (text, ...values) => {
     const found = Object.hasOwn(strings, text) ? strings[text] : undefined;
@@ -14,7 +14,7 @@ export function createTranslator(strings: Strings): Translate {
       return value === undefined ? placeholder : String(value);
     });
   };
-  sayings.set(strings, t);
+  translators.set(strings, t);
   return t;
 }
 
@@ -22,4 +22,4 @@ export function createTranslator(strings: Strings): Translate {
  * The function for each set of translations. It must stay the same one, so that a view can see that
  * nothing has changed.
  */
-const sayings = new WeakMap<Strings, Translate>();
+const translators = new WeakMap<Translations, Translate>();

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { aligned } from "../../../src/views/wording/index.ts";
+import { alignColumns } from "../../../src/views/wording/index.ts";
 import { groupBy } from "../../../src/platform/index.ts";
 import { checkRun, type CheckedEnd, type RunVerdict } from "./check-run.ts";
 import { readSavedRealRun } from "./saved-run.ts";
@@ -95,7 +95,7 @@ function widthTable(checked: readonly CheckedRun[]): readonly string[] {
     },
   );
   const sorted = rows.toSorted(([one = ""], [other = ""]) => one.localeCompare(other));
-  return aligned([["program and fault", ...widthHeads, "told as"], ...sorted]);
+  return alignColumns([["program and fault", ...widthHeads, "told as"], ...sorted]);
 }
 
 function formTable(checked: readonly CheckedRun[]): readonly string[] {
@@ -113,7 +113,7 @@ function formTable(checked: readonly CheckedRun[]): readonly string[] {
     ];
     return [name, ...counts.map(String), ...widthCells(ends)];
   };
-  return aligned([
+  return alignColumns([
     ["form", "runs", "no answer", "doubted", "false", "too wide", "kind unknown", ...widthHeads],
     ...[...groupBy(checked, ({ form }) => form.replace(/-n?\d+$/, ""))].map(([form, all]) =>
       rowOf(form, all),

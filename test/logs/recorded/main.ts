@@ -9,7 +9,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { aligned } from "../../../src/views/wording/index.ts";
+import { alignColumns } from "../../../src/views/wording/index.ts";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { checkLog } from "./check-log.ts";
 import { hasPrints, recordLogs } from "./record-logs.ts";
@@ -81,7 +81,7 @@ const figures = {
   "… that are true": sum(({ trueRows }) => trueRows),
 };
 console.log(
-  aligned(Object.entries(figures).map(([name, count]) => [name, String(count)])).join("\n"),
+  alignColumns(Object.entries(figures).map(([name, count]) => [name, String(count)])).join("\n"),
 );
 if (checked.length === 0 || accused > 0 || 100 * wrong > checked.length) process.exitCode = 1;
 

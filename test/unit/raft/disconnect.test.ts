@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming } from "../../../src/raft/index.ts";
-import { inputTexts } from "../views/wording/narrator/long/explained.ts";
+import { inputTexts } from "../views/wording/narrator/long/step-and-explain.ts";
 import { follower, followerWithLeader, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // When the process of a leader has ended, its followers wait only for the random part of their

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming, simpleConfiguration } from "../../../src/raft/index.ts";
-import { inputTexts } from "../views/wording/narrator/long/explained.ts";
+import { inputTexts } from "../views/wording/narrator/long/step-and-explain.ts";
 import { followerWithLeader, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // A user can end the election timeout of a node. The node then behaves as if it had heard no

@@ -5,7 +5,7 @@ import {
   type LeaderHistory,
 } from "../../../sources/logs/index.ts";
 import { sanitizeForDisplay } from "../../../sources/text/index.ts";
-import { aligned } from "../../../views/wording/index.ts";
+import { alignColumns } from "../../../views/wording/index.ts";
 
 const maxQuoteLength = 160;
 
@@ -15,7 +15,7 @@ export function formatGuessedLeaders(
   { quotes }: LeaderGuessDetails,
   maxRows: number,
 ): string {
-  const rows = aligned(
+  const rows = alignColumns(
     quotes.map(({ file, line, text }, row) => {
       const leadership = leaderships[row];
       const meaning = leadership

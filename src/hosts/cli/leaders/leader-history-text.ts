@@ -17,7 +17,7 @@ import {
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { formatLimitedList } from "../../../sources/text/index.ts";
-import { aligned } from "../../../views/wording/index.ts";
+import { alignColumns } from "../../../views/wording/index.ts";
 
 type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "notableFact">;
 
@@ -65,7 +65,7 @@ function tableOf(history: LeaderHistory, remarks: Remarks, maxRows: number): rea
       each.slice(hasTimes ? 0 : 1),
     );
   });
-  const rows = aligned(cells);
+  const rows = alignColumns(cells);
   const lines: string[] = [];
   let [next, position] = [0, 0];
   for (const row of [...shown, leaderships.length]) {

@@ -12,7 +12,7 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
-  aligned,
+  alignColumns,
   counterexampleLines,
   formatLabResult,
   type FormattedBug,
@@ -123,7 +123,7 @@ function partLines({ name, text, tests }: FormattedLabPart): readonly string[] {
   });
   const shown = wrong.slice(0, wrong.length > maxTests ? maxTests - 1 : maxTests);
   const more = wrong.length > shown.length ? [`and ${wrong.length - shown.length} more`] : [];
-  const rows = [...aligned(shown.map((each) => [each.name, each.text])), ...more];
+  const rows = [...alignColumns(shown.map((each) => [each.name, each.text])), ...more];
   return [rowLine({ name, text }), ...rows.map((row) => `      ${row}`)];
 }
 

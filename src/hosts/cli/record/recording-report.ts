@@ -14,21 +14,21 @@ import {
   causeTexts,
   complaintBelowHeadline,
   counterexampleLines,
+  diagnosisHeadline,
   diagnosisText,
   diagnosisTexts,
-  earlierLabel,
+  earlierCauseLabel,
   evidenceHeading,
   evidenceTexts,
   formatCounterexample,
   formatSourceLocation,
   formatSupportingLine,
-  headlineOf,
-  isMarkedIn,
+  isCauseInCounterexample,
   reasonsTexts,
   recordingSummary,
-  repeatsText,
-  serviceHeading,
-  serviceTexts,
+  repeatCountText,
+  serviceFailureHeading,
+  serviceFailureTexts,
   symptomTexts,
   verdictLines,
 } from "../../../views/wording/index.ts";
@@ -103,13 +103,13 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
   if (harm.mistake === undefined) return [...steps, ...explanationLines(diagnosis, isOnlyRule)];
   const stepLabel = `About step ${harm.mistake.step + 1}:`;
   const linesOf = (each: Cause, label: string) =>
-    isMarkedIn(harm, each)
+    isCauseInCounterexample(harm, each)
       ? [stepLabel, ...markedCauseLines(each, test)]
       : [label, ...causeLines(each, test)];
   return [
     ...steps,
     ...(cause === null ? [] : linesOf(cause, causeHeading(diagnosis, inEnglish))),
-    ...(earlier === undefined ? [] : linesOf(earlier, earlierLabel(earlier, inEnglish))),
+    ...(earlier === undefined ? [] : linesOf(earlier, earlierCauseLabel(earlier, inEnglish))),
   ];
 }
 
@@ -132,15 +132,18 @@ function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly s
     ...symptomTexts(diagnosis, inEnglish),
   ].map(indented);
   const second =
-    earlier === undefined ? [] : [earlierLabel(earlier, inEnglish), ...causeLines(earlier, test)];
+    earlier === undefined
+      ? []
+      : [earlierCauseLabel(earlier, inEnglish), ...causeLines(earlier, test)];
   const facts = evidenceTexts(diagnosis, inEnglish).map(indented);
   const evidence = facts.length === 0 ? [] : [evidenceHeading(inEnglish), ...facts];
-  const calls = serviceTexts(diagnosis).map(indented);
-  const service = calls.length === 0 ? [] : [`${serviceHeading(diagnosis, inEnglish)}:`, ...calls];
+  const calls = serviceFailureTexts(diagnosis).map(indented);
+  const service =
+    calls.length === 0 ? [] : [`${serviceFailureHeading(diagnosis, inEnglish)}:`, ...calls];
   if (cause === null) {
     return [
       oneLine(diagnosisText(diagnosis, inEnglish)),
-      indented(headlineOf(diagnosis, inEnglish)),
+      indented(diagnosisHeadline(diagnosis, inEnglish)),
       ...service,
       ...(lastEvents.length === 0 ? [] : ["The last events:", ...lastEvents.map(indented)]),
       ...second,
@@ -183,7 +186,7 @@ function notesText({ section, method, test, seconds, repeats }: ListedFinding): 
   const notes = [
     ...(about.length === 0 ? [] : [about.join(", ")]),
     `${test} at ${seconds.toFixed(2)} s`.trimStart(),
-    ...(repeats === 0 ? [] : [repeatsText(repeats, inEnglish)]),
+    ...(repeats === 0 ? [] : [repeatCountText(repeats, inEnglish)]),
   ];
   return `(${oneLine(notes.join("; "))})`;
 }

@@ -11,7 +11,7 @@ import {
   listedFindings,
 } from "../record/recording-report.ts";
 import {
-  aligned,
+  alignColumns,
   causeHeading,
   ownNodesSummary,
   rowStatusText,
@@ -33,7 +33,7 @@ export function ownNodesText(ended: FinishedOwnNodesRun, isVerbose = false): str
   const table = rows.map((row) => [row.title, rowStatusText(row, inEnglish), oneLine(row.text)]);
   const pointer = details.length === 0 ? [] : ["Add --verbose to see what was not checked."];
   const parts = [
-    aligned(table),
+    alignColumns(table),
     [...printable(result), ...leaderLines(ended)],
     ...findingParts(ended),
     printable(notes),
@@ -97,7 +97,7 @@ function guessLines(ended: FinishedOwnNodesRun): readonly string[] {
     .filter(({ name, isCorrected }) => !isCorrected && isInDoubt(name))
     .map(({ name, kind, count }) => [oneLine(name, 60), kind, counted(count, "message")]);
   const heading = `What the messages seem to be ("messages" in ${setupName} corrects a guess):`;
-  return section(heading, aligned(rows));
+  return section(heading, alignColumns(rows));
 }
 
 const listedLeaders = 8;

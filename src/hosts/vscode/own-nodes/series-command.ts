@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../../../sources/own-nodes/index.ts";
-import { causeHeading, headlineOf, rowStatusText } from "../../../views/wording/index.ts";
+import { causeHeading, diagnosisHeadline, rowStatusText } from "../../../views/wording/index.ts";
 import type { SeriesRun } from "../ui/api.ts";
 import { notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
@@ -47,7 +47,7 @@ export async function runFaultSeries(
     const text = [
       ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row, t)}.`),
       l10n.t("The panel shows why."),
-      ...(cause ? [causeHeading(diagnosis, t), headlineOf(diagnosis, t)] : []),
+      ...(cause ? [causeHeading(diagnosis, t), diagnosisHeadline(diagnosis, t)] : []),
       l10n.t("Your nodes are stopped."),
     ];
     const isQuiet = summary.rows.every(({ status }) => status === "yes");

@@ -4,11 +4,11 @@ import {
   causeTexts,
   complaintBelowHeadline,
   diagnosisTexts,
-  earlierLabel,
+  earlierCauseLabel,
   evidenceHeading,
   evidenceTexts,
   formatSourceLocation,
-  serviceTexts,
+  serviceFailureTexts,
   symptomTexts,
   violationTexts,
 } from "../../../views/wording/index.ts";
@@ -25,10 +25,12 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
     ...(cause?.places ?? []).map((location) => formatSourceLocation(location, t)),
     ...violationTexts(diagnosis, t),
     ...symptomTexts(diagnosis, t),
-    ...serviceTexts(diagnosis),
+    ...serviceFailureTexts(diagnosis),
     ...lastEvents,
     ...complaintBelowHeadline(diagnosis, t),
-    ...(earlier === undefined ? [] : labelled(earlierLabel(earlier, t), causeTexts(earlier, t))),
+    ...(earlier === undefined
+      ? []
+      : labelled(earlierCauseLabel(earlier, t), causeTexts(earlier, t))),
     ...(earlier?.places.slice(0, 1) ?? []).map((location) => formatSourceLocation(location, t)),
     ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts]),
   ];

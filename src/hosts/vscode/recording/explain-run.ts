@@ -1,6 +1,6 @@
 import { env, l10n, window, workspace } from "vscode";
 import { runName } from "../../../commands/index.ts";
-import { explanationOf } from "../../../views/presenter/index.ts";
+import { explainRunAsMarkdown } from "../../../views/presenter/index.ts";
 import type { RunExplained } from "../ui/api.ts";
 import { notifyWithButtons, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
@@ -16,7 +16,7 @@ export async function explainRun({
   const { history, members } = run;
   const { diagnoses } = run.description;
   const title = runName(run) ?? l10n.t("A Raft cluster");
-  const text = explanationOf({ history, members, title, diagnoses }, t);
+  const text = explainRunAsMarkdown({ history, members, title, diagnoses }, t);
   const document = await workspace.openTextDocument({ language: "markdown", content: text });
   await window.showTextDocument(document);
   void offerCopy(text);

@@ -1,5 +1,5 @@
 import { env, l10n, Uri, type LogOutputChannel, type Webview } from "vscode";
-import type { Strings } from "../../../views/wording/index.ts";
+import type { Translations } from "../../../views/wording/index.ts";
 import { reportCommandFailure } from "./notifications.ts";
 import { panelHtml } from "./panel-html.ts";
 
@@ -71,7 +71,7 @@ export async function postToPage(
 }
 
 /** The translations of all texts. A page looks up those that it needs. */
-export function pageStrings(): Strings {
+export function pageStrings(): Translations {
   return { ...l10n.bundle };
 }
 

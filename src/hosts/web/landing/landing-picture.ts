@@ -2,9 +2,9 @@ import { majorityOf } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { leaderIn, type ClusterView } from "../../../trace/index.ts";
 import type { BeatPicture, ScenePicture } from "../../../views/panel/index.ts";
-import { roleMessageText, sceneMessages } from "../../../views/presenter/index.ts";
+import { sceneMessages, sceneMessageText } from "../../../views/presenter/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
-import { namesOf } from "../../../views/wording/sentences/index.ts";
+import { createNameLookup } from "../../../views/wording/sentences/index.ts";
 
 /** The page draws a little behind the cluster, so it still needs the messages of this time. */
 const behindMillis = 500;
@@ -21,7 +21,7 @@ export function landingPicture(
   const messages = sceneMessages(
     history,
     { seq, time: Infinity, since: end - behindMillis },
-    ({ message }) => roleMessageText(message, parts, t),
+    ({ message }) => sceneMessageText(message, parts, t),
   );
   const isFirstLeader = leader?.currentTerm === 1 && downIn(view) === 0;
   const invited = isFirstLeader ? ({ kind: "node", id: leader.id } as const) : null;
@@ -30,7 +30,7 @@ export function landingPicture(
     at: 0,
     count: 1,
     isThere: true,
-    text: landingText(view, leader && namesOf(members)(leader.id), t),
+    text: landingText(view, leader && createNameLookup(members)(leader.id), t),
     paragraphs: [],
     section: "",
     focus: null,

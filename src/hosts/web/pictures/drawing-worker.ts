@@ -1,8 +1,8 @@
-import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
+import { loadPictureRenderer, type PictureRequest } from "../../../views/pictures/index.ts";
 
 // Draws a picture in a thread, because drawing replaces the global `document`.
 addEventListener("message", ({ data }: MessageEvent<PictureRequest>) => {
-  loadDrawing()
+  loadPictureRenderer()
     .then(({ draw }) => postMessage(draw(data), {}))
     .catch(reportError);
 });

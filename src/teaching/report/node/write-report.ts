@@ -9,8 +9,12 @@ import {
   reportTooLargeMessage,
 } from "../../../sources/saved/index.ts";
 import { detectReportFormat } from "../../../sources/text/index.ts";
-import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
-import { createTranslator, type Strings, type Translate } from "../../../views/wording/index.ts";
+import { loadPictureRenderer, type PictureRequest } from "../../../views/pictures/index.ts";
+import {
+  createTranslator,
+  type Translate,
+  type Translations,
+} from "../../../views/wording/index.ts";
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import { openClusterHistory } from "../../../sources/saved/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
@@ -70,7 +74,7 @@ export interface ReportRequest {
   /** If true, an HTML report is not replaced by a worse one, so that the caller can ask first. It needs `score`. */
   readonly keepsBetter?: boolean;
   /** Translations of the texts in the report. */
-  readonly strings: Strings;
+  readonly strings: Translations;
 }
 
 interface WritingOptions extends ReadSourceOptions {
@@ -194,7 +198,7 @@ async function make(
   };
   const embedded = isHtml ? await embedAttachments(originals, t) : { elements: [], leftOut: [] };
   const practice = answers && practiceSection(answers.read, request.practice, t);
-  const drawing = await loadDrawing();
+  const drawing = await loadPictureRenderer();
   signal?.throwIfAborted();
   const title = request.title ?? (page === null ? undefined : extractReportTitle(page));
   const { questions = [] } = request;

@@ -3,7 +3,7 @@ import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import { isolateTextBoxKeys } from "../../frame/view/index.ts";
 import type { ListState } from "../list-state.ts";
-import type { Button, Checklist, Item, Project } from "../protocol.ts";
+import type { Checklist, ChecklistButton, ChecklistItem, ChecklistProject } from "../protocol.ts";
 
 type Press = (key: string) => void;
 
@@ -26,7 +26,7 @@ export function checklistView(
   const { lead, note, items } = checklist;
   const { press } = actions;
   const opened = state.openIn(checklist);
-  const more = (item: Item) => {
+  const more = (item: ChecklistItem) => {
     if (item === opened) return stepView(item, checklist, state.answerAt(item), actions);
     // A fault must not hide behind a click.
     if (item.state !== "broken") return nothing;
@@ -53,7 +53,7 @@ export function checklistView(
     </ol>`;
 }
 
-function projectView({ title, text, buttons }: Project, press: Press) {
+function projectView({ title, text, buttons }: ChecklistProject, press: Press) {
   return html`<section class="project">
     <h2>${title}</h2>
     <p class="text">${text}</p>
@@ -68,7 +68,7 @@ function projectView({ title, text, buttons }: Project, press: Press) {
 }
 
 function itemView(
-  { id, title, state, stateText }: Item,
+  { id, title, state, stateText }: ChecklistItem,
   isOpened: boolean,
   more: unknown,
   { open }: ListActions,
@@ -92,7 +92,7 @@ function itemView(
 }
 
 function stepView(
-  item: Item,
+  item: ChecklistItem,
   { lead, current, labels }: Checklist,
   answer: string,
   actions: ListActions,
@@ -116,7 +116,7 @@ function stepView(
   }`;
 }
 
-function buttonView(button: Button | null, press: Press) {
+function buttonView(button: ChecklistButton | null, press: Press) {
   if (button === null) return nothing;
   const { key, label, isPrimary } = button;
   return html`<button class=${isPrimary ? "button primary" : "link"} @click=${() => press(key)}>

@@ -3,7 +3,7 @@ import type { Translate } from "../../wording/index.ts";
 import type { MarksRequest } from "../decode-request.ts";
 import type { ClassAnswers } from "../protocol.ts";
 
-export interface AnswersTools {
+export interface AnswersViewContext {
   /** The question whose answers are shown, counted from 0. */
   readonly question: number;
   readonly ask: (question: number) => void;
@@ -13,7 +13,7 @@ export interface AnswersTools {
 /** All answers to one question, by student. */
 export function answersView(
   { questions, rows }: ClassAnswers,
-  { question, ask, send }: AnswersTools,
+  { question, ask, send }: AnswersViewContext,
   t: Translate,
 ): TemplateResult {
   const shown = Math.min(question, questions.length - 1);

@@ -27,7 +27,7 @@ export function requirementHeading(id: MarksColumnId, t: Translate): string {
 }
 
 /** What a requirement asks for. */
-export function requirementOf(id: MarksColumnId, { entries }: Marks, t: Translate): string {
+export function describeRequirement(id: MarksColumnId, { entries }: Marks, t: Translate): string {
   switch (id) {
     case "leader":
       return t("A leader was elected");
@@ -54,7 +54,7 @@ export function isPartlyMet({ verdict, points }: MarkedCell): boolean {
   return verdict === "missed" && points > 0;
 }
 
-export function verdictOf(cell: MarkedCell, t: Translate): string {
+export function formatCellVerdict(cell: MarkedCell, t: Translate): string {
   const { verdict } = cell;
   if (isPartlyMet(cell)) return t("partly met");
   switch (verdict) {

@@ -1,26 +1,34 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import { createTranslator, joined, type Translate } from "../../wording/index.ts";
-import { matchesMarksFilter, type Filter, type MarksState } from "../filter.ts";
+import { createTranslator, joinWithAnd, type Translate } from "../../wording/index.ts";
+import { matchesMarksFilter, type MarksFilter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
-import { answersView, type AnswersTools } from "./answers-view.ts";
-import { isPartlyMet, requirementHeading, requirementOf, verdictOf } from "./labels.ts";
+import { answersView, type AnswersViewContext } from "./answers-view.ts";
+import {
+  describeRequirement,
+  formatCellVerdict,
+  isPartlyMet,
+  requirementHeading,
+} from "./labels.ts";
 
-export interface MarksTools extends MarksState, Omit<AnswersTools, "question"> {
-  readonly choose: (filter: Filter) => void;
+export interface MarksViewContext extends MarksState, Omit<AnswersViewContext, "question"> {
+  readonly choose: (filter: MarksFilter) => void;
 }
 
 /** The marks of a class, or its answers to one question. */
-export function marksView({ marks, strings }: MarksUpdate, given: MarksTools): TemplateResult {
+export function marksView(
+  { marks, strings }: MarksUpdate,
+  given: MarksViewContext,
+): TemplateResult {
   const t = createTranslator(strings);
   const question = hasAnswers(marks) ? given.question : null;
-  const tools = { ...given, question };
+  const context = { ...given, question };
   return html`
     <header>
       <h1>${marks.folder}</h1>
-      ${filters(marks, tools, t)} ${buttons(marks, tools, t)}
+      ${filters(marks, context, t)} ${buttons(marks, context, t)}
     </header>
-    ${question === null ? tableView(marks, tools, t) : answersView(marks.answers, { ...tools, question }, t)}
+    ${question === null ? tableView(marks, context, t) : answersView(marks.answers, { ...context, question }, t)}
   `;
 }
 
@@ -28,8 +36,8 @@ function hasAnswers({ answers }: Marks): boolean {
   return answers.questions.length > 0;
 }
 
-function tableView(marks: Marks, tools: MarksTools, t: Translate): TemplateResult {
-  const shown = marks.submissions.filter((row) => matchesMarksFilter(row, tools.filter));
+function tableView(marks: Marks, context: MarksViewContext, t: Translate): TemplateResult {
+  const shown = marks.submissions.filter((row) => matchesMarksFilter(row, context.filter));
   return html`
     ${notesOf(marks, t)}
     <div
@@ -39,7 +47,7 @@ function tableView(marks: Marks, tools: MarksTools, t: Translate): TemplateResul
     >
       <div class="row head" role="row">
         <span role="columnheader">${t("Submission")}</span>
-        ${marks.requirements.map(({ id }) => columnHead(id, marks, tools, t))}
+        ${marks.requirements.map(({ id }) => columnHead(id, marks, context, t))}
         <span class="points" role="columnheader">${t("Points")}</span>
         ${hasAnswers(marks) ? html`<span class="answer-count" role="columnheader">${t("Answered")}</span>` : nothing}
         <span class="reasons" role="columnheader">${t("What is missing")}</span>
@@ -47,7 +55,7 @@ function tableView(marks: Marks, tools: MarksTools, t: Translate): TemplateResul
       ${repeat(
         shown,
         ({ folder }) => folder,
-        (row) => submission(row, marks, tools, t),
+        (row) => submission(row, marks, context, t),
       )}
     </div>
     <p class="none" ?hidden=${shown.length > 0}>${t("No submission matches this filter.")}</p>
@@ -56,11 +64,12 @@ function tableView(marks: Marks, tools: MarksTools, t: Translate): TemplateResul
 
 function filters(
   { submissions, answers }: Marks,
-  { filter, question, choose, ask }: MarksTools,
+  { filter, question, choose, ask }: MarksViewContext,
   t: Translate,
 ): TemplateResult {
-  const count = (name: Filter) => submissions.filter((row) => matchesMarksFilter(row, name)).length;
-  const button = (name: Filter, text: string) =>
+  const count = (name: MarksFilter) =>
+    submissions.filter((row) => matchesMarksFilter(row, name)).length;
+  const button = (name: MarksFilter, text: string) =>
     html`<button
       class="choice"
       aria-pressed=${String(question === null && filter === name)}
@@ -76,7 +85,11 @@ function filters(
   </div>`;
 }
 
-function buttons({ task }: Marks, { question, send }: MarksTools, t: Translate): TemplateResult {
+function buttons(
+  { task }: Marks,
+  { question, send }: MarksViewContext,
+  t: Translate,
+): TemplateResult {
   const button = (
     kind: "task" | "again" | "export" | "exportAnswers",
     icon: string,
@@ -98,7 +111,7 @@ function notesOf(marks: Marks, t: Translate): readonly TemplateResult[] {
   const questions = likenesses.map(({ folders, reason }) => {
     const rows = submissions.filter(({ folder }) => folders.includes(folder));
     const names = rows.map((row) => shownName(row, marks));
-    const people = joined(names, t);
+    const people = joinWithAnd(names, t);
     return t("{0} may have handed in the same run. {1} Ask them.", people, reason);
   });
   const note = (icon: string, text: string) =>
@@ -115,14 +128,14 @@ function notesOf(marks: Marks, t: Translate): readonly TemplateResult[] {
 function columnHead(
   id: MarkedCell["id"],
   marks: Marks,
-  { filter, choose }: MarksTools,
+  { filter, choose }: MarksViewContext,
   t: Translate,
 ): TemplateResult {
   const isChosen = filter === id;
   return html`<span class="sign" role="columnheader">
     <button
       aria-pressed=${String(isChosen)}
-      title=${t("{0}. Click to see who does not meet this.", requirementOf(id, marks, t))}
+      title=${t("{0}. Click to see who does not meet this.", describeRequirement(id, marks, t))}
       @click=${() => choose(isChosen ? "all" : id)}
     >
       ${requirementHeading(id, t)}
@@ -130,12 +143,17 @@ function columnHead(
   </span>`;
 }
 
-function submission(row: MarkedRow, marks: Marks, tools: MarksTools, t: Translate): TemplateResult {
+function submission(
+  row: MarkedRow,
+  marks: Marks,
+  context: MarksViewContext,
+  t: Translate,
+): TemplateResult {
   const { folder, points, most, problem, byHand, remarks, uncounted } = row;
   const missing = reasonsIn(row);
   return html`<div class="row submission" role="row">
     <span role="rowheader">
-      <button class="name" title=${folder} @click=${() => tools.send({ kind: "look", folder })}>
+      <button class="name" title=${folder} @click=${() => context.send({ kind: "look", folder })}>
         ${shownName(row, marks)}
       </button>
       ${typedNames(row, t)}
@@ -150,7 +168,7 @@ function submission(row: MarkedRow, marks: Marks, tools: MarksTools, t: Translat
     ${hasAnswers(marks) ? answerCounts(row, t) : nothing}
     <div class="reasons" role="cell">
       ${problem === null ? nothing : html`<p class="problem">${problem}</p>`}
-      ${missing.map((cell) => reasonText(cell, folder, tools))}
+      ${missing.map((cell) => reasonText(cell, folder, context))}
       ${[...remarks, ...uncounted].map((remark) => html`<p class="remark">${remark}</p>`)}
     </div>
   </div>`;
@@ -196,8 +214,8 @@ function sign(cell: MarkedCell, marks: Marks, t: Translate): TemplateResult {
   // In a task without any points, every requirement counts.
   const isFree =
     verdict === "missed" && cell.most === 0 && marks.requirements.some(({ most }) => most > 0);
-  const result = isFree ? t("not met, which costs no points") : verdictOf(cell, t);
-  const text = `${requirementOf(id, marks, t)}: ${result}`;
+  const result = isFree ? t("not met, which costs no points") : formatCellVerdict(cell, t);
+  const text = `${describeRequirement(id, marks, t)}: ${result}`;
   if (isPartlyMet(cell)) {
     return html`<span class="missed" role="img" title=${text} aria-label=${text}>½</span>`;
   }
@@ -210,7 +228,7 @@ function sign(cell: MarkedCell, marks: Marks, t: Translate): TemplateResult {
 }
 
 /** The reason for a mark. If a file shows the reason, a click opens the file at the line. */
-function reasonText(cell: MarkedCell, folder: string, { send }: MarksTools): TemplateResult {
+function reasonText(cell: MarkedCell, folder: string, { send }: MarksViewContext): TemplateResult {
   const { id, place } = cell;
   if (place === null) return html`<p>${cell.reason}</p>`;
   return html`<p>

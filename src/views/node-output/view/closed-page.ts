@@ -1,11 +1,11 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
-import type { NodeOutputCommand, NothingBecause, Strings } from "../protocol.ts";
+import type { NodeOutputCommand, NoOutputReason, Translations } from "../protocol.ts";
 import { createTranslator, type Translate } from "../../wording/index.ts";
 
 /** The page while there is no node output to show. */
 export function closedPage(
-  { why, strings }: { readonly why: NothingBecause; readonly strings: Strings },
+  { why, strings }: { readonly why: NoOutputReason; readonly strings: Translations },
   run: (command: NodeOutputCommand) => void,
 ): TemplateResult {
   const t = createTranslator(strings);
@@ -24,7 +24,7 @@ export function closedPage(
     </div>`;
 }
 
-function textOf(why: NothingBecause, t: Translate): string {
+function textOf(why: NoOutputReason, t: Translate): string {
   switch (why) {
     case "noCluster":
       return t("The output of every node appears here, side by side.");

@@ -16,12 +16,12 @@ export function listenToGridKeys(grid: HTMLElement, choose: (line: HTMLElement) 
   });
   grid.addEventListener("focusin", ({ target }) => {
     const line = target instanceof Element ? target.closest<HTMLElement>(".line") : null;
-    if (line !== null) makeReachable(grid, line);
+    if (line !== null) setTabStop(grid, line);
   });
 }
 
 /** Makes this line the only one that the Tab key can reach. */
-export function makeReachable(grid: HTMLElement, line: HTMLElement | null | undefined): void {
+export function setTabStop(grid: HTMLElement, line: HTMLElement | null | undefined): void {
   for (const other of grid.querySelectorAll('.line[tabindex="0"]')) {
     if (other !== line) other.setAttribute("tabindex", "-1");
   }

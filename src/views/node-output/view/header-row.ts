@@ -1,20 +1,20 @@
 import { html, type TemplateResult } from "lit";
 import type { NodeId } from "../../../raft/index.ts";
 import { termClass } from "../../frame/view/index.ts";
-import type { Arrangement } from "../model.ts";
-import type { NodeOutputHeading, OutputNodeStatus } from "../protocol.ts";
+import type { OutputArrangement } from "../model.ts";
+import type { NodeOutputMetadata, OutputNodeStatus } from "../protocol.ts";
 import { roleText, type Translate } from "../../wording/index.ts";
 import { iconOfNode } from "./icons.ts";
 
 export interface HeaderActions {
-  readonly arrange: (arrangement: Arrangement) => void;
+  readonly arrange: (arrangement: OutputArrangement) => void;
   readonly open: (node: NodeId) => void;
 }
 
 /** The head of the columns, with the name and state of each node. A click opens the node's output. */
 export function headerRow(
-  { nodes, hasFiles }: NodeOutputHeading,
-  arrangement: Arrangement,
+  { nodes, hasFiles }: NodeOutputMetadata,
+  arrangement: OutputArrangement,
   t: Translate,
   { arrange, open }: HeaderActions,
 ): TemplateResult {
@@ -43,7 +43,7 @@ function headOf(
   open: (node: NodeId) => void,
 ): TemplateResult {
   const { id, name, what, term } = node;
-  const role = node.isScriptEnd === true ? t("script ended") : roleOf(what, t);
+  const role = node.isScriptEnd === true ? t("script ended") : formatRoleOrDown(what, t);
   const label = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
   const look = `node is-${what} ${termClass(term)}`;
@@ -56,6 +56,6 @@ function headOf(
   </div>`;
 }
 
-export function roleOf(what: OutputNodeStatus["what"], t: Translate): string {
+export function formatRoleOrDown(what: OutputNodeStatus["what"], t: Translate): string {
   return what === "down" ? t("crashed") : roleText(what, t);
 }

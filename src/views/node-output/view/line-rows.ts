@@ -3,18 +3,18 @@ import { guard } from "lit/directives/guard.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { NodeId } from "../../../raft/index.ts";
 import { termClass } from "../../frame/view/index.ts";
-import type { Arrangement, OpenModel } from "../model.ts";
+import type { OpenNodeOutputModel, OutputArrangement } from "../model.ts";
 import type { NumberedLine } from "../protocol.ts";
 import {
-  rowsByTime,
-  rowsOf,
+  mergedRows,
+  sideBySideRows,
   type Cell,
+  type LineInColumn,
   type NodeAfterLine,
   type Row,
-  type LineInColumn,
 } from "../rows.ts";
 import { bareTimeText, createTranslator, timeText, type Translate } from "../../wording/index.ts";
-import { roleOf } from "./header-row.ts";
+import { formatRoleOrDown } from "./header-row.ts";
 import { iconOfLine } from "./icons.ts";
 
 interface RowContext {
@@ -31,12 +31,12 @@ interface RowContext {
 }
 
 /** Draws all lines in rows. A row that has not changed is not drawn again. */
-export function lineRows(model: OpenModel, arrangement: Arrangement): unknown {
+export function lineRows(model: OpenNodeOutputModel, arrangement: OutputArrangement): unknown {
   const { metadata, lines, before } = model;
   const { nodes, closeMillis, moment } = metadata;
   const columns = { nodes: nodes.map(({ id }) => id), closeMillis, before };
   const isMerged = arrangement === "merged";
-  const rows = isMerged ? rowsByTime(lines, columns) : rowsOf(lines, columns);
+  const rows = isMerged ? mergedRows(lines, columns) : sideBySideRows(lines, columns);
   const around: RowContext = {
     t: createTranslator(model.strings),
     isMerged,
@@ -93,7 +93,7 @@ function lineOf(
   const { moment, now, t, isMerged, nodes } = around;
   const state = stateOf(line, moment, now);
   const name = nodes.get(node) ?? node;
-  const role = roleOf(line.role, t);
+  const role = formatRoleOrDown(line.role, t);
   const head = t("{0}, {1}, term {2}, {3}:", name, timeText(line.time), line.term, role);
   const icon = iconOfLine(line);
   return html`<div

@@ -1,18 +1,18 @@
 import { html, render } from "lit";
 import { copiedText } from "../copied-text.ts";
-import { arrangementFor, type Arrangement, type OpenModel } from "../model.ts";
-import { travelKeys, type NodeOutputCommand } from "../protocol.ts";
+import { arrangementFor, type OpenNodeOutputModel, type OutputArrangement } from "../model.ts";
+import { timeTravelKeys, type NodeOutputCommand } from "../protocol.ts";
 import { bareTimeText, createTranslator } from "../../wording/index.ts";
 import type { NodeOutputRequest } from "../decode-request.ts";
-import { listenToGridKeys, makeReachable } from "./grid-keys.ts";
+import { listenToGridKeys, setTabStop } from "./grid-keys.ts";
 import { headerRow } from "./header-row.ts";
 import { lineRows } from "./line-rows.ts";
 
 export interface GridOptions {
   readonly send: (request: NodeOutputRequest) => void;
   /** Keeps the arrangement that the user has chosen; null if it depends on the width. */
-  readonly keep: (arrangement: Arrangement | null) => void;
-  readonly arrangement: Arrangement | null;
+  readonly keep: (arrangement: OutputArrangement | null) => void;
+  readonly arrangement: OutputArrangement | null;
 }
 
 /** If the page is within this many pixels of its end, it counts as being at the end. */
@@ -22,7 +22,7 @@ const edge = 40;
 /** While the user reads older lines, the page keeps about this many lines at most. */
 const maxWhileReading = 700;
 
-const commandOf: ReadonlyMap<string, NodeOutputCommand> = new Map(Object.entries(travelKeys));
+const commandOf: ReadonlyMap<string, NodeOutputCommand> = new Map(Object.entries(timeTravelKeys));
 
 /** A line that the user sees, and its height on the screen. */
 interface Anchor {
@@ -39,9 +39,9 @@ export class NodeOutputGrid {
   readonly #newest = document.createElement("div");
   readonly #none = document.createElement("p");
   readonly #title = document.createElement("h1");
-  #chosen: Arrangement | null;
-  #model: OpenModel | null = null;
-  #drawn: Arrangement | null = null;
+  #chosen: OutputArrangement | null;
+  #model: OpenNodeOutputModel | null = null;
+  #drawn: OutputArrangement | null = null;
   /** True if the newest line is in sight and must stay so when lines are added. */
   #follows = true;
   #top = 0;
@@ -74,7 +74,7 @@ export class NodeOutputGrid {
     new ResizeObserver(() => this.#redraw()).observe(this.#scroller);
   }
 
-  draw(model: OpenModel): void {
+  draw(model: OpenNodeOutputModel): void {
     const before = this.#model;
     this.#model = model;
     // `before` changes only when other lines come, so the request is answered.
@@ -101,7 +101,7 @@ export class NodeOutputGrid {
     });
     render(html`${head}${lineRows(model, arrangement)}`, this.#grid);
     if (this.#grid.querySelector('.line[tabindex="0"]') === null) {
-      makeReachable(this.#grid, [...this.#grid.querySelectorAll<HTMLElement>(".line")].at(-1));
+      setTabStop(this.#grid, [...this.#grid.querySelectorAll<HTMLElement>(".line")].at(-1));
     }
     const hasMoved = moment !== (before?.metadata.moment ?? null);
     this.#drawn = arrangement;
@@ -122,7 +122,7 @@ export class NodeOutputGrid {
    * Changes the arrangement. If the user chooses the one that fits the width, the choice is not kept, and
    * the arrangement depends on the width again.
    */
-  #arrange(wanted: Arrangement): void {
+  #arrange(wanted: OutputArrangement): void {
     const model = this.#model;
     if (model === null) return;
     const { length } = model.metadata.nodes;

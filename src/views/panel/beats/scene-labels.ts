@@ -1,10 +1,10 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Translate } from "../../wording/index.ts";
-import { ballotTallies, nameIn } from "../cluster/node-status.ts";
-import { sidesOf } from "../cluster/partition.ts";
-import type { NodePicture, Picture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
+import { nodeNameLookup, voteTallies } from "../cluster/node-status.ts";
+import { partitionSides } from "../cluster/partition.ts";
+import type { NodePicture, PanelPicture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
 
-type Cluster = Pick<Picture, "members" | "nodes" | "cutLinks">;
+type Cluster = Pick<PanelPicture, "members" | "nodes" | "cutLinks">;
 
 /** The texts of a node in the simple picture. They use no word before the picture draws its part. */
 export interface FormattedSceneNode {
@@ -23,9 +23,9 @@ export function formatSceneNode(
 ): FormattedSceneNode {
   const { parts, values, logs } = scene;
   const [hasRoles, isUp] = [parts.includes("roles"), node.life === "running"];
-  const name = hasRoles ? nameIn(cluster)(node.id) : t("server");
+  const name = hasRoles ? nodeNameLookup(cluster)(node.id) : t("server");
   // A candidate counts its own vote only when it has saved it. The picture shows no disks.
-  const { counted } = ballotTallies(node, cluster)[0];
+  const { counted } = voteTallies(node, cluster)[0];
   const votes = counted <= 1 ? t("1 vote") : t("{0} votes", counted);
   const role = isUp ? (hasRoles ? formatRole(node, t) : "") : t("crashed");
   const tally = isUp && hasRoles && node.role === "candidate" ? votes : "";
@@ -69,9 +69,13 @@ export function formatClientState({ state }: SceneClient, t: Translate): string 
 }
 
 /** One line for each node, client and cut. A screen reader gets the lines that have changed since the last beat. */
-export function sceneLines(scene: ScenePicture, cluster: Cluster, t: Translate): readonly string[] {
-  const nameOf = nameIn(cluster);
-  const [side] = sidesOf(cluster);
+export function sceneScreenReaderLines(
+  scene: ScenePicture,
+  cluster: Cluster,
+  t: Translate,
+): readonly string[] {
+  const nameOf = nodeNameLookup(cluster);
+  const [side] = partitionSides(cluster);
   return [
     ...cluster.nodes.map((node) => formatSceneNode(node, scene, cluster, t).spoken),
     ...scene.clients.flatMap((client) =>

@@ -90,7 +90,7 @@ function fiveUpright(): SceneLayout {
 }
 
 /** The straight line that separates two groups of nodes; undefined if no level or upright line does. */
-export function wallBetween(
+export function partitionLineBetween(
   one: readonly Point[],
   other: readonly Point[],
 ): { readonly axis: "x" | "y"; readonly at: number } | undefined {

@@ -1,10 +1,10 @@
 import { namesOrCount, type Translate } from "../../wording/index.ts";
-import type { EntryTally, NodePicture, Picture } from "../protocol/protocol.ts";
-import { nameIn } from "./node-status.ts";
+import type { EntryTally, NodePicture, PanelPicture } from "../protocol/protocol.ts";
+import { nodeNameLookup } from "./node-status.ts";
 
 /** Says what has become of the submitted entries: `4 entries committed, 1 stuck on node1.` Empty if nothing is known. */
-export function entriesNote(
-  picture: Picture,
+export function submittedEntriesNote(
+  picture: PanelPicture,
   leader: NodePicture | undefined,
   t: Translate,
 ): string {
@@ -22,7 +22,7 @@ export function entriesNote(
   if (waiting > 0) parts.push(t("{0} waiting", counted(waiting)));
   if (stuck > 0)
     parts.push(
-      t("{0} stuck on {1}", counted(stuck), namesOrCount(stuckOn.map(nameIn(picture)), t)),
+      t("{0} stuck on {1}", counted(stuck), namesOrCount(stuckOn.map(nodeNameLookup(picture)), t)),
     );
   if (lost > 0) parts.push(t("{0} lost (never committed)", counted(lost)));
   if (parts.length > 0) return `${parts.join(", ")}.`;
@@ -33,7 +33,7 @@ export function entriesNote(
 }
 
 /** Without the fate of each entry, only the leader's log is counted. */
-function tallyByLeader({ nodes }: Picture, leader: NodePicture): EntryTally {
+function tallyByLeader({ nodes }: PanelPicture, leader: NodePicture): EntryTally {
   // A new leader may not know yet what the old one has committed.
   const { commitIndex, lastLogTerm, submitted } = nodes.reduce(
     (one, other) => (other.commitIndex > one.commitIndex ? other : one),

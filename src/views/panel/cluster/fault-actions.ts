@@ -1,13 +1,13 @@
 import type { Translate } from "../../wording/index.ts";
-import { linkState, type Ends } from "./link-status.ts";
-import { offeredBy } from "./offered.ts";
+import { linkState, type LinkEnds } from "./link-status.ts";
+import { filterAvailableButtons } from "./available-commands.ts";
 import type { PanelAction } from "./panel-action.ts";
-import { isLive, type FlightPicture, type Picture } from "../protocol/protocol.ts";
+import { isLive, type FlightPicture, type PanelPicture } from "../protocol/protocol.ts";
 
 /** The buttons that act on a message while it is on its way. */
-export function messageFaults(
+export function messageFaultActions(
   { id, end, arrival }: FlightPicture,
-  picture: Picture,
+  picture: PanelPicture,
   time: number,
   t: Translate,
 ): readonly PanelAction[] {
@@ -15,7 +15,7 @@ export function messageFaults(
   const isFlying = end === null && (arrival === null || time < arrival);
   const isEnabled = isFlying && picture.clock.position === "live";
   const target = { message: id };
-  return offeredBy<PanelAction>(picture.source, [
+  return filterAvailableButtons<PanelAction>(picture.source, [
     { command: "dropMessage", icon: "trash", text: t("Drop"), key: "D", isEnabled, target },
     { command: "duplicateMessage", icon: "copy", text: t("Duplicate"), isEnabled, target },
     { command: "holdMessage", icon: "watch", text: t("Hold Back"), isEnabled, target },
@@ -23,9 +23,9 @@ export function messageFaults(
 }
 
 /** The buttons that act on a link, in both directions or in one. */
-export function linkFaults(
-  { from, to }: Ends,
-  picture: Picture,
+export function linkFaultActions(
+  { from, to }: LinkEnds,
+  picture: PanelPicture,
   nameOf: (id: string) => string,
   t: Translate,
 ): readonly PanelAction[] {

@@ -1,20 +1,20 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { findLinkFault } from "../../../trace/index.ts";
 import type { Translate } from "../../wording/index.ts";
-import { sidesOf } from "./partition.ts";
-import type { Picture } from "../protocol/protocol.ts";
+import { partitionSides } from "./partition.ts";
+import type { PanelPicture } from "../protocol/protocol.ts";
 
 /**
  * The two nodes of a link. If the direction does not matter, `from` is the one that comes first on
  * the ring.
  */
-export interface Ends {
+export interface LinkEnds {
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
 /** How messages travel from one node to another. */
-export interface LinkDirection {
+export interface LinkConditions {
   readonly isCut: boolean;
   /** How many milliseconds longer than usual messages take. */
   readonly delay: { readonly min: number; readonly max: number };
@@ -22,9 +22,9 @@ export interface LinkDirection {
   readonly loss: number;
 }
 
-type Network = Pick<Picture, "cutLinks" | "disturbances">;
+type Network = Pick<PanelPicture, "cutLinks" | "disturbances">;
 
-export function linkConditionsOf(picture: Network, { from, to }: Ends): LinkDirection {
+export function linkConditionsOf(picture: Network, { from, to }: LinkEnds): LinkConditions {
   const isCut = picture.cutLinks.some((link) => link.from === from && link.to === to);
   const { delay, loss } = findLinkFault(picture, from, to) ?? noFault;
   return { isCut, delay, loss };
@@ -34,7 +34,7 @@ const noFault = { delay: { min: 0, max: 0 }, loss: 0 };
 
 /** What a user has done to the network, in a few words; empty if nothing. */
 export function formatNetworkFaults(
-  picture: Network & Pick<Picture, "members">,
+  picture: Network & Pick<PanelPicture, "members">,
   t: Translate,
 ): string {
   return [cutsText(picture, t), linkFaultsText(picture, t)]
@@ -42,8 +42,8 @@ export function formatNetworkFaults(
     .join(", ");
 }
 
-function cutsText(picture: Network & Pick<Picture, "members">, t: Translate): string {
-  if (sidesOf(picture).length > 0) return t("Partitioned");
+function cutsText(picture: Network & Pick<PanelPicture, "members">, t: Translate): string {
+  if (partitionSides(picture).length > 0) return t("Partitioned");
   const cut = picture.cutLinks.map(({ from, to }) => [from, to].toSorted().join(" "));
   const links = new Set(cut).size;
   if (links === 0) return "";
@@ -61,7 +61,7 @@ function linkFaultsText({ disturbances }: Network, t: Translate): string {
  * Class names for the style sheet: `is-slow is-lossy`. If the direction is cut, the name is only
  * `is-cut`.
  */
-export function linkCssClasses({ isCut, delay, loss }: LinkDirection): string {
+export function linkCssClasses({ isCut, delay, loss }: LinkConditions): string {
   if (isCut) return "is-cut";
   return [...(delay.max > 0 ? ["is-slow"] : []), ...(loss > 0 ? ["is-lossy"] : [])].join(" ");
 }
@@ -69,7 +69,7 @@ export function linkCssClasses({ isCut, delay, loss }: LinkDirection): string {
 export type LinkState = "whole" | "cut" | "cutOneWay";
 
 /** How much of a link is cut. The menu of the link depends on it. */
-export function linkState(picture: Network, { from, to }: Ends): LinkState {
+export function linkState(picture: Network, { from, to }: LinkEnds): LinkState {
   const cut = [
     linkConditionsOf(picture, { from, to }),
     linkConditionsOf(picture, { from: to, to: from }),
@@ -78,7 +78,7 @@ export function linkState(picture: Network, { from, to }: Ends): LinkState {
 }
 
 /** What happens to messages in this direction, in a few words. */
-export function formatLinkConditions({ isCut, delay, loss }: LinkDirection, t: Translate): string {
+export function formatLinkConditions({ isCut, delay, loss }: LinkConditions, t: Translate): string {
   if (isCut) return t("cut: no messages get through");
   const texts = [
     ...(delay.max === 0
@@ -96,7 +96,7 @@ export function formatLinkConditions({ isCut, delay, loss }: LinkDirection, t: T
 /** What a screen reader says of a link. */
 export function linkLabel(
   picture: Network,
-  ends: Ends,
+  ends: LinkEnds,
   nameOf: (id: NodeId) => string,
   t: Translate,
 ): string {

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { bareTimeText, timeText } from "../../wording/index.ts";
-import type { Source } from "../protocol/protocol.ts";
+import type { SourceInfo } from "../protocol/protocol.ts";
 
 /** The lines show the run's time plus `shift`: as seconds, as a time of day, or with the day, too. Lines without times are counted. */
 interface ShownClock {
@@ -9,7 +9,7 @@ interface ShownClock {
   readonly shows: "seconds" | "time" | "day" | "count";
 }
 
-type Clocked = Pick<Source, "logSummary">;
+type Clocked = Pick<SourceInfo, "logSummary">;
 
 /**
  * The time of a moment for people to read. A played log has the clock of its lines, as its summary has:

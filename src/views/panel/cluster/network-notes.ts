@@ -1,22 +1,22 @@
 import { isQuorum, isVoter, type NodeId } from "../../../raft/index.ts";
 import { namesOrCount, type Translate } from "../../wording/index.ts";
 import { formatLinkConditions, linkConditionsOf, linkCssClasses } from "./link-status.ts";
-import { isLagging, nameIn } from "./node-status.ts";
-import { sidesOf, spareNodes } from "./partition.ts";
-import type { NodePicture, Picture } from "../protocol/protocol.ts";
+import { isLagging, nodeNameLookup } from "./node-status.ts";
+import { partitionSides, tolerableFailures } from "./partition.ts";
+import type { NodePicture, PanelPicture } from "../protocol/protocol.ts";
 import { configurationOf, talliesOf } from "./voting.ts";
 
-// Sentences that say what cut and disturbed links mean for the cluster.
+// Sentences that say what cut and faulty links mean for the cluster.
 
 /** How cut links keep a leader from a majority. */
-type Stranding =
+type Isolation =
   /** The leader is on a side without a majority, together with `others`, or alone. */
   | { readonly kind: "apart"; readonly others: readonly NodeId[] }
   /** The leader can talk with only `counted` of the `of` voters, itself included. */
   | { readonly kind: "reaches"; readonly counted: number; readonly of: number };
 
 /** Undefined if the leader reaches a majority, or if no link of the leader is cut. */
-function strandingOf(node: NodePicture, picture: Picture): Stranding | undefined {
+function isolationOf(node: NodePicture, picture: PanelPicture): Isolation | undefined {
   const { nodes, cutLinks } = picture;
   const cutOff = new Set(
     cutLinks.flatMap(({ from, to }) => (from === node.id ? [to] : to === node.id ? [from] : [])),
@@ -29,7 +29,7 @@ function strandingOf(node: NodePicture, picture: Picture): Stranding | undefined
     ({ counted, needed }) => counted < needed,
   );
   if (lacking === undefined) return undefined;
-  const side = sidesOf(picture, configuration).find((each) => each.nodes.includes(node.id));
+  const side = partitionSides(picture, configuration).find((each) => each.nodes.includes(node.id));
   if (side === undefined || side.isMajority) {
     return { kind: "reaches", counted: lacking.counted, of: lacking.of };
   }
@@ -40,13 +40,13 @@ function strandingOf(node: NodePicture, picture: Picture): Stranding | undefined
  * Names the nodes that cannot hear the leader, or that the leader cannot hear. Empty if the cluster
  * has split into sides, because the sentence about the leader then tells it.
  */
-export function deafnessOf(
-  picture: Picture,
+export function describeUnreachableNodes(
+  picture: PanelPicture,
   leader: NodePicture | undefined,
   t: Translate,
 ): readonly string[] {
-  if (leader === undefined || sidesOf(picture).length > 0) return [];
-  const nameOf = nameIn(picture);
+  if (leader === undefined || partitionSides(picture).length > 0) return [];
+  const nameOf = nodeNameLookup(picture);
   const leading = nameOf(leader.id);
   const notes = picture.nodes.flatMap((node) => {
     const { id, life } = node;
@@ -64,12 +64,12 @@ export function deafnessOf(
 }
 
 /** Says where messages are late or lost; empty if nowhere. */
-export function describeLinkFaults(picture: Picture, t: Translate): string {
+export function describeLinkFaults(picture: PanelPicture, t: Translate): string {
   if (picture.disturbances.length === 0) return "";
-  const nameOf = nameIn(picture);
+  const nameOf = nodeNameLookup(picture);
   const ids = picture.members.map(({ id }) => id);
   const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
-  const disturbed = pairs.flatMap(({ from, to }) => {
+  const faulty = pairs.flatMap(({ from, to }) => {
     const directions = [
       linkConditionsOf(picture, { from, to }),
       linkConditionsOf(picture, { from: to, to: from }),
@@ -82,47 +82,46 @@ export function describeLinkFaults(picture: Picture, t: Translate): string {
     );
     return [{ from, to, text: formatLinkConditions(direction, t), isAlike }];
   });
-  const [first] = disturbed;
+  const [first] = faulty;
   if (first === undefined) return "";
   const { from, to, text } = first;
-  if (disturbed.length === 1) {
+  if (faulty.length === 1) {
     return t("Messages between {0} and {1}: {2}.", nameOf(from), nameOf(to), text);
   }
   const isEverywhere =
-    disturbed.length === pairs.length &&
-    disturbed.every((each) => each.isAlike && each.text === text);
+    faulty.length === pairs.length && faulty.every((each) => each.isAlike && each.text === text);
   return isEverywhere
     ? t("Messages on all links: {0}.", text)
-    : t("{0} links are slow or lose messages.", disturbed.length);
+    : t("{0} links are slow or lose messages.", faulty.length);
 }
 
 /** Says how cut links keep a leader from committing; empty if they do not. */
 export function describeIsolatedLeader(
   leader: NodePicture,
-  picture: Picture,
+  picture: PanelPicture,
   t: Translate,
 ): string {
-  const stranding = strandingOf(leader, picture);
-  if (stranding === undefined) return "";
-  const nameOf = nameIn(picture);
+  const isolation = isolationOf(leader, picture);
+  if (isolation === undefined) return "";
+  const nameOf = nodeNameLookup(picture);
   const name = nameOf(leader.id);
-  if (stranding.kind === "reaches") {
+  if (isolation.kind === "reaches") {
     return t(
       "{0} reaches only {1} of {2} voters, so it cannot commit.",
       name,
-      stranding.counted,
-      stranding.of,
+      isolation.counted,
+      isolation.of,
     );
   }
-  const others = namesOrCount(stranding.others.map(nameOf), t);
+  const others = namesOrCount(isolation.others.map(nameOf), t);
   return others === ""
     ? t("{0} is cut off, so it cannot commit.", name)
     : t("{0} is cut off with {1}, so it cannot commit.", name, others);
 }
 
 /** Says what further crashes would do. */
-export function describeCrashTolerance(picture: Picture, t: Translate): string {
-  const spare = spareNodes(picture, configurationOf(picture));
+export function describeCrashTolerance(picture: PanelPicture, t: Translate): string {
+  const spare = tolerableFailures(picture, configurationOf(picture));
   if (spare < 0) return t("Without a majority, nothing can be committed.");
   const isUneven = picture.cutLinks.length > cutsBetweenSides(picture);
   const crashes = isUneven ? Number(survivesAnyCrash(picture)) : spare;
@@ -140,13 +139,16 @@ export function describeCrashTolerance(picture: Picture, t: Translate): string {
     : t("The cluster can survive {0} crashes.", crashes);
 }
 
-function cutsBetweenSides(picture: Picture): number {
+function cutsBetweenSides(picture: PanelPicture): number {
   const all = picture.members.length;
-  return sidesOf(picture).reduce((sum, { nodes }) => sum + nodes.length * (all - nodes.length), 0);
+  return partitionSides(picture).reduce(
+    (sum, { nodes }) => sum + nodes.length * (all - nodes.length),
+    0,
+  );
 }
 
 /** With single links cut, it matters which node crashes: one node may be the only one that reaches the others. */
-function survivesAnyCrash(picture: Picture): boolean {
+function survivesAnyCrash(picture: PanelPicture): boolean {
   const configuration = configurationOf(picture);
   const running = picture.nodes.filter(({ life }) => life === "running").map(({ id }) => id);
   const cut = new Set(
@@ -162,7 +164,7 @@ function survivesAnyCrash(picture: Picture): boolean {
 }
 
 /** The same picture, in which a link that loses every message is cut. */
-export function withDeadLinksCut(picture: Picture): Picture {
+export function withDeadLinksCut(picture: PanelPicture): PanelPicture {
   if (picture.disturbances.every(({ loss }) => loss < 1)) return picture;
   const ids = picture.members.map(({ id }) => id);
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })));

@@ -1,7 +1,7 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { isOfOwnNodes, type NodePicture, type Picture } from "../protocol/protocol.ts";
+import { isOfOwnNodes, type NodePicture, type PanelPicture } from "../protocol/protocol.ts";
 import type { Translate } from "../../wording/index.ts";
-import { blameOf } from "./failure.ts";
+import { blameCertaintyOf } from "./shown-diagnosis.ts";
 import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
 import {
   configurationOf,
@@ -19,7 +19,7 @@ import {
  */
 export function isStaleLeader(
   node: NodePicture,
-  cluster: Pick<Picture, "members" | "nodes">,
+  cluster: Pick<PanelPicture, "members" | "nodes">,
 ): boolean {
   if (node.life !== "running" || node.role !== "leader" || !isTermKnown(node)) return false;
   const later = cluster.nodes.filter(
@@ -38,7 +38,7 @@ export function isStaleLeader(
 /** True if the node was found to hang by the moment shown, and has not crashed since. */
 export function isHanging(
   { id, life }: NodePicture,
-  { findings, clock, timeline }: Picture,
+  { findings, clock, timeline }: PanelPicture,
 ): boolean {
   return findings.some(({ seq, hang }) => {
     if (hang?.node !== id || seq > clock.seq || life !== "running") return false;
@@ -53,16 +53,19 @@ export function isLagging({ life, lastLogIndex }: NodePicture, leader: NodePictu
 }
 
 /** Counts the votes of a candidate, by the configuration in the candidate's log. */
-export function ballotTallies(
+export function voteTallies(
   node: NodePicture,
-  picture: Pick<Picture, "members" | "nodes">,
+  picture: Pick<PanelPicture, "members" | "nodes">,
 ): readonly [VoterCount, ...VoterCount[]] {
   const configuration = ownConfiguration(node, picture);
   return talliesOf(configuration, (voter) => node.ballots?.[voter] === "granted");
 }
 
 /** Whether we know which entries the nodes have saved. A recording may lack this. */
-export function isSavingKnown({ source, nodes }: Pick<Picture, "source" | "nodes">): boolean {
+export function isPersistenceKnown({
+  source,
+  nodes,
+}: Pick<PanelPicture, "source" | "nodes">): boolean {
   return !source.isObserved || nodes.some(({ savedIndex }) => savedIndex > 0);
 }
 
@@ -77,13 +80,13 @@ export function shortTermOf(node: NodePicture): string {
 }
 
 /** The name that users read for a node: `node1`. */
-export function nameIn({ members }: Pick<Picture, "members">): (id: NodeId) => string {
+export function nodeNameLookup({ members }: Pick<PanelPicture, "members">): (id: NodeId) => string {
   const names = new Map(members.map(({ id, name }) => [id, name]));
   return (id) => names.get(id) ?? id;
 }
 
 /** Whether a node looks the same, apart from its timers. Every heartbeat changes those. */
-export function isSameButTimers(one: NodePicture, other: NodePicture): boolean {
+export function isSameExceptTimers(one: NodePicture, other: NodePicture): boolean {
   const keyOf = (node: NodePicture) =>
     JSON.stringify({
       ...node,
@@ -94,9 +97,9 @@ export function isSameButTimers(one: NodePicture, other: NodePicture): boolean {
 }
 
 /** How much time a node's timer has left, and the same as a part of the longest timeout. */
-export function timerOf(
+export function remainingTimer(
   node: NodePicture,
-  { timing }: Pick<Picture, "timing">,
+  { timing }: Pick<PanelPicture, "timing">,
   time: number,
 ): { readonly part: number; readonly millis: number } | null {
   if (node.life !== "running") return null;
@@ -115,12 +118,12 @@ export function downNodeText({ life, isScriptEnd }: NodePicture, t: Translate): 
 }
 
 /** The word that is true of every node of this source that does not run. */
-export function downLegendText({ about }: Picture["source"], t: Translate): string {
+export function downLegendText({ about }: PanelPicture["source"], t: Translate): string {
   if (about?.kind === "logs") return t("stopped");
   return about?.kind === "ownNodes" && about.wire === "raftos" ? t("down") : t("crashed");
 }
 
-export function shownRoleText(node: NodePicture, picture: Picture, t: Translate): string {
+export function shownRoleText(node: NodePicture, picture: PanelPicture, t: Translate): string {
   if (node.logged !== undefined && !isStaleLeader(node, picture)) {
     return loggedRoleText(node, node.logged, t);
   }
@@ -145,8 +148,8 @@ export function shownRoleText(node: NodePicture, picture: Picture, t: Translate)
   }
 }
 
-function candidateText(node: NodePicture, picture: Picture, t: Translate): string {
-  const [now, old] = ballotTallies(node, picture);
+function candidateText(node: NodePicture, picture: PanelPicture, t: Translate): string {
+  const [now, old] = voteTallies(node, picture);
   if (!isMajorityKnown(picture)) {
     return now.counted === 1 ? t("candidate · 1 vote") : t("candidate · {0} votes", now.counted);
   }
@@ -160,7 +163,12 @@ function candidateText(node: NodePicture, picture: Picture, t: Translate): strin
 }
 
 /** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
-export function timerText(node: NodePicture, picture: Picture, time: number, t: Translate): string {
+export function timerText(
+  node: NodePicture,
+  picture: PanelPicture,
+  time: number,
+  t: Translate,
+): string {
   if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText(t) : "";
   if (node.life !== "running") {
     if (node.lastLogIndex === 0) return t("no entries");
@@ -169,7 +177,7 @@ export function timerText(node: NodePicture, picture: Picture, time: number, t: 
       ? t("had log up to {0}", node.lastLogIndex)
       : t("keeps log up to {0}", node.lastLogIndex);
   }
-  const timer = timerOf(node, picture, time);
+  const timer = remainingTimer(node, picture, time);
   if (timer === null) return "";
   const left = roundedMillis(timer.millis);
   return node.role === "leader" ? t("heartbeat in {0}", left) : t("timeout in {0}", left);
@@ -185,15 +193,15 @@ export function roundedMillis(millis: number): string {
  * What a screen reader says of a node. A node that is down has lost its commitIndex, so the text
  * leaves it out.
  */
-export function nodeLabel(node: NodePicture, picture: Picture, t: Translate): string {
+export function nodeLabel(node: NodePicture, picture: PanelPicture, t: Translate): string {
   const state = stateLabel(node, picture, t);
-  const blame = blameOf(node.id, picture);
+  const blame = blameCertaintyOf(node.id, picture);
   if (blame === undefined) return state;
   return blame === "certain" ? t("{0}, at fault", state) : t("{0}, probably at fault", state);
 }
 
-function stateLabel(node: NodePicture, picture: Picture, t: Translate): string {
-  const name = nameIn(picture)(node.id);
+function stateLabel(node: NodePicture, picture: PanelPicture, t: Translate): string {
+  const name = nodeNameLookup(picture)(node.id);
   const role = shownRoleText(node, picture, t);
   if (node.logged !== undefined) {
     const term = isTermKnown(node) ? t("term {0}", node.currentTerm) : t("term unknown");

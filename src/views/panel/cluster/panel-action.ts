@@ -1,4 +1,4 @@
-import type { PanelCommand, Target } from "../protocol/protocol.ts";
+import type { CommandTarget, PanelCommand } from "../protocol/protocol.ts";
 
 /** Something that the user can do with a button. */
 export interface PanelAction {
@@ -9,5 +9,5 @@ export interface PanelAction {
   /** The key that does the same in the panel. */
   readonly key?: string;
   /** What the command acts on, if that is not the thing in the inspector. */
-  readonly target?: Target;
+  readonly target?: CommandTarget;
 }

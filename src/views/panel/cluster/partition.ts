@@ -5,30 +5,30 @@ import {
   type Configuration,
   type NodeId,
 } from "../../../raft/index.ts";
-import type { Picture } from "../protocol/protocol.ts";
+import type { PanelPicture } from "../protocol/protocol.ts";
 import { talliesOf } from "./voting.ts";
 
 /** A group of nodes that can still reach each other after the cluster has split. */
-export interface Side {
+export interface PartitionSide {
   /** In the order of the members. */
   readonly nodes: readonly NodeId[];
   readonly isMajority: boolean;
 }
 
-type Linked = Pick<Picture, "members" | "cutLinks">;
+type Linked = Pick<PanelPicture, "members" | "cutLinks">;
 
 /**
  * The sides of a partition. Empty while every node can reach every other node, directly or through
  * others.
  */
-export function sidesOf(
+export function partitionSides(
   { members, cutLinks }: Linked,
   configuration: Configuration = simpleConfiguration(members.map(({ id }) => id)),
-): readonly Side[] {
+): readonly PartitionSide[] {
   if (cutLinks.length === 0) return [];
   const cut = new Set(cutLinks.map(({ from, to }) => `${from} ${to}`));
   const left = new Set(members.map(({ id }) => id));
-  const sides: Side[] = [];
+  const sides: PartitionSide[] = [];
   for (const { id } of members) {
     if (!left.delete(id)) continue;
     const side = [id];
@@ -51,8 +51,8 @@ export function sidesOf(
  * nodes with which it can talk in both directions, and itself. Below 0, no voter reaches a quorum
  * even now.
  */
-export function spareNodes(
-  { nodes, cutLinks }: Pick<Picture, "nodes" | "cutLinks">,
+export function tolerableFailures(
+  { nodes, cutLinks }: Pick<PanelPicture, "nodes" | "cutLinks">,
   configuration: Configuration,
 ): number {
   const running = nodes.filter(({ life }) => life === "running").map(({ id }) => id);

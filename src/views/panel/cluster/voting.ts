@@ -6,10 +6,10 @@ import {
   type Configuration,
   type NodeId,
 } from "../../../raft/index.ts";
-import type { NodePicture, Picture } from "../protocol/protocol.ts";
+import type { NodePicture, PanelPicture } from "../protocol/protocol.ts";
 
 /** The leader: the node in the newest term among those that say they lead. */
-export function shownLeaderIn({ nodes }: Pick<Picture, "nodes">): NodePicture | undefined {
+export function shownLeaderIn({ nodes }: Pick<PanelPicture, "nodes">): NodePicture | undefined {
   let leader: NodePicture | undefined;
   for (const node of nodes) {
     if (node.life !== "running" || node.role !== "leader") continue;
@@ -18,13 +18,16 @@ export function shownLeaderIn({ nodes }: Pick<Picture, "nodes">): NodePicture | 
   return leader;
 }
 
-type Cluster = Pick<Picture, "members" | "nodes">;
+type Cluster = Pick<PanelPicture, "members" | "nodes">;
 
 /**
  * True if we know how many nodes make a majority. The log of another program may leave out nodes
  * that never wrote a line.
  */
-export function isMajorityKnown({ source, nodes }: Pick<Picture, "source" | "nodes">): boolean {
+export function isMajorityKnown({
+  source,
+  nodes,
+}: Pick<PanelPicture, "source" | "nodes">): boolean {
   return !source.isObserved || nodes.some(hasVoters);
 }
 

@@ -1,5 +1,5 @@
 import type { Member } from "../../../cluster/index.ts";
-import type { EventIcon, EventLine, Picture } from "../protocol/protocol.ts";
+import type { EventIcon, EventLine, PanelPicture } from "../protocol/protocol.ts";
 
 /**
  * The lines that contain the text of the filter, in upper or lower case. The name of a node matches
@@ -26,7 +26,7 @@ export function filteredEvents(
 export function withoutDetails({
   events,
   reason,
-}: Pick<Picture, "events" | "reason">): readonly EventLine[] {
+}: Pick<PanelPicture, "events" | "reason">): readonly EventLine[] {
   return events.filter(({ isDetail, seq }) => isDetail !== true || seq === reason?.seq);
 }
 

@@ -1,4 +1,4 @@
-import type { EpisodeRow, EventLine, Picture } from "../protocol/protocol.ts";
+import type { EpisodeRow, EventLine, PanelPicture } from "../protocol/protocol.ts";
 import type { ListLine } from "./print-list.ts";
 
 /** A row of the list. An event may belong to several episodes, so its moment alone is no key. */
@@ -19,7 +19,7 @@ export function lineItem(line: ListLine, episode?: EpisodeRow): EventListItem {
 /** The episodes, with the lines of those that are open. The event of the moment and the explained one are always listed. */
 export function episodeItems(
   episodes: readonly EpisodeRow[],
-  { events, event, reason }: Pick<Picture, "events" | "event" | "reason">,
+  { events, event, reason }: Pick<PanelPicture, "events" | "event" | "reason">,
 ): readonly EventListItem[] {
   const items = episodes.flatMap((episode): readonly EventListItem[] => {
     const { seq, time, lines = [] } = episode;

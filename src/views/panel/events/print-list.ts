@@ -1,12 +1,12 @@
 import type { Translate } from "../../wording/index.ts";
 import { filteredEvents, withEvent } from "./event-filter.ts";
-import type { EventLine, FoldedPrints, Picture, PrintLine } from "../protocol/protocol.ts";
+import type { EventLine, FoldedPrints, PanelPicture, PrintLine } from "../protocol/protocol.ts";
 
 export type ListLine = EventLine | PrintLine | FoldedPrints;
 
 /** The lines of the list of events, with the prints at their moments. The host has filtered the prints. */
 export function listLines(
-  { events, event, prints, members }: Pick<Picture, "events" | "event" | "prints" | "members">,
+  { events, event, prints, members }: Pick<PanelPicture, "events" | "event" | "prints" | "members">,
   filter: string,
 ): readonly ListLine[] {
   if (prints?.choice.isAlone === true) return prints.lines;

@@ -1,15 +1,15 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import type { PanelModel } from "../model.ts";
-import { offeredBy } from "../cluster/offered.ts";
+import { filterAvailableButtons } from "../cluster/available-commands.ts";
 import type { PanelAction } from "../cluster/panel-action.ts";
 import {
   hasDiagnosis,
   isLive,
-  isOnlyWatched,
+  isWatchOnly,
   type FlightEnd,
   type FlightPicture,
   type NodePicture,
-  type Picture,
+  type PanelPicture,
 } from "../protocol/protocol.ts";
 import type { Translate } from "../../wording/index.ts";
 import { shownLeaderIn } from "../cluster/voting.ts";
@@ -40,7 +40,7 @@ export function tabOf(selection: PanelModel["selection"]): InspectorTab {
 
 /** The node that the inspector shows: the selected one, else the leader, else the first. */
 export function inspectedNode(
-  picture: Picture,
+  picture: PanelPicture,
   selection: PanelModel["selection"],
 ): NodePicture | undefined {
   const wanted = selection?.kind === "node" ? selection.node : undefined;
@@ -52,7 +52,7 @@ export function inspectedNode(
  * True if the nodes have files that the user can open. The files of a stopped cluster are still
  * there.
  */
-export function isWithFiles(source: Picture["source"]): boolean {
+export function hasNodeFiles(source: PanelPicture["source"]): boolean {
   return source.hasControl && source.about?.kind === "live";
 }
 
@@ -62,18 +62,18 @@ export function isWithFiles(source: Picture["source"]): boolean {
  */
 export function nodeActions(
   node: NodePicture,
-  picture: Picture,
+  picture: PanelPicture,
   t: Translate,
 ): readonly PanelAction[] {
   const { source } = picture;
-  if (isOnlyWatched(source) || hasDiagnosis(source)) return [];
+  if (isWatchOnly(source) || hasDiagnosis(source)) return [];
   const canAct = isLive(source);
   const isUp = canAct && node.life === "running";
   const life: PanelAction =
     node.life === "running"
       ? { command: "crashNode", icon: "zap", text: t("Crash"), isEnabled: canAct }
       : { command: "restartNode", icon: "debug-restart", text: t("Restart"), isEnabled: canAct };
-  return offeredBy<PanelAction>(source, [
+  return filterAvailableButtons<PanelAction>(source, [
     life,
     { command: "submitEntryToNode", icon: "add", text: t("Submit Here"), isEnabled: isUp },
     {
@@ -87,7 +87,7 @@ export function nodeActions(
 }
 
 /** The tab to which a key leads, as in every list of tabs; undefined for all other keys. */
-export function tabAfter(tab: InspectorTab, key: string): InspectorTab | undefined {
+export function tabAfterKey(tab: InspectorTab, key: string): InspectorTab | undefined {
   const at = inspectorTabs.indexOf(tab);
   switch (key) {
     case "ArrowRight":
@@ -140,7 +140,7 @@ function endText({ sent }: FlightPicture, { time, how }: FlightEnd, t: Translate
  */
 export function peersOf(
   node: NodePicture,
-  { members }: Pick<Picture, "members">,
+  { members }: Pick<PanelPicture, "members">,
 ): readonly { readonly id: NodeId; readonly nextIndex: number; readonly matchIndex: number }[] {
   return members.flatMap(({ id }) => {
     const peer = node.peers?.[id];

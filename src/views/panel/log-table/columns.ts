@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import { noOpCommand } from "../protocol/protocol.ts";
 import {
-  isEmpty,
+  isEmptyCell,
   sliceColumns,
   type LogTableCell,
   type LogTableColumn,
@@ -79,7 +79,7 @@ export function layOutColumns(model: LogTableModel, options: ColumnOptions): Log
 
 /** The text before a command. A cell gives its term if the term above it is another one, or if it has no command. */
 export function cellPrefix(cell: LogTableCell, column: LogTableColumn): string {
-  if (isEmpty(cell) || (cell.term === column.term && cell.command !== "")) return "";
+  if (isEmptyCell(cell) || (cell.term === column.term && cell.command !== "")) return "";
   return `t${cell.term}`;
 }
 

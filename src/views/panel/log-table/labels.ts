@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import { downNodeText } from "../cluster/node-status.ts";
-import { isEmpty, type CellKind, type LogTableModel, type LogTableRow } from "./model.ts";
+import { isEmptyCell, type CellKind, type LogTableModel, type LogTableRow } from "./model.ts";
 import { loggedIndexes, missingLogText } from "../cluster/logged-node.ts";
 import type { RecentValues } from "../protocol/protocol.ts";
 import type { Translate } from "../../wording/index.ts";
@@ -14,7 +14,7 @@ export function cellLabel(
 ): string {
   const cell = row.cells[at];
   const index = model.first + at;
-  if (cell === undefined || isEmpty(cell)) {
+  if (cell === undefined || isEmptyCell(cell)) {
     return t(
       "index {0}, on {1}: {2}",
       index,
@@ -30,7 +30,7 @@ export function cellLabel(
   ];
   return t(
     "index {0}, term {1}, on {2}: {3}",
-    withCommand(index, cell.command),
+    formatNumberAndCommand(index, cell.command),
     cell.term,
     name,
     texts.join(", "),
@@ -60,7 +60,10 @@ export function rowNotes(
 }
 
 /** The values of a state machine, longest form first. The shorter forms keep the values that were set last. */
-export function valuesTexts({ texts, isComplete }: RecentValues, t: Translate): readonly string[] {
+export function stateMachineValueTexts(
+  { texts, isComplete }: RecentValues,
+  t: Translate,
+): readonly string[] {
   if (texts.length === 0) return [isComplete ? t("empty") : "…"];
   return texts.map((_, dropped) => {
     const kept = texts
@@ -72,7 +75,7 @@ export function valuesTexts({ texts, isComplete }: RecentValues, t: Translate): 
 }
 
 /** A number, and then the command of an entry. An entry that a scenario starts with has none to show. */
-export function withCommand(number: number, command: string): string {
+export function formatNumberAndCommand(number: number, command: string): string {
   return command === "" ? String(number) : `${number}, ${command}`;
 }
 

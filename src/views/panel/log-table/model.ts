@@ -6,8 +6,13 @@ import {
   type NodeId,
   type Term,
 } from "../../../raft/index.ts";
-import type { LogTablePicture, NodePicture, Picture, RecentValues } from "../protocol/protocol.ts";
-import { isSavingKnown } from "../cluster/node-status.ts";
+import type {
+  LogTablePicture,
+  NodePicture,
+  PanelPicture,
+  RecentValues,
+} from "../protocol/protocol.ts";
+import { isPersistenceKnown } from "../cluster/node-status.ts";
 import {
   configurationOf,
   hasNewerLog,
@@ -39,7 +44,7 @@ export interface LogTableModel {
 export interface LogTableColumn {
   readonly index: LogIndex;
   /**
-   * The term of the entry in the reference log (see `referenceIn`). Null beyond the end of that log, and for
+   * The term of the entry in the reference log (see `referenceNodeIn`). Null beyond the end of that log, and for
    * an entry that a snapshot has replaced.
    */
   readonly term: Term | null;
@@ -88,12 +93,12 @@ export interface LogTableCell {
 }
 
 /** Whether the cell has no entry to show. */
-export function isEmpty({ kind }: LogTableCell): boolean {
+export function isEmptyCell({ kind }: LogTableCell): boolean {
   return kind === "missing" || kind === "replaced";
 }
 
 /** Whether only snapshots have the entry at this index. */
-export function isReplaced({ first, rows }: LogTablePicture, index: LogIndex): boolean {
+export function isCompacted({ first, rows }: LogTablePicture, index: LogIndex): boolean {
   return Object.values(rows).some((terms) => terms[index - first] === null);
 }
 
@@ -113,9 +118,12 @@ export const maxUngroupedRows = 31;
 const maxGroups = 8;
 const maxDownRows = 8;
 
-export function logTableModel(picture: Picture, selected: NodeId | null = null): LogTableModel {
+export function logTableModel(
+  picture: PanelPicture,
+  selected: NodeId | null = null,
+): LogTableModel {
   const { logTable, nodes } = picture;
-  const reference = referenceIn(picture);
+  const reference = referenceNodeIn(picture);
   const leader = shownLeaderIn(picture) ?? null;
   const commitIndex = Math.max(0, ...nodes.map((node) => node.commitIndex));
   const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
@@ -161,7 +169,7 @@ export function sliceColumns(model: LogTableModel, from: number, to: number): Lo
  * of a newer term, because another node has led since. Nor is it in a played log, whose lines may not show
  * the leader's entries.
  */
-export function referenceIn(picture: Pick<Picture, "nodes">): NodePicture | undefined {
+export function referenceNodeIn(picture: Pick<PanelPicture, "nodes">): NodePicture | undefined {
   const leader = shownLeaderIn(picture);
   const { nodes } = picture;
   const isWhole = leader !== undefined && leader.logged === undefined;
@@ -176,7 +184,7 @@ export function referenceIn(picture: Pick<Picture, "nodes">): NodePicture | unde
 }
 
 interface ModelContext {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   /** The terms of the reference log, from the first visible index on. */
   readonly counted: readonly (Term | null)[];
   readonly width: number;
@@ -188,7 +196,7 @@ interface ModelContext {
 }
 
 function disputedIndexes(
-  { logTable, source, nodes }: Picture,
+  { logTable, source, nodes }: PanelPicture,
   counted: ModelContext["counted"],
 ): ReadonlySet<LogIndex> {
   const { first, rows, commands, others } = logTable;
@@ -244,7 +252,7 @@ function cellsOf(context: ModelContext, node: NodePicture): readonly LogTableCel
   const { picture, counted, width, commitIndex } = context;
   const { first, rows, commands, others } = picture.logTable;
   const isDown = node.life !== "running";
-  const areSavesKnown = isSavingKnown(picture);
+  const areSavesKnown = isPersistenceKnown(picture);
   const own = new Map(
     others.filter((other) => other.node === node.id).map(({ index, command }) => [index, command]),
   );

@@ -12,7 +12,10 @@ export interface ScrollState {
  * The first visible index after scrolling by `by` columns. At the end of the logs it is null, which
  * follows the end.
  */
-export function firstAfter({ first, last, fit }: ScrollState, by: number): LogIndex | null {
+export function firstIndexAfterScroll(
+  { first, last, fit }: ScrollState,
+  by: number,
+): LogIndex | null {
   const end = Math.max(1, last - fit + 1);
   const wanted = Math.max(1, (first ?? end) + by);
   return wanted >= end ? null : wanted;

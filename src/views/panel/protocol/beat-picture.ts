@@ -25,7 +25,7 @@ export interface BeatPicture {
   /** The simple picture, which takes the place of the panel. */
   readonly scene: ScenePicture | null;
   /** The last page of the tour, which takes the place of any picture. */
-  readonly end: EndPicture | null;
+  readonly end: TourEndPicture | null;
 }
 
 export interface ReaderGuess {
@@ -36,7 +36,7 @@ export interface ReaderGuess {
   readonly answer: string | null;
 }
 
-export interface EndPicture {
+export interface TourEndPicture {
   /** What the reader now knows. */
   readonly points: readonly string[];
   readonly guesses: readonly ReaderGuess[];

@@ -77,7 +77,7 @@ export interface HostLimits {
   readonly lacking?: readonly PanelCommand[];
 }
 
-export function hostHas({ lacking }: HostLimits, command: PanelCommand): boolean {
+export function hostSupports({ lacking }: HostLimits, command: PanelCommand): boolean {
   return lacking?.includes(command) !== true;
 }
 
@@ -85,7 +85,7 @@ export function hostHas({ lacking }: HostLimits, command: PanelCommand): boolean
  * The node, message or link that a command acts on. If the target is empty, the command asks the
  * user, or needs no target.
  */
-export interface Target {
+export interface CommandTarget {
   readonly node?: NodeId;
   /** One side of a partition. */
   readonly nodes?: readonly NodeId[];

@@ -68,7 +68,7 @@ const request = v.variant("kind", [
   }),
   // The user has switched Details on or off. The host remembers that.
   v.object({ kind: v.literal("preferDetails"), isOn: v.boolean() }),
-  // An unattended page needs fewer updates; see `Attention`.
+  // An unattended page needs fewer updates; see `IdleTracker`.
   v.object({ kind: v.literal("attention"), isUnattended: v.boolean() }),
   // The page got or lost the keyboard focus. The panel's keys work only while it has the focus.
   v.object({ kind: v.literal("focus"), hasFocus: v.boolean() }),

@@ -7,13 +7,13 @@ export interface PrintsPicture {
   /** The number of all prints in the part of the run that is kept. */
   readonly count: number;
   /** The choice for which `lines` were made. */
-  readonly choice: PrintChoice;
+  readonly choice: PrintFilter;
   /** The prints around the moment, oldest first. */
   readonly lines: readonly (PrintLine | FoldedPrints)[];
 }
 
 /** Which prints the user wants to read. */
-export interface PrintChoice {
+export interface PrintFilter {
   /** The list has only prints. Otherwise they stand between the events, and most of them are folded. */
   readonly isAlone: boolean;
   /** Null stands for the whole program. */
@@ -22,7 +22,7 @@ export interface PrintChoice {
   readonly filter: string;
 }
 
-export const everyPrint: PrintChoice = { isAlone: false, node: null, filter: "" };
+export const allPrintsFilter: PrintFilter = { isAlone: false, node: null, filter: "" };
 
 export interface PrintLine {
   readonly kind: "print";
@@ -97,11 +97,11 @@ export interface VariableHistoryPage {
     readonly lines: readonly { readonly file: string; readonly line: number }[];
   }[];
   /** How many changes come before and after the page, and the moment of the nearest of them. */
-  readonly earlier: OtherChanges | null;
-  readonly later: OtherChanges | null;
+  readonly earlier: OmittedVariableChanges | null;
+  readonly later: OmittedVariableChanges | null;
 }
 
-export interface OtherChanges {
+export interface OmittedVariableChanges {
   readonly count: number;
   readonly seq: number;
 }

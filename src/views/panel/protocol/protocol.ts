@@ -17,24 +17,24 @@ import type {
   TestSpan,
 } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
-import type { CitedSentence, ForecastSentence, Strings } from "../../wording/index.ts";
+import type { CitedSentence, ForecastSentence, Translations } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, LoggedNode, OriginalMessage } from "../../../trace/index.ts";
 import type { BeatPicture } from "./beat-picture.ts";
 import type { HostLimits } from "./commands.ts";
 import type { PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
-import type { Source } from "./source.ts";
+import type { SourceInfo } from "./source-info.ts";
 
 export type * from "./beat-picture.ts";
 export * from "./commands.ts";
 export * from "./program-pictures.ts";
-export * from "./source.ts";
-export type { Strings };
+export * from "./source-info.ts";
+export type { Translations };
 
 // The messages between the panel, which is a web page, and the extension host. All of them are
 // plain JSON. The host decodes each request from `unknown`: see decode-request.ts.
 
-/** `Picture.messages` holds at most `limit` messages, from this time around the moment, in milliseconds. */
-export const messagesAround = { before: 20_000, after: 5000, limit: 400 };
+/** `PanelPicture.messages` holds at most `limit` messages, from this time around the moment, in milliseconds. */
+export const messageWindow = { before: 20_000, after: 5000, limit: 400 };
 
 /** The page keeps this many of the newest lines of events. */
 export const maxEventLines = 300;
@@ -47,20 +47,20 @@ export type PanelUpdate =
   /** There is no run to show. */
   | (HostLimits & {
       readonly kind: "closed";
-      readonly why: ClosedBecause;
+      readonly why: PanelClosedReason;
       /** True if the last run was kept and can be opened. */
       readonly hasLastRun?: boolean;
       /** True if the last run was one of the student's own nodes. */
       readonly hadOwnNodes?: boolean;
-      readonly strings: Strings;
+      readonly strings: Translations;
     })
   /** The whole picture, sent at the start and whenever the panel becomes visible again. */
   | {
       readonly kind: "opened";
       /** The id of the run. What the page remembers belongs to one run. */
       readonly run: string;
-      readonly picture: Picture;
-      readonly strings: Strings;
+      readonly picture: PanelPicture;
+      readonly strings: Translations;
       /** The page must select this. If missing, the page decides. */
       readonly selection?: Selection;
       /** The user has left Details switched on. */
@@ -96,11 +96,11 @@ export type PageExportRequest =
   /** Asks which part of the run the lanes of the timeline show. */
   | { readonly kind: "tellLanes"; readonly ticket: number };
 
-export type ClosedBecause = "noCluster" | "starting" | "stopping" | "untrusted";
+export type PanelClosedReason = "noCluster" | "starting" | "stopping" | "untrusted";
 
 /** All that the panel shows of one moment. */
-export interface Picture extends ReadingAids {
-  readonly source: Source;
+export interface PanelPicture extends ReadingAids {
+  readonly source: SourceInfo;
   readonly members: readonly Member[];
   readonly timing: Timing;
   readonly clock: ClockPicture;
@@ -124,14 +124,14 @@ export interface Picture extends ReadingAids {
   /** The event that led to this past moment, even if `events` lacks it. Null live, and while time goes on. */
   readonly event: EventLine | null;
   /** Why the newest event with a line happened. Null while time goes on, and if no rule decided it. */
-  readonly reason: Reason | null;
+  readonly reason: EventReason | null;
   /** Null unless the run is in virtual time, or of a student's own nodes. */
   readonly prints: PrintsPicture | null;
   /** Null if nothing was printed. */
   readonly printMarks: PrintMarks | null;
   readonly findings: readonly FindingLine[];
   /** Details of the selected thing; null if there is none, or if it does not exist at this moment. */
-  readonly detail: Detail | null;
+  readonly detail: SelectionDetail | null;
   /** Null unless the run has beats. */
   readonly beat: BeatPicture | null;
   /** All runs that can be shown, including this one; empty if there is no other. */
@@ -139,7 +139,7 @@ export interface Picture extends ReadingAids {
 }
 
 /** A picture without the timeline. The timeline is long, and it is the same at every moment of a run. */
-export type MomentPicture = Omit<Picture, "timeline">;
+export type MomentPicture = Omit<PanelPicture, "timeline">;
 
 /** The changed parts of a picture. A part that is left out has not changed. */
 export interface PictureChange extends Partial<Omit<MomentPicture, "timing" | "messages">> {
@@ -284,7 +284,7 @@ export interface LogTablePicture {
   /** The command at each index from `first` on, as in the entry that counts; at most 40 characters. */
   readonly commands: readonly string[];
   /** The commands of nodes whose entry differs from the one that counts. */
-  readonly others: readonly OtherCommand[];
+  readonly others: readonly DivergentCommand[];
   /** The state machine of each running node. Missing for another program, whose state machine is unknown. */
   readonly values?: Readonly<Record<NodeId, RecentValues>>;
 }
@@ -301,7 +301,7 @@ export interface RecentValues {
 }
 
 /** The command in one node's entry, with at most 40 characters. */
-export interface OtherCommand {
+export interface DivergentCommand {
   readonly node: NodeId;
   readonly index: LogIndex;
   readonly command: string;
@@ -398,7 +398,7 @@ export type EventIcon =
   | "note";
 
 /** Why an event happened. */
-export interface Reason {
+export interface EventReason {
   /** The event that is explained: its `seq` in the list of events. */
   readonly seq: number;
   readonly why: readonly CitedSentence[];
@@ -435,7 +435,7 @@ export type Selection =
   /** The list of the rules of Figure 2. */
   | { readonly kind: "rules" };
 
-export type Detail =
+export type SelectionDetail =
   /** The end of a node's log, and the values in its state machine. All else is in `nodes`. */
   | {
       readonly kind: "node";

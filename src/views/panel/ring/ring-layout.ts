@@ -121,7 +121,7 @@ export interface LinkLane {
   readonly along: Point;
 }
 
-export function laneOf(from: Point, to: Point, radius: number, aside: number): LinkLane {
+export function linkLaneBetween(from: Point, to: Point, radius: number, aside: number): LinkLane {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
   const along = { x: dx / length, y: dy / length };
@@ -135,7 +135,7 @@ export function laneOf(from: Point, to: Point, radius: number, aside: number): L
   };
 }
 
-export function pointOn({ from, to }: LinkLane, part: number): Point {
+export function pointOnLane({ from, to }: LinkLane, part: number): Point {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 
@@ -194,7 +194,7 @@ export function findFreeLabelPosition(
 }
 
 /** The distance from a point to the line between two other points. */
-export function distance({ x, y }: Point, from: Point, to: Point): number {
+export function distanceToSegment({ x, y }: Point, from: Point, to: Point): number {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = dx * dx + dy * dy || 1;
   const part = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / length));

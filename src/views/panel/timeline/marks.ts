@@ -1,4 +1,4 @@
-import type { MarkPicture, MarkPictureKind, Picture } from "../protocol/protocol.ts";
+import type { MarkPicture, MarkPictureKind, PanelPicture } from "../protocol/protocol.ts";
 import type { Translate } from "../../wording/index.ts";
 import { momentTime } from "../cluster/moment-time.ts";
 
@@ -25,7 +25,7 @@ export interface PlacedMark {
  * The marks for which there is room, oldest first. Each stands at its own time, `apart` from its
  * neighbours. A mark never covers a bookmark.
  */
-export function thinned(
+export function thinOutMarks(
   marks: readonly MarkPicture[],
   at: (time: number) => number,
   { left, right, apart, bookmarks = [] }: Room,
@@ -59,7 +59,7 @@ export function thinned(
  * Marks for the branches that continue from the shown run. If the shown run is a branch itself, its
  * beginning is marked too.
  */
-export function branchMarks(runs: Picture["runs"], t: Translate): readonly MarkPicture[] {
+export function branchMarks(runs: PanelPicture["runs"], t: Translate): readonly MarkPicture[] {
   const shown = runs.find(({ isShown }) => isShown);
   return runs.flatMap(({ name, from }): readonly MarkPicture[] => {
     if (from === null || shown === undefined) return [];
@@ -79,7 +79,7 @@ interface Room {
 }
 
 /** The nearest mark after a moment, or before it. */
-export function markBeside(
+export function adjacentMark(
   marks: readonly MarkPicture[],
   seq: number,
   direction: 1 | -1,
@@ -91,7 +91,7 @@ export function markBeside(
 
 /** The time and what happened last: `12.480 s, n2 wins term 4`. */
 export function momentText(
-  { source, clock, events, event }: Pick<Picture, "source" | "clock" | "events" | "event">,
+  { source, clock, events, event }: Pick<PanelPicture, "source" | "clock" | "events" | "event">,
   time: number,
 ): string {
   const last = event ?? events.findLast(({ seq }) => seq <= clock.seq);

@@ -1,9 +1,9 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { RoleSpan } from "../../../run/history/index.ts";
 import {
-  isGoingOn,
+  isRunInProgress,
   type ClockPicture,
-  type Picture,
+  type PanelPicture,
   type TimelinePicture,
 } from "../protocol/protocol.ts";
 
@@ -24,10 +24,10 @@ export function elapsedSpan({ start, end }: TimelinePicture, clock: ClockPicture
  */
 export function wholeSpan(
   timeline: TimelinePicture,
-  { clock, source }: Pick<Picture, "clock" | "source">,
+  { clock, source }: Pick<PanelPicture, "clock" | "source">,
 ): TimeSpan {
   const { from, to: end } = elapsedSpan(timeline, clock);
-  if (!isGoingOn(source)) return { from, to: end };
+  if (!isRunInProgress(source)) return { from, to: end };
   const length = Math.max(end - from, 5000);
   const step = roundStep(length / 8);
   return { from, to: Math.ceil((from + length * 1.02) / step) * step };
@@ -47,7 +47,7 @@ export interface Zoom {
 const maxLength: Millis = 600_000;
 
 /** The shortest time that the lanes can show. A shorter run is shown as a whole. */
-export function shortestZoom({ length }: Pick<Zoom, "length">): Millis {
+export function minZoomMillis({ length }: Pick<Zoom, "length">): Millis {
   return Math.min(100, length);
 }
 
@@ -58,7 +58,7 @@ export function initialZoom(heartbeatMillis: Millis): Zoom {
 }
 
 /** The events of a played log may be hours apart, so its lanes begin with all of it. */
-export const wholeZoom: Zoom = {
+export const wholeRunZoom: Zoom = {
   length: Number.MAX_SAFE_INTEGER,
   to: Number.NEGATIVE_INFINITY,
   isHeld: false,
@@ -90,7 +90,7 @@ export function zoomFollowingPlayhead(
   const mayExceed = zoom.isHeld && zoom.isUnlimited !== true;
   const max = mayExceed ? maxLength : Math.min(maxZoomMillis(zoom), whole.to - whole.from);
   const length = Math.max(
-    shortestZoom({ length: whole.to - whole.from }),
+    minZoomMillis({ length: whole.to - whole.from }),
     Math.min(zoom.length, max),
   );
   if (zoom.isHeld) return zoom.length === length ? zoom : { ...zoom, length };
@@ -108,7 +108,7 @@ export function zoomFollowingPlayhead(
  * Lets the lanes follow the shown moment again, after the user had moved them. This happens when
  * the user goes back to live, or travels to a moment that is not visible.
  */
-export function zoomReleased(
+export function resumeFollowingPlayhead(
   zoom: Zoom,
   before: Pick<ClockPicture, "position" | "time">,
   now: Pick<ClockPicture, "position" | "time">,
@@ -121,18 +121,18 @@ export function zoomReleased(
 
 /** Zooms in or out. The time `about` stays at its position. */
 export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
-  const length = Math.max(shortestZoom(zoom), Math.min(maxZoomMillis(zoom), zoom.length * factor));
+  const length = Math.max(minZoomMillis(zoom), Math.min(maxZoomMillis(zoom), zoom.length * factor));
   const part = (zoom.to - about) / zoom.length;
   return { ...zoom, length, to: about + part * length };
 }
 
 /** Moves the visible part of the timeline to `to`, but not beyond the ends of the run. */
-export function zoomedTo(zoom: Zoom, to: Millis, whole: TimeSpan): Zoom {
+export function pannedTo(zoom: Zoom, to: Millis, whole: TimeSpan): Zoom {
   const max = Math.max(whole.to, whole.from + zoom.length);
   return { ...zoom, to: Math.max(whole.from + zoom.length, Math.min(max, to)), isHeld: true };
 }
 
-export function spanOf({ length, to }: Zoom): TimeSpan {
+export function visibleSpan({ length, to }: Zoom): TimeSpan {
   return { from: to - length, to };
 }
 

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { logClockAt } from "../cluster/moment-time.ts";
-import type { Source } from "../protocol/protocol.ts";
+import type { SourceInfo } from "../protocol/protocol.ts";
 import { ticksIn, type TimeSpan } from "./model.ts";
 
 /** The minimum distance between the times below the lanes, in pixels. */
@@ -8,7 +8,7 @@ const tickGaps = { seconds: 90, time: 90, day: 140, count: 90 };
 
 /** The times to write below the lanes, and their distance. In a played log they are round by its own clock. */
 export function roundTicks(
-  source: Pick<Source, "logSummary">,
+  source: Pick<SourceInfo, "logSummary">,
   window: TimeSpan,
   width: number,
 ): { readonly times: readonly Millis[]; readonly step: Millis } {

@@ -1,18 +1,18 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { Translate } from "../../wording/index.ts";
-import { isWithFiles } from "../inspector/model.ts";
-import { offeredBy, startClusterCommand } from "../cluster/offered.ts";
+import { hasNodeFiles } from "../inspector/model.ts";
+import { filterAvailableButtons, startClusterCommand } from "../cluster/available-commands.ts";
 import {
   canBeDebugged,
   hasDiagnosis,
-  isGoingOn,
   isLive,
+  isLogPlayback,
   isOfOwnNodes,
-  isOnlyWatched,
-  isPlayedLog,
+  isRunInProgress,
+  isWatchOnly,
   type NodePicture,
   type PanelCommand,
-  type Picture,
+  type PanelPicture,
 } from "../protocol/protocol.ts";
 
 /** A button of the toolbar, or an item of its menu. */
@@ -39,21 +39,21 @@ export interface Tools {
 }
 
 /** `node` is the selected node. */
-export function toolsOf(picture: Picture, node: NodePicture | undefined, t: Translate): Tools {
+export function toolsOf(picture: PanelPicture, node: NodePicture | undefined, t: Translate): Tools {
   const { source } = picture;
   // Nobody can act on the nodes of a scenario, a recording or a saved run.
-  const hasCluster = !isOnlyWatched(source);
+  const hasCluster = !isWatchOnly(source);
   return {
-    cluster: offeredBy(source, hasCluster ? clusterTools(picture, node, t) : []),
-    time: offeredBy(source, timeTools(picture, t)),
-    bookmarks: offeredBy(source, bookmarkTools(picture, t)),
-    files: offeredBy(source, [
+    cluster: filterAvailableButtons(source, hasCluster ? clusterTools(picture, node, t) : []),
+    time: filterAvailableButtons(source, timeTools(picture, t)),
+    bookmarks: filterAvailableButtons(source, bookmarkTools(picture, t)),
+    files: filterAvailableButtons(source, [
       ...(canBeDebugged(source) ? [debug(picture, t)] : []),
-      ...(isWithFiles(source) ? fileTools(node, t) : []),
-      ...(isPlayedLog(source) ? [] : [nodeOutput(t)]),
+      ...(hasNodeFiles(source) ? fileTools(node, t) : []),
+      ...(isLogPlayback(source) ? [] : [nodeOutput(t)]),
       report(picture, t),
     ]),
-    run: offeredBy(source, [
+    run: filterAvailableButtons(source, [
       tool("checkCluster", "checklist", t("Check Cluster Now"), {
         key: "K",
         isEnabled: isLive(source),
@@ -65,9 +65,9 @@ export function toolsOf(picture: Picture, node: NodePicture | undefined, t: Tran
   };
 }
 
-function timeTools({ clock, source }: Picture, t: Translate): readonly Tool[] {
+function timeTools({ clock, source }: PanelPicture, t: Translate): readonly Tool[] {
   const isPast = clock.position === "past";
-  const isPlayed = isOnlyWatched(source);
+  const isPlayed = isWatchOnly(source);
   const hasPast = clock.seq > 0;
   const { icon, title, label } = playing({ clock, source }, t);
   // The clocks of another program cannot be stopped or slowed down. Only its past is played.
@@ -106,25 +106,30 @@ function timeTools({ clock, source }: Picture, t: Translate): readonly Tool[] {
       isEnabled: hasClock,
       label: `${Number(clock.speed.toPrecision(2))}×`,
     }),
-    tool("goLive", "broadcast", isGoingOn(source) ? t("Return to Live") : t("Go to the End"), {
-      key: "L",
-      isEnabled: isPast,
-    }),
+    tool(
+      "goLive",
+      "broadcast",
+      isRunInProgress(source) ? t("Return to Live") : t("Go to the End"),
+      {
+        key: "L",
+        isEnabled: isPast,
+      },
+    ),
     tool("runUntil", "target", t("Run Until…"), { key: "U" }),
   ];
 }
 
-function playing({ clock, source }: Pick<Picture, "clock" | "source">, t: Translate) {
+function playing({ clock, source }: Pick<PanelPicture, "clock" | "source">, t: Translate) {
   const play = { icon: "play", label: t("Play"), title: t("Play") };
   const pause = { icon: "debug-pause", label: t("Pause"), title: t("Pause") };
-  if (clock.position === "past" || isOnlyWatched(source)) return clock.runs ? pause : play;
+  if (clock.position === "past" || isWatchOnly(source)) return clock.runs ? pause : play;
   if (source.isObserved) return play;
   return source.state === "paused"
     ? { ...play, label: t("Resume"), title: t("Resume the Cluster") }
     : { ...pause, title: t("Pause the Cluster") };
 }
 
-function bookmarkTools({ bookmarks }: Picture, t: Translate): readonly Tool[] {
+function bookmarkTools({ bookmarks }: PanelPicture, t: Translate): readonly Tool[] {
   const add = tool("addBookmark", "bookmark", t("Set Bookmark…"), { key: "M" });
   if (bookmarks.length === 0) return [add];
   return [
@@ -136,7 +141,7 @@ function bookmarkTools({ bookmarks }: Picture, t: Translate): readonly Tool[] {
 }
 
 function clusterTools(
-  { source, nodes }: Picture,
+  { source, nodes }: PanelPicture,
   node: NodePicture | undefined,
   t: Translate,
 ): readonly Tool[] {
@@ -190,7 +195,7 @@ function nodeOutput(t: Translate): Tool {
   });
 }
 
-function debug({ clock }: Picture, t: Translate): Tool {
+function debug({ clock }: PanelPicture, t: Translate): Tool {
   return tool("debugMoment", "debug-alt", t("Debug the Moment That Is Shown"), {
     isEnabled: clock.seq > 0,
     label: t("Debug"),
@@ -198,7 +203,7 @@ function debug({ clock }: Picture, t: Translate): Tool {
 }
 
 /** Below a diagnosis, the way back to its moment needs the room of this button. */
-function report({ source }: Picture, t: Translate): Tool {
+function report({ source }: PanelPicture, t: Translate): Tool {
   const button = hasDiagnosis(source) ? {} : { label: t("Report") };
   return tool("writeReport", "notebook", t("Write Lab Report"), button);
 }
@@ -213,7 +218,7 @@ function fileTools(node: NodePicture | undefined, t: Translate): readonly Tool[]
   ];
 }
 
-function start(source: Picture["source"], t: Translate): Tool {
+function start(source: PanelPicture["source"], t: Translate): Tool {
   if (isOfOwnNodes(source)) {
     return tool("startOwnNodes", "debug-start", t("Start My Own Nodes Again"), {
       isAgain: true,

@@ -1,8 +1,8 @@
 import { unreachable } from "../../../raft/index.ts";
 import { html as template, render, type TemplateResult } from "lit";
 import type { PanelModel } from "../model.ts";
-import { startClusterCommand } from "../cluster/offered.ts";
-import { hostHas, type ClosedBecause, type PanelCommand } from "../protocol/protocol.ts";
+import { startClusterCommand } from "../cluster/available-commands.ts";
+import { hostSupports, type PanelClosedReason, type PanelCommand } from "../protocol/protocol.ts";
 import { createTranslator, type Translate } from "../../wording/index.ts";
 import { html } from "../drawing/view/html.ts";
 import { circle } from "../drawing/view/shapes.ts";
@@ -30,7 +30,7 @@ export class ClosedView implements View {
     render(why === null ? null : this.#content(why, model, t), this.element);
   }
 
-  #content(why: ClosedBecause, model: PanelModel, t: Translate): TemplateResult {
+  #content(why: PanelClosedReason, model: PanelModel, t: Translate): TemplateResult {
     const { refusal } = model;
     const content = why === "untrusted" ? this.#untrusted(model, t) : this.#trusted(why, model, t);
     return template`
@@ -94,11 +94,11 @@ export class ClosedView implements View {
   #lessons(model: PanelModel, t: Translate): TemplateResult {
     return template`
       ${this.#button("startTour", "mortar-board", t("Take the Guided Tour"))}
-      ${hostHas(model, "playScenario") ? this.#button("playScenario", "beaker", t("Play a Lesson")) : null}`;
+      ${hostSupports(model, "playScenario") ? this.#button("playScenario", "beaker", t("Play a Lesson")) : null}`;
   }
 
   #lastRun(model: PanelModel, t: Translate): TemplateResult | null {
-    if (!model.hasLastRun || !hostHas(model, "openLastRun")) return null;
+    if (!model.hasLastRun || !hostSupports(model, "openLastRun")) return null;
     return this.#button("openLastRun", "history", t("Open the Last Run"));
   }
 
@@ -110,7 +110,7 @@ export class ClosedView implements View {
   }
 }
 
-type TrustedClosedReason = Exclude<ClosedBecause, "untrusted">;
+type TrustedClosedReason = Exclude<PanelClosedReason, "untrusted">;
 
 function titleOf(why: TrustedClosedReason, hadCluster: boolean, t: Translate): string {
   switch (why) {

@@ -3,8 +3,8 @@
 export { momentTime } from "../cluster/moment-time.ts";
 export { createTranslator, timeText, type Translate } from "../../wording/index.ts";
 export { characterWidth, commandSize } from "../log-table/columns.ts";
-export { applyPanelUpdate, loading, type PanelModel } from "../model.ts";
-export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
+export { applyPanelUpdate, loadingPanelModel, type PanelModel } from "../model.ts";
+export { isLogPlayback, messageWindow } from "../protocol/protocol.ts";
 export { downLegendText, nodeLabel } from "../cluster/node-status.ts";
 export { maxNodesInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
@@ -13,7 +13,7 @@ export {
   lanePieces,
   roundStep,
   scaleOf,
-  spanOf,
+  visibleSpan,
   zoomFollowingPlayhead,
   type LanePiece,
   type Scale,
@@ -28,16 +28,16 @@ export { BallotMark } from "../ring/view/node-mark.ts";
 export { RingView } from "../ring/view/ring-view.ts";
 export {
   crown,
+  maxNameWidth,
   nodeClasses,
   NodeIcon,
   roleShape,
-  roomForName,
   type NodeLook,
 } from "../drawing/view/shapes.ts";
 export { svg, termColour } from "../drawing/view/svg.ts";
 export { timelineHatch, TimelineLanes } from "../timeline/view/lanes.ts";
 export type { TimelineLanesContext } from "../timeline/view/context.ts";
-export { laneY, type TimelineShape } from "../timeline/view/shape.ts";
+export { laneY, type TimelineDimensions } from "../timeline/view/dimensions.ts";
 export { MessageLayer, timelineMessagesOf } from "../timeline/view/message-layer.ts";
 export { cutToFit, textWidth } from "../drawing/view/text-size.ts";
 export type { ViewContext } from "../drawing/view/view.ts";

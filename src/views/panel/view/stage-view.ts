@@ -1,6 +1,6 @@
 import type { PanelModel } from "../model.ts";
-import { isDebuggingLayout, isPlayedLog } from "../protocol/protocol.ts";
-import { computePageLayout, narrowBelow, type PageLayout } from "../page-layout.ts";
+import { isDebuggingLayout, isLogPlayback } from "../protocol/protocol.ts";
+import { computePageLayout, narrowBreakpoint, type PageLayout } from "../page-layout.ts";
 import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
 import { html } from "../drawing/view/html.ts";
@@ -11,7 +11,7 @@ import { RingView } from "../ring/view/ring-view.ts";
 import { setText } from "../drawing/view/svg.ts";
 import { createTranslator } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
-import { loadOf, timelineShape } from "../timeline/view/shape.ts";
+import { timelineContentSize, timelineDimensions } from "../timeline/view/dimensions.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
 import type { ViewContext, View } from "../drawing/view/view.ts";
@@ -35,12 +35,12 @@ export class StageView implements View {
   readonly #heading = html("h1", "visually-hidden");
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
-  readonly #resized: ResizeObserver;
+  readonly #resizeObserver: ResizeObserver;
   /** The parts above the picture. The plan is made for the height that they leave. */
   readonly #headers: readonly HTMLElement[];
   #model: PanelModel | null = null;
-  #plan: PageLayout | null = null;
-  #planned = "";
+  #layout: PageLayout | null = null;
+  #layoutKey = "";
   #height = 0;
   #headerSize = { width: 0, height: 0 };
 
@@ -85,12 +85,12 @@ export class StageView implements View {
     this.element.append(this.#heading, ...this.#headers);
     const { ring, logTable, timeline } = this.#regions;
     this.element.append(ring, group.element, logTable, eventsRegion, inspectorRegion, timeline);
-    this.#resized = new ResizeObserver(() => {
+    this.#resizeObserver = new ResizeObserver(() => {
       this.#resize();
       onResize();
     });
     const measured = [this.element, ...this.#headers, ...Object.values(this.#regions)];
-    for (const region of [...measured, this.#legend.element]) this.#resized.observe(region);
+    for (const region of [...measured, this.#legend.element]) this.#resizeObserver.observe(region);
   }
 
   /** The part of the run that the lanes of the timeline show, if there are any. */
@@ -100,7 +100,7 @@ export class StageView implements View {
 
   /** Puts another stage in the place of this one. */
   replaceWith({ element }: StageView): void {
-    this.#resized.disconnect();
+    this.#resizeObserver.disconnect();
     this.element.replaceWith(element);
   }
 
@@ -118,7 +118,7 @@ export class StageView implements View {
       this.element.classList.toggle("has-details", model.showsDetails);
       this.element.classList.toggle("is-past", picture.clock.position === "past");
       // A new plan need not change the size of any region, so the observer may miss it.
-      if (this.#arrange()) this.#fit();
+      if (this.#updateLayout()) this.#resizeParts();
     }
     for (const part of this.#parts) part.draw(model, time);
   }
@@ -143,12 +143,12 @@ export class StageView implements View {
    * Puts each part where it fits. Makes a new plan only if the available room has changed. Returns whether
    * there is a new plan.
    */
-  #arrange(): boolean {
+  #updateLayout(): boolean {
     const picture = this.#model?.picture;
     if (picture == null || this.#headerSize.height === 0) return false;
     const { width, height: taken } = this.#headerSize;
     const nodes = picture.members.length;
-    const load = loadOf(picture);
+    const load = timelineContentSize(picture);
     const room = {
       width,
       height: this.#height - taken,
@@ -158,34 +158,38 @@ export class StageView implements View {
       isLesson: picture.source.lesson !== undefined,
       hasBeats: picture.beat !== null,
       isDebuggingLayout: isDebuggingLayout(picture.source),
-      isLog: isPlayedLog(picture.source),
+      isLog: isLogPlayback(picture.source),
       canScroll: document.body.classList.contains("in-browser"),
       isSlide: isSlide(),
       focus: picture.beat?.focus ?? null,
       timeline: {
-        lanes: timelineShape(load, width, false).height + 1,
-        run: timelineShape(load, width, true).height + 1,
+        lanes: timelineDimensions(load, width, false).height + 1,
+        run: timelineDimensions(load, width, true).height + 1,
       },
     };
-    const planned = JSON.stringify(room);
-    if (planned === this.#planned) return false;
-    this.#planned = planned;
-    const plan = computePageLayout(room);
-    this.#plan = plan;
+    const layoutKey = JSON.stringify(room);
+    if (layoutKey === this.#layoutKey) return false;
+    this.#layoutKey = layoutKey;
+    const layout = computePageLayout(room);
+    this.#layout = layout;
     const { dataset, classList, style } = this.element;
     // The height between the toolbar and the timeline. If even this is too little, the log table scrolls.
-    const timeline = plan.hasLanes ? room.timeline.lanes : plan.hasTimeline ? room.timeline.run : 0;
+    const timeline = layout.hasLanes
+      ? room.timeline.lanes
+      : layout.hasTimeline
+        ? room.timeline.run
+        : 0;
     // A height below 0 would make the whole grid invalid. All sizes that are measured later would
     // then be wrong.
-    const height = Math.max(minPictureHeight, plan.pictureHeight ?? room.height - timeline);
+    const height = Math.max(minPictureHeight, layout.pictureHeight ?? room.height - timeline);
     style.setProperty("--picture-height", `${Math.round(height)}px`);
-    style.setProperty("--below-height", `${Math.round(plan.belowHeight ?? 0)}px`);
-    dataset["ring"] = plan.ring;
-    dataset["inspector"] = plan.inspector;
-    classList.toggle("has-events", plan.hasEvents);
-    classList.toggle("has-timeline", plan.hasTimeline);
-    classList.toggle("has-lanes", plan.hasLanes);
-    classList.toggle("has-legend", plan.hasLegend);
+    style.setProperty("--below-height", `${Math.round(layout.belowHeight ?? 0)}px`);
+    dataset["ring"] = layout.ring;
+    dataset["inspector"] = layout.inspector;
+    classList.toggle("has-events", layout.hasEvents);
+    classList.toggle("has-timeline", layout.hasTimeline);
+    classList.toggle("has-lanes", layout.hasLanes);
+    classList.toggle("has-legend", layout.hasLegend);
     return true;
   }
 
@@ -199,15 +203,15 @@ export class StageView implements View {
     this.#headerSize = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
     this.#toolbar.resize(width);
-    this.#arrange();
-    this.#fit();
+    this.#updateLayout();
+    this.#resizeParts();
   }
 
   /** Draws each part in the size of its region. */
-  #fit(): void {
-    if (this.#plan === null) return;
+  #resizeParts(): void {
+    if (this.#layout === null) return;
     const { ring, timeline } = this.#regions;
-    const { isLow, hasLanes } = this.#plan;
+    const { isLow, hasLanes } = this.#layout;
     this.#ring.resize(
       ring.clientWidth,
       Math.max(0, ring.clientHeight - this.#legend.element.clientHeight),
@@ -218,10 +222,10 @@ export class StageView implements View {
     // The logs of a lesson are short, so they have their full form in little room too.
     const isShort =
       picture?.beat?.focus === "logTable" ||
-      (picture?.source.lesson !== undefined && this.#plan.ring === "beside");
-    const isFull = isShort || (isSlide() && this.#plan.ring === "beside");
-    const isNarrow = clientWidth < narrowBelow && !isFull;
-    this.#logTable.resize(clientWidth, { isNarrow, isLow, hasRing: this.#plan.ring !== "none" });
+      (picture?.source.lesson !== undefined && this.#layout.ring === "beside");
+    const isFull = isShort || (isSlide() && this.#layout.ring === "beside");
+    const isNarrow = clientWidth < narrowBreakpoint && !isFull;
+    this.#logTable.resize(clientWidth, { isNarrow, isLow, hasRing: this.#layout.ring !== "none" });
     this.#timeline.resize(timeline.clientWidth, !hasLanes);
   }
 }

@@ -5,13 +5,13 @@ import {
   type PanelModel,
   type ViewContext,
 } from "../../panel/view/index.ts";
-import type { PictureSheet } from "./sheet.ts";
+import type { PictureContent } from "./picture-content.ts";
 import { legendItemOf, legendRows } from "./legend-rows.ts";
 
 type Picture = NonNullable<PanelModel["picture"]>;
 
 /** A picture has no user, so nothing can be selected or sent. */
-export const nobody: ViewContext = { send: () => {}, select: () => {}, choose: () => {} };
+export const noOpViewContext: ViewContext = { send: () => {}, select: () => {}, choose: () => {} };
 
 /** The height at which the nodes of a ring stand well apart. */
 function heightOf(nodes: number, width: number): number {
@@ -20,9 +20,9 @@ function heightOf(nodes: number, width: number): number {
 }
 
 /** The nodes in a ring, the messages between them, and what the signs mean. */
-export function clusterPicture(model: PanelModel, picture: Picture, width: number): PictureSheet {
+export function clusterPicture(model: PanelModel, picture: Picture, width: number): PictureContent {
   const height = heightOf(picture.members.length, width);
-  const ring = new RingView(nobody);
+  const ring = new RingView(noOpViewContext);
   ring.resize(width, height);
   ring.draw(model, picture.clock.time);
   const legend = new LegendView();

@@ -2,24 +2,24 @@ import { unreachable } from "../../../raft/index.ts";
 import {
   applyPanelUpdate,
   createTranslator,
-  loading,
+  loadingPanelModel,
   maxNodesInRing,
   nodeLabel,
 } from "../../panel/view/index.ts";
-import type { Drawing, PictureRequest } from "../drawing.ts";
-import { PageElement } from "../page.ts";
+import type { PictureRenderer, PictureRequest } from "../picture-renderer.ts";
+import { FakeElement } from "../fake-dom.ts";
 import { serializeSvg } from "../serialize-svg.ts";
 import { clusterPicture } from "./cluster-picture.ts";
 import { logsPicture } from "./logs-picture.ts";
-import type { PictureSheet } from "./sheet.ts";
-import { timePicture } from "./time-picture.ts";
+import type { PictureContent } from "./picture-content.ts";
+import { spaceTimeDiagram } from "./space-time-diagram.ts";
 
-export const drawPicture: Drawing["draw"] = (request) => {
+export const drawPicture: PictureRenderer["draw"] = (request) => {
   const { element, height, description = nodesOf(request) } = sheetOf(request);
   const { title } = request;
   const width = Math.round(request.width);
   const page: unknown = element;
-  if (!(page instanceof PageElement)) throw new Error("another page has taken the place of ours");
+  if (!(page instanceof FakeElement)) throw new Error("another page has taken the place of ours");
   return { svg: serializeSvg(page, { width, height, title, description }), width, height };
 };
 
@@ -30,11 +30,11 @@ function nodesOf({ opened }: PictureRequest): string {
     .join(". ");
 }
 
-function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
+function sheetOf({ kind, opened, width, span }: PictureRequest): PictureContent {
   const { picture, strings } = opened;
   // Time stands still in a picture, even if the cluster runs.
   const still = { ...picture, clock: { ...picture.clock, runs: false } };
-  const model = applyPanelUpdate(loading, { ...opened, picture: still });
+  const model = applyPanelUpdate(loadingPanelModel, { ...opened, picture: still });
   switch (kind) {
     case "cluster":
       return picture.members.length > maxNodesInRing
@@ -43,7 +43,7 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
     case "logs":
       return logsPicture(model, width);
     case "time":
-      return timePicture(still, createTranslator(strings), width, span);
+      return spaceTimeDiagram(still, createTranslator(strings), width, span);
     default:
       return unreachable(kind);
   }

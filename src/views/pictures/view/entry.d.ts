@@ -1,3 +1,3 @@
-import type { Drawing } from "../drawing.ts";
+import type { PictureRenderer } from "../picture-renderer.ts";
 
-export declare const drawPicture: Drawing["draw"];
+export declare const drawPicture: PictureRenderer["draw"];

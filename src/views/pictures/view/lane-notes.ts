@@ -2,7 +2,7 @@ import {
   BallotMark,
   crown,
   downLegendText,
-  isPlayedLog,
+  isLogPlayback,
   lanePieces,
   laneY,
   svg,
@@ -81,7 +81,7 @@ function notesOf(
     if (scale.at(to) - x < 1 && to < picture.timeline.end) continue;
     const isNewTerm = term !== known && term > 0;
     known = term;
-    const short = `t${term === 0 && isPlayedLog(picture.source) ? "?" : term}`;
+    const short = `t${term === 0 && isLogPlayback(picture.source) ? "?" : term}`;
     if (what === "down") {
       notes.push({
         x: hasStart ? x + 8 : x,

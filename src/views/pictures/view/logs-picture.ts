@@ -1,12 +1,12 @@
 import { LogTableView, svg, type PanelModel } from "../../panel/view/index.ts";
-import type { PictureSheet } from "./sheet.ts";
-import { nobody } from "./cluster-picture.ts";
+import type { PictureContent } from "./picture-content.ts";
+import { noOpViewContext } from "./cluster-picture.ts";
 
 const room = { isNarrow: false, isLow: false, isPaper: true };
 
 /** A row for each node and a column for each index, as far as there is room. */
-export function logsPicture(model: PanelModel, width: number): PictureSheet {
-  const view = new LogTableView(nobody);
+export function logsPicture(model: PanelModel, width: number): PictureContent {
+  const view = new LogTableView(noOpViewContext);
   view.resize(width, room);
   view.draw(model);
   const [drawn] = view.element.children;

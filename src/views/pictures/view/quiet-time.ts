@@ -5,8 +5,8 @@ import {
   timeText,
   type PanelModel,
   type Scale,
+  type TimelineDimensions,
   type TimelineLanesContext,
-  type TimelineShape,
   type TimeSpan,
   type Translate,
 } from "../../panel/view/index.ts";
@@ -23,7 +23,7 @@ const [minShare, cutWidth] = [0.4, 56];
 const tickGap = 90;
 
 /** The longest time in which nothing happened, if it fills a large part of the window; else null. */
-export function quietIn(
+export function findQuietSpan(
   { timeline, messages }: NonNullable<PanelModel["picture"]>,
   { from, to }: TimeSpan,
 ): TimeSpan | null {
@@ -51,10 +51,10 @@ export function quietIn(
 }
 
 /** The scale of a diagram whose quiet time is cut short. */
-export function scaleAround(
+export function scaleWithAxisBreak(
   window: TimeSpan,
   quiet: TimeSpan,
-  { left, right }: TimelineShape,
+  { left, right }: TimelineDimensions,
 ): Scale {
   const length = quiet.to - quiet.from;
   const perMilli = (right - left - cutWidth) / (window.to - window.from - length);
@@ -74,7 +74,7 @@ export function scaleAround(
  * The times to write below the lanes. None stands near the cut, where the diagram says how much
  * time is left out.
  */
-export function ticksAround(
+export function ticksWithAxisBreak(
   { from, to }: TimeSpan,
   quiet: TimeSpan,
   { scale, shape }: Pick<TimelineLanesContext, "scale" | "shape">,
@@ -91,7 +91,7 @@ export function ticksAround(
 }
 
 /** Two strokes through each lane at the cut, and a text that says how much time is left out. */
-export function cutMark(
+export function axisBreakMark(
   { scale, shape, picture }: TimelineLanesContext,
   quiet: TimeSpan,
   t: Translate,

@@ -2,11 +2,11 @@ import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { isMotionReduced } from "../../panel/view/index.ts";
 import type { CitedSentence, Translate } from "../../wording/index.ts";
-import type { Spot } from "../board.ts";
+import type { BoardSpot } from "../board.ts";
 import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
-import type { Desk } from "./desk.ts";
-import { invitedMove, type Play } from "./play.ts";
+import type { PracticeViewContext } from "./context.ts";
+import { forcedFirstMove, type PlayState } from "./play-state.ts";
 
 interface ButtonLook {
   readonly name: string;
@@ -42,7 +42,7 @@ export function pageButton(look: ButtonLook, press: () => void): TemplateResult 
 export function nextButton(
   { next, offersDownload }: PracticeScreen,
   isPrimary: boolean,
-  { t, send }: Desk,
+  { t, send }: PracticeViewContext,
 ): TemplateResult | typeof nothing {
   if (offersDownload) {
     const label = t("Download My Answers");
@@ -62,7 +62,10 @@ export function nextButton(
   return pageButton(look, () => send({ kind: "next" }));
 }
 
-export function anotherButton(isPrimary: boolean, { t, send }: Desk): TemplateResult {
+export function anotherQuestionButton(
+  isPrimary: boolean,
+  { t, send }: PracticeViewContext,
+): TemplateResult {
   const look = { name: "another", label: t("Another Question"), icon: "refresh", isPrimary };
   return pageButton(look, () => send({ kind: "another" }));
 }
@@ -80,22 +83,26 @@ const order: readonly OfferKind[] = [
   "sync",
 ];
 
-export function offersAt(offers: readonly MoveOffer[], spot: Spot): readonly MoveOffer[] {
+export function offersAt(offers: readonly MoveOffer[], spot: BoardSpot): readonly MoveOffer[] {
   return offers
     .filter(({ at }) => spotKey(at) === spotKey(spot))
     .toSorted((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind));
 }
 
-export function moveButtons(play: Play, at: Spot, desk: Desk): TemplateResult {
+export function moveButtons(
+  play: PlayState,
+  at: BoardSpot,
+  context: PracticeViewContext,
+): TemplateResult {
   const offers = offersAt(play.offers, at);
   const button = (offer: MoveOffer) =>
     html`<button
-      class=${`button move is-${offer.kind}${offer === invitedMove(play) ? " primary" : ""}`}
+      class=${`button move is-${offer.kind}${offer === forcedFirstMove(play) ? " primary" : ""}`}
       ?data-harmful=${offer.kind === "crash" || offer.kind === "lose"}
       data-name=${`${offer.kind} ${offer.line}`}
       title=${offer.description}
       aria-label=${`${offer.label}: ${offer.description}`}
-      @click=${() => sendMove(offer, desk)}
+      @click=${() => sendMove(offer, context)}
     >
       <span>${offer.label}</span>
     </button>`;
@@ -108,7 +115,7 @@ export function isDelivery({ kind }: MoveOffer): boolean {
   return kind === "deliver" || kind === "repeat";
 }
 
-export function sendMove(offer: MoveOffer, { send }: Desk): void {
+export function sendMove(offer: MoveOffer, { send }: PracticeViewContext): void {
   if (isDelivery(offer)) glide(offer.at);
   send({ kind: "move", line: offer.line });
 }
@@ -131,7 +138,7 @@ export function paragraphsView(
 const glideMillis = 260;
 
 /** Lets a copy of a message glide to its receiver. The board itself does not wait for it. */
-function glide(message: Spot): void {
+function glide(message: BoardSpot): void {
   if (isMotionReduced()) return;
   const token = [...document.querySelectorAll<SVGElement>(".token")].find(
     ({ dataset }) => dataset["spot"] === spotKey(message),

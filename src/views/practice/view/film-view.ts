@@ -1,31 +1,39 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { filmPositionText, sentencesAtFilmStop } from "../announcement.ts";
 import type { Film } from "../board.ts";
-import { nextStopIn, numbersInFilm, playingFrom } from "../page-state.ts";
+import { messageNumbersInFrame, nextStopIn, playbackStateAt } from "../page-state.ts";
 import type { PracticeScreen } from "../protocol.ts";
-import { anotherButton, nextButton, pageButton, paragraphsView } from "./controls.ts";
-import type { Desk } from "./desk.ts";
+import { anotherQuestionButton, nextButton, pageButton, paragraphsView } from "./controls.ts";
+import type { PracticeViewContext } from "./context.ts";
 import { playView } from "./play-view.ts";
 
-export function filmView(film: Film, screen: PracticeScreen, desk: Desk): TemplateResult {
-  const { t, send, state } = desk;
+export function filmView(
+  film: Film,
+  screen: PracticeScreen,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { t, send, state } = context;
   const frame = film.frames[state.frame];
   const isOver = state.frame >= film.frames.length - 1;
   const label =
     screen.exercise.kind === "puzzle" ? t("Back to the Puzzle") : t("Back to the Question");
   const back = { name: "back", label, icon: "arrow-left", shortcut: "Escape" };
-  const numbers = numbersInFilm(film, state.frame);
+  const numbers = messageNumbersInFrame(film, state.frame);
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${film.title}</h1>
       ${pageButton(back, () => send({ kind: "closeFilm" }))}
     </div>
-    ${playerView(film, isOver, desk)} ${stopView(film, isOver, screen, desk)}
-    ${frame === undefined ? nothing : playView({ frame, numbers, offers: [], moves: state.frame, isFilm: true }, desk)}
+    ${playerView(film, isOver, context)} ${stopView(film, isOver, screen, context)}
+    ${frame === undefined ? nothing : playView({ frame, numbers, offers: [], moves: state.frame, isFilm: true }, context)}
   `;
 }
 
-function playerView(film: Film, isOver: boolean, { t, state, change }: Desk): TemplateResult {
+function playerView(
+  film: Film,
+  isOver: boolean,
+  { t, state, change }: PracticeViewContext,
+): TemplateResult {
   const { frames } = film;
   const { frame, isPlaying } = state;
   const last = frames.length - 1;
@@ -62,7 +70,7 @@ function playerView(film: Film, isOver: boolean, { t, state, change }: Desk): Te
   const position = filmPositionText(frame, frames.length, t);
   return html`<div class="player">
     ${pageButton({ ...earlier, tip: earlier.label }, () => go(frame - 1))}
-    ${pageButton({ ...play, name: "play" }, () => change(isOver ? playingFrom(film, 0) : { isPlaying: !isPlaying }))}
+    ${pageButton({ ...play, name: "play" }, () => change(isOver ? playbackStateAt(film, 0) : { isPlaying: !isPlaying }))}
     ${pageButton({ ...later, tip: later.label }, () => go(frame + 1))}
     <input
       type="range"
@@ -83,15 +91,15 @@ function stopView(
   film: Film,
   isOver: boolean,
   screen: PracticeScreen,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult | typeof nothing {
-  const { t, state, change } = desk;
+  const { t, state, change } = context;
   const sentences = sentencesAtFilmStop(film, state.frame);
   if (sentences.length === 0) return nothing;
   const playOn = { name: "playOn", label: t("Play On"), icon: "play", isPrimary: true };
   const onward = isOver
-    ? onwardButtons(screen, desk)
-    : pageButton(playOn, () => change(playingFrom(film, state.frame + 1), "play"));
+    ? onwardButtons(screen, context)
+    : pageButton(playOn, () => change(playbackStateAt(film, state.frame + 1), "play"));
   return html`<section class="ending" aria-labelledby="conclusion">
     <div class="ending-head">
       <h2 id="conclusion">${isOver ? t("What this shows") : t("Here the rule takes effect")}</h2>
@@ -102,9 +110,12 @@ function stopView(
 }
 
 /** The main button leaves the exercise only when it is done. */
-function onwardButtons(screen: PracticeScreen, desk: Desk): TemplateResult | typeof nothing {
+function onwardButtons(
+  screen: PracticeScreen,
+  context: PracticeViewContext,
+): TemplateResult | typeof nothing {
   const { exercise } = screen;
-  if (exercise.kind === "puzzle") return nextButton(screen, exercise.win !== null, desk);
+  if (exercise.kind === "puzzle") return nextButton(screen, exercise.win !== null, context);
   const { earned, needed } = exercise.progress;
-  return earned < needed ? anotherButton(true, desk) : nextButton(screen, true, desk);
+  return earned < needed ? anotherQuestionButton(true, context) : nextButton(screen, true, context);
 }

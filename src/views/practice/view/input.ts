@@ -1,5 +1,5 @@
 import { buttonAfterKey, chooseTabStop } from "./focus.ts";
-import { showInList } from "./message-list.ts";
+import { scrollIntoList } from "./message-list.ts";
 
 /** The keys of the page, and what the pointer and the focus point at. */
 export function listenToInput(main: HTMLElement): void {
@@ -55,7 +55,7 @@ function point(main: HTMLElement, event: Event): void {
   for (const each of main.querySelectorAll("[data-spot]")) {
     const isPointed = each.getAttribute("data-spot") === source?.getAttribute("data-spot");
     each.toggleAttribute("data-pointed", isPointed);
-    if (isPointed && each.matches(".letter") && source?.matches(".token")) showInList(each);
+    if (isPointed && each.matches(".letter") && source?.matches(".token")) scrollIntoList(each);
   }
 }
 

@@ -1,14 +1,14 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Translate } from "../../wording/index.ts";
-import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
+import type { Board, BoardFrame, BoardNode, BoardSpot } from "../board.ts";
 import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { entryIconView, nodeIconView } from "./icons.ts";
 
-export interface LogTable {
+export interface LogTableOptions {
   readonly board: Board;
-  readonly marked: readonly Spot[];
+  readonly marked: readonly BoardSpot[];
   /** The width for all entries of a row, and the height of one entry, in pixels. */
   readonly width: number;
   readonly height: number;
@@ -19,32 +19,32 @@ export interface LogTable {
   /** The buttons at the end of a node's row. */
   readonly moves?: (node: BoardNode) => TemplateResult;
   /** Makes a spot something to click. */
-  readonly wrap?: (spot: Spot, content: TemplateResult) => TemplateResult;
+  readonly wrap?: (spot: BoardSpot, content: TemplateResult) => TemplateResult;
 }
 
 /** The logs as rows, with the entries of one index in one column. */
-export function logTable(table: LogTable, t: Translate): TemplateResult {
+export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
   const { board, marked, moves, wrap = (_, content) => content } = table;
   const last = Math.max(1, ...table.indexes, ...board.nodes.map(({ log }) => log.length));
   const first = Math.min(1, ...table.indexes);
   const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
   const { widthAt, scale } = columnsOf(table, indexes);
-  const mark = (spot: Spot) => (hasSpot(marked, spot) ? " is-marked" : "");
+  const mark = (spot: BoardSpot) => (hasSpot(marked, spot) ? " is-marked" : "");
   const head = (index: number) => {
-    const spot: Spot = { kind: "index", index };
+    const spot: BoardSpot = { kind: "index", index };
     return html`<div class=${`slot${mark(spot)}`} role="columnheader">
       ${wrap(spot, html`<span class="visually-hidden">${t("index")} </span>${index}`)}
     </div>`;
   };
   const cell = (node: BoardNode, index: number) => {
-    const spot: Spot = { kind: "entry", node: node.id, index };
+    const spot: BoardSpot = { kind: "entry", node: node.id, index };
     const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}${node.isUp && node.commitIndex === index ? " is-commit" : ""}`;
     return html`<div class=${classes} role="cell">
       ${wrap(spot, entryView(node, index, widthAt(index), t))}
     </div>`;
   };
   const row = (node: BoardNode) => {
-    const spot: Spot = { kind: "node", node: node.id };
+    const spot: BoardSpot = { kind: "node", node: node.id };
     return html`<div
       class="log-row"
       role="row"
@@ -86,7 +86,7 @@ export function logTable(table: LogTable, t: Translate): TemplateResult {
 }
 
 /** What the looks of the entries and the marks mean, as far as this board has them. */
-export function logKey(
+export function logLegend(
   { board: { nodes }, marked }: Pick<BoardFrame, "board" | "marked">,
   markText: string,
   t: Translate,
@@ -117,7 +117,7 @@ const minWidth = 26;
  * The widths of the columns, before they are magnified as far as they fit. If they do not fit in the panel's
  * size, the commands are cut.
  */
-function columnsOf({ board, width, height }: LogTable, indexes: readonly number[]) {
+function columnsOf({ board, width, height }: LogTableOptions, indexes: readonly number[]) {
   const wantedAt = (index: number) => {
     const letters = Math.max(0, ...board.nodes.map(({ log }) => log[index - 1]?.text.length ?? 0));
     return letters === 0 ? minWidth : 31 + Math.min(letters, 16) * commandSize * characterWidth;
@@ -131,7 +131,11 @@ function columnsOf({ board, width, height }: LogTable, indexes: readonly number[
   };
 }
 
-function ownerView(node: BoardNode, { board, tellsState }: LogTable, t: Translate): TemplateResult {
+function ownerView(
+  node: BoardNode,
+  { board, tellsState }: LogTableOptions,
+  t: Translate,
+): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
   const role = formatBoardRole(node, t);
   const voters = formatVoters(node, board, t);

@@ -1,17 +1,17 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { Translate } from "../../wording/index.ts";
-import type { Board, BoardMessage, Spot } from "../board.ts";
+import type { Board, BoardMessage, BoardSpot } from "../board.ts";
 import { nameOnBoard } from "../node-labels.ts";
 import { spotKey } from "../spots.ts";
 import { iconView, moveButtons } from "./controls.ts";
-import type { Desk } from "./desk.ts";
-import { messageClasses, type Play } from "./play.ts";
+import type { PracticeViewContext } from "./context.ts";
+import { messageClasses, type PlayState } from "./play-state.ts";
 import { termStyle } from "./icons.ts";
 
 /** The waiting messages, and then those that can arrive again. Each has the number that it has in the picture. */
-export function messageList(play: Play, desk: Desk): TemplateResult {
-  const { t, hidden } = desk;
+export function messageList(play: PlayState, context: PracticeViewContext): TemplateResult {
+  const { t, hidden } = context;
   const numberOf = ({ key }: BoardMessage) => play.numbers.get(key)?.number ?? 0;
   const messages = play.frame.board.messages.toSorted(
     (one, other) => numberOf(one) - numberOf(other),
@@ -20,7 +20,7 @@ export function messageList(play: Play, desk: Desk): TemplateResult {
     repeat(
       messages.filter((each) => each.isDelivered === isDelivered),
       numberOf,
-      (message) => letterView(message, numberOf(message), play, desk),
+      (message) => letterView(message, numberOf(message), play, context),
     );
   const waiting = messages.filter(({ isDelivered }) => !isDelivered).length;
   const canAct = play.offers.length > 0;
@@ -60,9 +60,14 @@ function moreView(direction: 1 | -1, text: string): TemplateResult {
   </p>`;
 }
 
-function letterView(message: BoardMessage, number: number, play: Play, desk: Desk): TemplateResult {
-  const { t } = desk;
-  const spot: Spot = { kind: "message", key: message.key };
+function letterView(
+  message: BoardMessage,
+  number: number,
+  play: PlayState,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { t } = context;
+  const spot: BoardSpot = { kind: "message", key: message.key };
   const fields = message.fields.map(([name, value]) => `${name}: ${value}`);
   return html`<li
     class=${`letter ${messageClasses(message, play)}`}
@@ -81,7 +86,7 @@ function letterView(message: BoardMessage, number: number, play: Play, desk: Des
         ${message.success === null ? nothing : iconView(message.success ? "check" : "close")}${message.says}
       </p>
     </div>
-    ${moveButtons(play, spot, desk)}
+    ${moveButtons(play, spot, context)}
   </li>`;
 }
 
@@ -94,7 +99,7 @@ export function routeView(message: BoardMessage, board: Board, t: Translate): Te
 }
 
 /** How many rows of the list are cut off or out of sight. */
-export function hiddenMessages(main: HTMLElement): Desk["hidden"] {
+export function hiddenMessages(main: HTMLElement): PracticeViewContext["hidden"] {
   const { scrollTop = 0, clientHeight = 0 } = main.querySelector(".letters") ?? {};
   const rows = [...main.querySelectorAll<HTMLElement>(".letter")];
   // The sizes are rounded, and a row has this much padding.
@@ -109,11 +114,11 @@ export function hiddenMessages(main: HTMLElement): Desk["hidden"] {
 /** Scrolls to the messages that the last move has sent. If they do not all fit, the first ones are shown. */
 export function showNewMessages(main: HTMLElement): void {
   for (const letter of [...main.querySelectorAll(".letter.is-new")].toReversed())
-    showInList(letter);
+    scrollIntoList(letter);
 }
 
 /** Scrolls only the list. If the page scrolled too, the picture would move under the pointer. */
-export function showInList(item: Element): void {
+export function scrollIntoList(item: Element): void {
   const list = item.parentElement;
   if (list === null || !(item instanceof HTMLElement)) return;
   const min = item.offsetTop + item.offsetHeight - list.clientHeight;

@@ -1,21 +1,21 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Translate } from "../../wording/index.ts";
-import type { BoardNode, BoardRequest } from "../board.ts";
+import type { BoardClientRequest, BoardNode } from "../board.ts";
 import type { MoveOffer } from "../protocol.ts";
-import type { Beside } from "../ring-plan.ts";
+import type { NodeSideContent } from "../ring-plan.ts";
 import { iconView, moveButtons, offersAt, sentenceView } from "./controls.ts";
-import type { Desk } from "./desk.ts";
-import { logKey, logTable } from "./log-table.ts";
+import type { PracticeViewContext } from "./context.ts";
+import { logLegend, logTable } from "./log-table.ts";
 import { messageList } from "./message-list.ts";
-import { invitedMove, type Play } from "./play.ts";
+import { forcedFirstMove, type PlayState } from "./play-state.ts";
 import { ringPicture } from "./ring-picture.ts";
 
 /** The board of a puzzle or of a film. */
-export function playView(play: Play, desk: Desk): TemplateResult {
-  const { page, t } = desk;
+export function playView(play: PlayState, context: PracticeViewContext): TemplateResult {
+  const { page, t } = context;
   const { board, marked } = play.frame;
   const offersOf = ({ id }: BoardNode) => offersAt(play.offers, { kind: "node", node: id });
-  const { layout, beside } = arrangementOf(play, board.nodes.map(offersOf), desk);
+  const { layout, beside } = arrangementOf(play, board.nodes.map(offersOf), context);
   const isRoomy = layout === "roomy";
   const hasMoves = beside === "nothing" && play.offers.length > 0;
   // These are the widths that the style sheet gives to the rest of a row.
@@ -23,22 +23,22 @@ export function playView(play: Play, desk: Desk): TemplateResult {
   const logs = {
     board,
     marked: marked.filter(({ kind }) => kind !== "node"),
-    width: layout === "tall" || layout === "phone" ? desk.ring.width - 108 : page.width - others,
+    width: layout === "tall" || layout === "phone" ? context.ring.width - 108 : page.width - others,
     height: entryHeight(board.nodes.length, isRoomy, play.isFilm),
     indexes: [],
     tellsState: !isRoomy,
     ...(hasMoves
-      ? { moves: (node: BoardNode) => moveButtons(play, { kind: "node", node: node.id }, desk) }
+      ? { moves: (node: BoardNode) => moveButtons(play, { kind: "node", node: node.id }, context) }
       : {}),
   };
   const caption = captionView(play, t);
   const markMeans = play.isFilm || play.isWon === true ? t("look here") : t("just changed");
   return html`<div class=${`table ${layoutClasses[layout]}`}>
-    ${ringPicture(play, beside, desk)}
+    ${ringPicture(play, beside, context)}
     <div class="log-room">${logTable(logs, t)}</div>
-    ${logKey(play.frame, markMeans, t)}
+    ${logLegend(play.frame, markMeans, t)}
     <div class="side">
-      ${messageList(play, desk)}${clientsView(board.requests, t)}${isRoomy ? caption : nothing}
+      ${messageList(play, context)}${clientsView(board.requests, t)}${isRoomy ? caption : nothing}
     </div>
     ${isRoomy ? nothing : caption}
   </div>`;
@@ -64,10 +64,10 @@ const layoutClasses = {
 
 /** The nodes have as much beside them as the ring has room for, given the moves of each node. */
 function arrangementOf(
-  { frame, offers, hasWideMoves }: Play,
+  { frame, offers, hasWideMoves }: PlayState,
   moves: readonly (readonly MoveOffer[])[],
-  { page }: Desk,
-): { readonly layout: keyof typeof layoutClasses; readonly beside: Beside } {
+  { page }: PracticeViewContext,
+): { readonly layout: keyof typeof layoutClasses; readonly beside: NodeSideContent } {
   const { nodes } = frame.board;
   const max = Math.max(0, ...moves.map(({ length }) => length));
   const canAct = offers.length > 0;
@@ -84,11 +84,11 @@ function arrangementOf(
     : { layout: "tight", beside: "nothing" };
 }
 
-function isPhone({ width, height }: Desk["page"]): boolean {
+function isPhone({ width, height }: PracticeViewContext["page"]): boolean {
   return (width < 600 || height < 400) && matchMedia("(pointer: coarse)").matches;
 }
 
-function captionView(play: Play, t: Translate): TemplateResult {
+function captionView(play: PlayState, t: Translate): TemplateResult {
   const { move, effects } = play.frame;
   const step =
     play.moves > 0 ? t("Move {0}", play.moves) : play.isFilm ? t("Start") : t("Your move");
@@ -101,20 +101,20 @@ function captionView(play: Play, t: Translate): TemplateResult {
   </section>`;
 }
 
-function adviceText(play: Play, t: Translate): string {
+function adviceText(play: PlayState, t: Translate): string {
   if (play.offers.length === 0) return "";
-  const invited = invitedMove(play);
+  const invited = forcedFirstMove(play);
   return invited === undefined
     ? t("Click a button at a node or at a message. A message waits until you deliver it.")
     : t("Click {0} to begin. Nothing happens between your moves.", invited.label);
 }
 
 function clientsView(
-  requests: readonly BoardRequest[],
+  requests: readonly BoardClientRequest[],
   t: Translate,
 ): TemplateResult | typeof nothing {
   if (requests.length === 0) return nothing;
-  const line = ({ asked, response }: BoardRequest) =>
+  const line = ({ asked, response }: BoardClientRequest) =>
     html`<li>
       ${iconView("account")}
       <span

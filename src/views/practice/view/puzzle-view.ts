@@ -2,28 +2,28 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { CitedSentence } from "../../wording/index.ts";
 import type { PuzzleScreen, PracticeScreen } from "../protocol.ts";
 import { iconView, nextButton, pageButton, paragraphsView, sentenceView } from "./controls.ts";
-import type { Desk } from "./desk.ts";
+import type { PracticeViewContext } from "./context.ts";
 import { playView } from "./play-view.ts";
 
 export function puzzleView(
   puzzle: PuzzleScreen,
   screen: PracticeScreen,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult {
   const { title, frame, offers, made, win, hasWideMoves } = puzzle;
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
-      ${toolsView(puzzle, desk)}
+      ${toolsView(puzzle, context)}
     </div>
-    ${win === null ? briefView(puzzle, desk) : winView(win, puzzle, screen, desk)}
-    ${playView({ frame, offers, hasWideMoves, numbers: desk.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, desk)}
+    ${win === null ? briefView(puzzle, context) : winView(win, puzzle, screen, context)}
+    ${playView({ frame, offers, hasWideMoves, numbers: context.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, context)}
   `;
 }
 
-function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
+function briefView(puzzle: PuzzleScreen, context: PracticeViewContext): TemplateResult {
   const { goal, without, deadEnd } = puzzle;
-  const { t } = desk;
+  const { t } = context;
   const task = html`<div class="task">
     <p class="goal">${t("Goal: {0}", goal)}</p>
     <p class="rule">
@@ -31,11 +31,11 @@ function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
     </p>
   </div>`;
   return html`<div class="brief">
-    ${storyView(puzzle, desk)} ${deadEnd === null ? task : deadEndView(deadEnd, desk)}
+    ${storyView(puzzle, context)} ${deadEnd === null ? task : deadEndView(deadEnd, context)}
   </div>`;
 }
 
-function deadEndView(text: string, { t, send }: Desk): TemplateResult {
+function deadEndView(text: string, { t, send }: PracticeViewContext): TemplateResult {
   const undo = { name: "undoDeadEnd", label: t("Undo"), icon: "discard", isPrimary: true };
   return html`<div class="task dead-end">
     <p class="goal">
@@ -47,7 +47,7 @@ function deadEndView(text: string, { t, send }: Desk): TemplateResult {
 
 function toolsView(
   { made, hints, hintsLeft, win }: PuzzleScreen,
-  { t, send }: Desk,
+  { t, send }: PracticeViewContext,
 ): TemplateResult {
   const isOff = made.length === 0;
   const undo = {
@@ -77,7 +77,10 @@ function toolsView(
 }
 
 /** The story and the hints share one place, so that the board keeps its room. */
-function storyView({ story, hints }: PuzzleScreen, { t, state, change }: Desk): TemplateResult {
+function storyView(
+  { story, hints }: PuzzleScreen,
+  { t, state, change }: PracticeViewContext,
+): TemplateResult {
   const texts = [story, ...hints];
   const tab = (at: number) =>
     html`<button
@@ -101,9 +104,9 @@ function winView(
   win: readonly CitedSentence[],
   { made, shortest, without }: PuzzleScreen,
   screen: PracticeScreen,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult {
-  const { t, send } = desk;
+  const { t, send } = context;
   const ruleBack = {
     name: "ruleBack",
     label: t("Replay with the Rule Back In"),
@@ -120,7 +123,7 @@ function winView(
     <div class="buttons">
       ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
       ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}
-      ${nextButton(screen, without === null, desk)}
+      ${nextButton(screen, without === null, context)}
     </div>
   </section>`;
 }

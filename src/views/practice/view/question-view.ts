@@ -2,48 +2,54 @@ import { html, nothing, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import { verdictText } from "../announcement.ts";
-import type { Board, BoardMessage, Spot } from "../board.ts";
+import type { Board, BoardMessage, BoardSpot } from "../board.ts";
 import { optionState, picksAfter, type OptionState } from "../picks.ts";
 import type {
-  Option,
+  AnswerOption,
   PartOutcome,
-  QuestionScreen,
   PracticeScreen,
-  ShownPart,
+  QuestionScreen,
+  ShownQuestionPart,
 } from "../protocol.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { anotherButton, iconView, nextButton, pageButton, paragraphsView } from "./controls.ts";
-import type { Desk } from "./desk.ts";
-import { logKey, logTable } from "./log-table.ts";
+import {
+  anotherQuestionButton,
+  iconView,
+  nextButton,
+  pageButton,
+  paragraphsView,
+} from "./controls.ts";
+import type { PracticeViewContext } from "./context.ts";
+import { logLegend, logTable } from "./log-table.ts";
 import { routeView } from "./message-list.ts";
 
 export function questionView(
   question: QuestionScreen,
   screen: PracticeScreen,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult {
   const { title, progress, situation, board, parts, partCount } = question;
-  const shown = parts.slice(0, desk.state.part + 1);
+  const shown = parts.slice(0, context.state.part + 1);
   const current = shown.at(-1);
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
-      ${progressView(progress, desk.t)}
+      ${progressView(progress, context.t)}
     </div>
     <p class="situation">${situation}</p>
-    <div class=${`quiz${isSideBySide(board, desk) ? " is-wide" : ""}`}>
-      ${boardView(board, current, desk)}
+    <div class=${`quiz${isSideBySide(board, context) ? " is-wide" : ""}`}>
+      ${boardView(board, current, context)}
       <div class="parts">
-        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at, desk.t))}
-        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : desk.t("Part {0} of {1}", shown.length, partCount), desk)}
-        <div class="buttons onward">${onwardButtons(question, screen, desk)}</div>
+        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at, context.t))}
+        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : context.t("Part {0} of {1}", shown.length, partCount), context)}
+        <div class="buttons onward">${onwardButtons(question, screen, context)}</div>
       </div>
     </div>
   `;
 }
 
 /** A tall board is shown beside the parts if the page is wide. A flat one takes the whole width above them. */
-function isSideBySide({ nodes }: Board, { page }: Desk): boolean {
+function isSideBySide({ nodes }: Board, { page }: PracticeViewContext): boolean {
   return page.width >= 1000 && page.height >= 560 && nodes.length > 2;
 }
 
@@ -67,27 +73,31 @@ function progressView(
   return html`<p class="progress">${dots}<span>${text}</span></p>`;
 }
 
-function boardView(board: Board, part: ShownPart | undefined, desk: Desk): TemplateResult {
-  const { page, t } = desk;
+function boardView(
+  board: Board,
+  part: ShownQuestionPart | undefined,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { page, t } = context;
   const spots = part?.options.flatMap(({ at }) => at ?? []) ?? [];
   const marked = part?.marked ?? [];
-  const optionAt = (spot: Spot) =>
+  const optionAt = (spot: BoardSpot) =>
     part?.options.find(({ at }) => at !== null && spotKey(at) === spotKey(spot));
-  const wrap = (spot: Spot, content: TemplateResult) => {
+  const wrap = (spot: BoardSpot, content: TemplateResult) => {
     if (part === undefined) return content;
     const option = optionAt(spot);
-    if (option !== undefined) return optionView(option, part, content, desk);
+    if (option !== undefined) return optionView(option, part, content, context);
     // The head of a column is its button. The pointer may also pick the column by any of its entries.
     const column =
       spot.kind === "entry" ? optionAt({ kind: "index", index: spot.index }) : undefined;
     if (column === undefined) return content;
-    const state = optionState(part, desk.state.picked, column.id);
-    const press = part.outcome === null ? () => pick(column, part, desk) : nothing;
+    const state = optionState(part, context.state.picked, column.id);
+    const press = part.outcome === null ? () => pick(column, part, context) : nothing;
     return html`<span class=${`in-column is-${state}`} data-repeats @click=${press}
       >${content}</span
     >`;
   };
-  const isBeside = isSideBySide(board, desk);
+  const isBeside = isSideBySide(board, context);
   const isLarge = page.width >= 1000;
   const forNotes = board.nodes.some(({ note }) => note !== "") ? 85 : 0;
   const logs = {
@@ -105,14 +115,14 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
     tellsState: true,
   };
   const letter = (message: BoardMessage) => {
-    const spot: Spot = { kind: "message", key: message.key };
+    const spot: BoardSpot = { kind: "message", key: message.key };
     return html`<div class=${`open-letter${hasSpot(marked, spot) ? " is-marked" : ""}`}>
       ${wrap(spot, fieldsView(message, board, t))}
     </div>`;
   };
   return html`<div class="exhibit">
     <div class="log-room">
-      ${logTable(logs, t)}${logKey({ board, marked }, t("asked about"), t)}
+      ${logTable(logs, t)}${logLegend({ board, marked }, t("asked about"), t)}
     </div>
     ${board.messages.map(letter)}
   </div>`;
@@ -129,7 +139,7 @@ function fieldsView(message: BoardMessage, board: Board, t: Translate): Template
 
 /** A part that is done shows what was picked, and its right answer, on which the later parts may build. */
 function earlierPartView(
-  part: ShownPart,
+  part: ShownQuestionPart,
   at: number,
   t: Translate,
 ): TemplateResult | typeof nothing {
@@ -148,11 +158,15 @@ function earlierPartView(
   </details>`;
 }
 
-function labelsOf({ options }: ShownPart, ids: readonly string[]): string {
+function labelsOf({ options }: ShownQuestionPart, ids: readonly string[]): string {
   return options.flatMap(({ id, label }) => (ids.includes(id) ? label : [])).join(", ");
 }
 
-function partView(part: ShownPart, position: string, desk: Desk): TemplateResult {
+function partView(
+  part: ShownQuestionPart,
+  position: string,
+  context: PracticeViewContext,
+): TemplateResult {
   const { prompt, options, outcome } = part;
   const textOptions = options.filter((option) => option.at === null);
   return html`<section class="part">
@@ -161,23 +175,27 @@ function partView(part: ShownPart, position: string, desk: Desk): TemplateResult
     </h2>
     ${
       outcome === null
-        ? html`<p class="muted">${howToPick(part, desk.t)}</p>
+        ? html`<p class="muted">${howToPick(part, context.t)}</p>
             <div class="worded" data-group>
-              ${textOptions.map((option) => optionView(option, part, html`${option.label}`, desk))}
+              ${textOptions.map((option) => optionView(option, part, html`${option.label}`, context))}
             </div>`
-        : outcomeView(part, outcome, desk)
+        : outcomeView(part, outcome, context)
     }
   </section>`;
 }
 
-function howToPick({ picks, options }: ShownPart, t: Translate): string {
+function howToPick({ picks, options }: ShownQuestionPart, t: Translate): string {
   if (options.every(({ at }) => at === null)) return "";
   return picks === "one" ? t("Click one in the table.") : t("Click all that apply in the table.");
 }
 
-function outcomeView(part: ShownPart, outcome: PartOutcome, { t }: Desk): TemplateResult {
+function outcomeView(
+  part: ShownQuestionPart,
+  outcome: PartOutcome,
+  { t }: PracticeViewContext,
+): TemplateResult {
   const { isRight, picked, right, why } = outcome;
-  const chip = ({ id, label }: Option) => {
+  const chip = ({ id, label }: AnswerOption) => {
     const state = optionState(part, [], id);
     return html`<li class=${`chip is-${state}`}>${badgeView(state)}<span>${label}</span></li> `;
   };
@@ -198,17 +216,17 @@ function outcomeView(part: ShownPart, outcome: PartOutcome, { t }: Desk): Templa
 }
 
 function optionView(
-  option: Option,
-  part: ShownPart,
+  option: AnswerOption,
+  part: ShownQuestionPart,
   content: TemplateResult,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult {
-  const state = optionState(part, desk.state.picked, option.id);
+  const state = optionState(part, context.state.picked, option.id);
   const classes = `option is-${state} picks-${option.at === null ? "one" : part.picks}`;
   if (part.outcome !== null) {
     return html`<span class=${classes}
       >${badgeView(state)}${content}<span class="visually-hidden"
-        >${formatOptionState(state, part, desk.t)}</span
+        >${formatOptionState(state, part, context.t)}</span
       ></span
     >`;
   }
@@ -218,13 +236,17 @@ function optionView(
     data-name=${`option ${option.id}`}
     data-repeats
     aria-pressed=${String(state === "picked")}
-    @click=${() => pick(option, part, desk)}
+    @click=${() => pick(option, part, context)}
   >
     ${badgeView(state)}${option.at?.kind === "entry" ? html`<span class="visually-hidden">${option.label}: </span>` : nothing}${content}
   </button>`;
 }
 
-function pick(option: Option, part: ShownPart, { state, change }: Desk): void {
+function pick(
+  option: AnswerOption,
+  part: ShownQuestionPart,
+  { state, change }: PracticeViewContext,
+): void {
   change({ picked: picksAfter(part, state.picked, option) });
 }
 
@@ -234,7 +256,7 @@ function badgeView(state: OptionState): TemplateResult {
   return html`<span class="badge">${icon === null ? nothing : iconView(icon)}</span>`;
 }
 
-function formatOptionState(state: OptionState, { picks }: ShownPart, t: Translate): string {
+function formatOptionState(state: OptionState, { picks }: ShownQuestionPart, t: Translate): string {
   switch (state) {
     case "right":
       return t("(right)");
@@ -254,9 +276,9 @@ function formatOptionState(state: OptionState, { picks }: ShownPart, t: Translat
 function onwardButtons(
   { parts, isRight, progress }: QuestionScreen,
   screen: PracticeScreen,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult {
-  const { t, send, change, state } = desk;
+  const { t, send, change, state } = context;
   if (state.part < parts.length - 1) {
     const part = state.part + 1;
     return pageButton(
@@ -279,5 +301,6 @@ function onwardButtons(
   const isSpoiled = !isRight && parts.at(-1)?.outcome?.isRight === true;
   return html`${isSpoiled ? html`<p class="muted">${t("A question counts only if all its parts are right.")}</p>` : nothing}
   ${pageButton(proof, () => send({ kind: "play", film: "proof" }))}
-  ${anotherButton(isRight && !isDone, desk)} ${nextButton(screen, isRight && isDone, desk)}`;
+  ${anotherQuestionButton(isRight && !isDone, context)}
+  ${nextButton(screen, isRight && isDone, context)}`;
 }

@@ -2,28 +2,32 @@ import { html, nothing, svg, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { figureRadius, nodeFigure } from "../../panel/drawing/view/index.ts";
 import { nodeClasses } from "../../panel/view/index.ts";
-import type { BoardMessage, BoardNode, Spot } from "../board.ts";
+import type { BoardMessage, BoardNode, BoardSpot } from "../board.ts";
 import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
-import type { Xy } from "../plane.ts";
-import { ringPlan, type Beside, type RingPlan } from "../ring-plan.ts";
+import type { Xy } from "../geometry.ts";
+import { ringPlan, type NodeSideContent, type RingPlan } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { pileShift, tokenLength, tokenRadius } from "../token-positions.ts";
+import { tokenLength, tokenRadius, tokenStackOffset } from "../token-positions.ts";
 import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
-import type { Desk } from "./desk.ts";
-import { messageClasses, type Play } from "./play.ts";
+import type { PracticeViewContext } from "./context.ts";
+import { messageClasses, type PlayState } from "./play-state.ts";
 import { lookOfNode, termStyle } from "./icons.ts";
 
 /**
  * The nodes in a ring, with the waiting messages on their links. The rows of the logs and the list of
  * messages say the same in words, so screen readers skip the picture.
  */
-export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateResult {
-  const { t } = desk;
+export function ringPicture(
+  play: PlayState,
+  beside: NodeSideContent,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { t } = context;
   const { board } = play.frame;
   const weightOf = ({ key, isDelivered }: BoardMessage) =>
     hasSpot(play.frame.marked, { kind: "message", key }) ? 2 : isDelivered ? 0 : 1;
   const messages = board.messages.toSorted((one, other) => weightOf(one) - weightOf(other));
-  const plan = ringPlan({ ...board, messages }, { ...desk.ring, beside });
+  const plan = ringPlan({ ...board, messages }, { ...context.ring, beside });
   const positions = [...plan.nodes.values()];
   const links = positions.flatMap((from, at) =>
     positions.slice(at + 1).map((to) => `M${from.x} ${from.y}L${to.x} ${to.y}`),
@@ -40,24 +44,24 @@ export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateRes
       ${repeat(
         board.messages,
         ({ key }) => key,
-        (message) => tokenView(message, play, plan, desk),
+        (message) => tokenView(message, play, plan, context),
       )}
       <g class="gliding"></g>
     </svg>
     ${
       beside !== "nothing"
         ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label=${t("Nodes")}>
-            ${board.nodes.map((node) => besideView(node, play, plan, beside, desk))}
+            ${board.nodes.map((node) => besideView(node, play, plan, beside, context))}
           </ul>`
         : nothing
     }
   </div>`;
 }
 
-function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateResult {
+function nodeView(node: BoardNode, { frame }: PlayState, plan: RingPlan): TemplateResult {
   const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
   const look = lookOfNode(node);
-  const spot: Spot = { kind: "node", node: node.id };
+  const spot: BoardSpot = { kind: "node", node: node.id };
   return svg`<g class=${`${nodeClasses(look)}${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
     <g transform=${`scale(${plan.radius / figureRadius})`}>
       <circle class="halo" r=${figureRadius * 1.3} />
@@ -69,15 +73,15 @@ function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateRes
 /** What a node has on its outer side. */
 function besideView(
   node: BoardNode,
-  play: Play,
+  play: PlayState,
   plan: RingPlan,
-  beside: Beside,
-  desk: Desk,
+  beside: NodeSideContent,
+  context: PracticeViewContext,
 ): TemplateResult {
-  const { t } = desk;
+  const { t } = context;
   const { frame } = play;
-  const spot: Spot = { kind: "node", node: node.id };
-  const { side, style } = positionBeside(node, plan, desk.ring.width);
+  const spot: BoardSpot = { kind: "node", node: node.id };
+  const { side, style } = positionBeside(node, plan, context.ring.width);
   const voters = formatVoters(node, frame.board, t);
   const state = html`<p class="standing" aria-hidden="true">${formatBoardRole(node, t)}</p>
     <p class="vote" title=${voters}>
@@ -93,7 +97,7 @@ function besideView(
     tabindex="-1"
   >
     <span class="visually-hidden">${node.name}: ${formatRoleAndTerm(node, t)}</span>
-    ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(play, spot, desk)}
+    ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(play, spot, context)}
   </li>`;
 }
 
@@ -116,7 +120,7 @@ function positionBeside({ id }: BoardNode, plan: RingPlan, width: number) {
 
 function arrowView(
   message: BoardMessage,
-  play: Play,
+  play: PlayState,
   { arrows, inFront }: RingPlan,
 ): TemplateResult | typeof nothing {
   const arrow = arrows.get(message.key);
@@ -134,29 +138,29 @@ function arrowView(
 
 function tokenView(
   message: BoardMessage,
-  play: Play,
+  play: PlayState,
   plan: RingPlan,
-  desk: Desk,
+  context: PracticeViewContext,
 ): TemplateResult | typeof nothing {
   const [token, arrow] = [plan.tokens.get(message.key), plan.arrows.get(message.key)];
   if (token === undefined || arrow === undefined) return nothing;
-  const spot: Spot = { kind: "message", key: message.key };
+  const spot: BoardSpot = { kind: "message", key: message.key };
   const delivery = offersAt(play.offers, spot).find(isDelivery);
   const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
   const half = token.isLong ? tokenLength / 2 : 0;
   const capsule = (name: string, radius: number) =>
     svg`<rect class=${name} x=${-half - radius} y=${-radius} width=${2 * (half + radius)} height=${2 * radius} rx=${radius} />`;
   const others =
-    token.others === 0 ? [] : [desk.t("The list has {0} more on this link.", token.others)];
+    token.others === 0 ? [] : [context.t("The list has {0} more on this link.", token.others)];
   return svg`<g
     class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}
     data-goal=${placed(arrow.to)}
     .style=${`${termStyle(message.term)}; transform: ${placed(token.at)}`}
-    @click=${delivery === undefined ? nothing : () => sendMove(delivery, desk)}
+    @click=${delivery === undefined ? nothing : () => sendMove(delivery, context)}
   >
     <title>${[delivery?.description ?? message.says, ...others].join("\n")}</title>
-    ${token.others === 0 ? nothing : svg`<g class="pile" transform=${`translate(${pileShift} ${-pileShift})`}>${capsule("capsule", tokenRadius - 0.7)}</g>`}
+    ${token.others === 0 ? nothing : svg`<g class="pile" transform=${`translate(${tokenStackOffset} ${-tokenStackOffset})`}>${capsule("capsule", tokenRadius - 0.7)}</g>`}
     ${capsule("halo", tokenRadius + 2.5)}${capsule("capsule", tokenRadius - 0.7)}
     <text class="number-text" x=${-half * 0.85} y="4.2">${play.numbers.get(message.key)?.number}</text>
     ${token.isLong ? svg`<text class="term-text mono" x=${half * 0.95} y="3.8">${token.others === 0 ? `t${message.term}` : `+${token.others}`}</text>` : nothing}

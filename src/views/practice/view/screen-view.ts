@@ -1,14 +1,14 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { PracticeScreen } from "../protocol.ts";
 import { iconView } from "./controls.ts";
-import type { Desk } from "./desk.ts";
+import type { PracticeViewContext } from "./context.ts";
 import { filmView } from "./film-view.ts";
 import { puzzleView } from "./puzzle-view.ts";
 import { questionView } from "./question-view.ts";
 
-export function screenView(screen: PracticeScreen, desk: Desk): TemplateResult {
+export function screenView(screen: PracticeScreen, context: PracticeViewContext): TemplateResult {
   const { coursePosition, lesson, warning, exercise, film } = screen;
-  const { t, send } = desk;
+  const { t, send } = context;
   return html`
     <div class="place">
       <span class="where">${coursePosition}</span>
@@ -26,10 +26,10 @@ export function screenView(screen: PracticeScreen, desk: Desk): TemplateResult {
     ${warning === null ? nothing : html`<p class="warning" role="alert">${iconView("warning")}${warning}</p>`}
     ${
       film !== null
-        ? filmView(film, screen, desk)
+        ? filmView(film, screen, context)
         : exercise.kind === "puzzle"
-          ? puzzleView(exercise, screen, desk)
-          : questionView(exercise, screen, desk)
+          ? puzzleView(exercise, screen, context)
+          : questionView(exercise, screen, context)
     }
   `;
 }

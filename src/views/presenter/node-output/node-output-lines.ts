@@ -30,7 +30,7 @@ export class NodeOutputLines {
   #writers = new Map<NodeId, NodeOutput>();
   #lines: NumberedLine[] = [];
   /** How many events have been read. */
-  #read = 0;
+  #readCount = 0;
   /** The number of the next line. */
   #end = 0;
 
@@ -45,7 +45,7 @@ export class NodeOutputLines {
     this.#history = history;
     this.#members = members;
     this.#maxLines = keep;
-    this.#begin(members);
+    this.#resetWriters(members);
   }
 
   /** The number of the first line that is kept. */
@@ -58,18 +58,21 @@ export class NodeOutputLines {
     return this.#end;
   }
 
-  /** Reads the events before the moment `horizon`, until `isLate` returns true. Returns true if all are read. */
-  read(isLate: () => boolean, horizon = Infinity): boolean {
+  /** Reads the events before the moment `horizon`, until `isPastDeadline` returns true. Returns true if all are read. */
+  read(isPastDeadline: () => boolean, horizon = Infinity): boolean {
     const history = this.#history;
     const end = Math.min(history.count, horizon);
-    while (this.#read < end) {
-      if (history.start.seq > this.#read) this.#skipTo(history.start.seq);
-      const events = history.events(this.#read, Math.min(this.#read + readBatchSize, end));
+    while (this.#readCount < end) {
+      if (history.start.seq > this.#readCount) this.#skipTo(history.start.seq);
+      const events = history.events(
+        this.#readCount,
+        Math.min(this.#readCount + readBatchSize, end),
+      );
       for (const event of events) this.#take(event);
-      this.#read += events.length;
-      if (isLate()) break;
+      this.#readCount += events.length;
+      if (isPastDeadline()) break;
     }
-    return this.#read >= end;
+    return this.#readCount >= end;
   }
 
   /** The lines with the numbers from `from` to `to - 1`. Lines that are no longer kept are left out. */
@@ -104,7 +107,7 @@ export class NodeOutputLines {
     return this.start + low;
   }
 
-  #begin(members: readonly Member[], moment?: Moment): void {
+  #resetWriters(members: readonly Member[], moment?: Moment): void {
     const writers = members.map(({ id }): [NodeId, NodeOutput] => {
       const node = moment?.view.nodes.get(id);
       const known = moment && node && { term: node.currentTerm, role: node.role, moment };
@@ -118,8 +121,8 @@ export class NodeOutputLines {
    * the state at `seq`.
    */
   #skipTo(seq: number): void {
-    this.#begin(this.#history.membersAt(seq, this.#members), this.#history.moment(seq));
-    this.#read = seq;
+    this.#resetWriters(this.#history.membersAt(seq, this.#members), this.#history.moment(seq));
+    this.#readCount = seq;
   }
 
   #take(event: TraceEvent): void {

@@ -1,6 +1,6 @@
 import type { NodeOutputUpdate } from "../../node-output/index.ts";
 import type { NodeOutputSession, PanelMoment } from "./node-output-session.ts";
-import { Pump, type PumpOptions } from "../pump.ts";
+import { UpdatePump, type UpdatePumpOptions } from "../update-pump.ts";
 
 /** Seven updates a second at most. */
 const updateIntervalMillis = 140;
@@ -18,7 +18,7 @@ export interface ShownOutput {
 }
 
 export interface NodeOutputPumpOptions extends Omit<
-  PumpOptions<NodeOutputUpdate>,
+  UpdatePumpOptions<NodeOutputUpdate>,
   "subject" | "restMillis"
 > {
   readonly shown: () => ShownOutput | undefined;
@@ -28,11 +28,11 @@ export interface NodeOutputPumpOptions extends Omit<
  * Sends the node output to its page. A long past is read in slices, so that the extension host can
  * do other work in between.
  */
-export class NodeOutputPump extends Pump<NodeOutputUpdate> {
+export class NodeOutputPump extends UpdatePump<NodeOutputUpdate> {
   constructor({ shown: shownNow, ...page }: NodeOutputPumpOptions) {
     const next = ({ session, moment, horizon }: ShownOutput) => {
-      const late = page.now() + sliceMillis;
-      const isRead = session.read(() => page.now() >= late, horizon);
+      const deadline = page.now() + sliceMillis;
+      const isRead = session.read(() => page.now() >= deadline, horizon);
       return isRead ? session.nextUpdate(moment) : "later";
     };
     const subject = () => {

@@ -2,11 +2,11 @@ import type { Member } from "../../../cluster/index.ts";
 import type { History, Moment } from "../../../run/history/index.ts";
 import { hasScriptEnded } from "../../../trace/index.ts";
 import type {
-  NodeOutputHeading,
+  NodeOutputMetadata,
   NodeOutputRequest,
   NodeOutputUpdate,
   OutputNodeStatus,
-  Strings,
+  Translations,
 } from "../../node-output/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
 import { NodeOutputLines, type NodeOutputLinesOptions } from "./node-output-lines.ts";
@@ -22,7 +22,7 @@ export interface NodeOutputSessionOptions extends Pick<
   /** True if the program may have printed, but the run does not have its prints. */
   readonly lacksPrints?: boolean;
   /** Translations of the page's own texts. */
-  readonly strings?: Strings;
+  readonly strings?: Translations;
 }
 
 /** The moment that the panel shows. */
@@ -47,7 +47,7 @@ export class NodeOutputSession {
   /** The numbers of the lines that the page has; null if it has none yet, or needs others. */
   #sent: { readonly from: number; readonly to: number } | null = null;
   /** The line in the middle of those that the page shows; null if the page follows the newest line. */
-  #around: number | null = null;
+  #centreLine: number | null = null;
   #moment: number | null = null;
   #metadata = "";
 
@@ -56,9 +56,9 @@ export class NodeOutputSession {
     this.#lines = new NodeOutputLines(options.history, options.members, options);
   }
 
-  /** Reads new events before the moment `horizon`, until `isLate` returns true. Returns true if all are read. */
-  read(isLate: () => boolean, horizon?: number): boolean {
-    return this.#lines.read(isLate, horizon);
+  /** Reads new events before the moment `horizon`, until `isPastDeadline` returns true. Returns true if all are read. */
+  read(isPastDeadline: () => boolean, horizon?: number): boolean {
+    return this.#lines.read(isPastDeadline, horizon);
   }
 
   /** Handles the requests that concern only this page. */
@@ -76,13 +76,13 @@ export class NodeOutputSession {
   /** The next update for the page; undefined if nothing has changed. */
   nextUpdate({ seq, isPast }: PanelMoment): NodeOutputUpdate | undefined {
     const moment = isPast ? seq : null;
-    if (moment !== this.#moment) this.#travelled(moment);
+    if (moment !== this.#moment) this.#revealMoment(moment);
     const sent = this.#sent;
     const lines = this.#lines;
-    if (sent === null || (this.#around === null && lines.end - sent.from > lineLimits.most)) {
+    if (sent === null || (this.#centreLine === null && lines.end - sent.from > lineLimits.most)) {
       return this.#open(seq);
     }
-    const to = this.#around === null ? lines.end : sent.to;
+    const to = this.#centreLine === null ? lines.end : sent.to;
     this.#sent = { from: sent.from, to };
     const metadata = this.#metadataAt(seq);
     const text = JSON.stringify(metadata);
@@ -92,10 +92,10 @@ export class NodeOutputSession {
   }
 
   /** Makes sure that the page has the line of the shown moment. */
-  #travelled(moment: number | null): void {
+  #revealMoment(moment: number | null): void {
     this.#moment = moment;
     if (moment === null) {
-      if (this.#around !== null) this.#centreOn(null);
+      if (this.#centreLine !== null) this.#centreOn(null);
       return;
     }
     const now = this.#lines.after(moment) - 1;
@@ -105,13 +105,13 @@ export class NodeOutputSession {
 
   #centreOn(at: number | null): void {
     const isNewest = at === null || at + lineLimits.usually / 2 >= this.#lines.end;
-    this.#around = isNewest ? null : at;
+    this.#centreLine = isNewest ? null : at;
     this.#sent = null;
   }
 
   #open(seq: number): NodeOutputUpdate {
     const lines = this.#lines;
-    const to = Math.min(lines.end, (this.#around ?? lines.end) + lineLimits.usually / 2);
+    const to = Math.min(lines.end, (this.#centreLine ?? lines.end) + lineLimits.usually / 2);
     const from = Math.max(lines.start, to - lineLimits.usually);
     this.#sent = { from, to };
     const metadata = this.#metadataAt(seq);
@@ -121,7 +121,7 @@ export class NodeOutputSession {
     return { kind: "opened", metadata, lines: found, before, strings };
   }
 
-  #metadataAt(seq: number): NodeOutputHeading {
+  #metadataAt(seq: number): NodeOutputMetadata {
     const { history, hasFiles, hasOwnLines = false, lacksPrints = false } = this.#options;
     const moment = history.moment(seq);
     const { heartbeatMillis } = moment.timing ?? paperTiming;

@@ -33,7 +33,7 @@ export class Bookmarks {
    * The next bookmark after a moment, or the last one before it. At either end of the run, the
    * search continues at the other end.
    */
-  beside(seq: number, direction: 1 | -1): Bookmark | undefined {
+  adjacent(seq: number, direction: 1 | -1): Bookmark | undefined {
     const items = this.#items;
     return direction === 1
       ? (items.find((each) => each.seq > seq) ?? items[0])

@@ -1,21 +1,21 @@
 import { maxEpisodeEvents, type Episodes, type History } from "../../../run/history/index.ts";
-import type { EntryTally, EpisodeRow, Picture, Source } from "../../panel/index.ts";
+import type { EntryTally, EpisodeRow, PanelPicture, SourceInfo } from "../../panel/index.ts";
 import type { FormatContext } from "../../wording/sentences/index.ts";
 import { entryTally, lostCount } from "./entry-tally.ts";
 import { episodeRows, type FormattedEpisode } from "./episode-rows.ts";
-import { foldsDetails } from "./event-details.ts";
+import { hidesMinorEvents } from "./event-details.ts";
 import type { EventList } from "./event-list.ts";
 import type { Playhead } from "./playhead.ts";
-import { Remembered } from "./remembered.ts";
+import { ChangeTracker } from "./change-tracker.ts";
 
-type EpisodeParts = Pick<Picture, "episodes" | "entryTally">;
+type EpisodeParts = Pick<PanelPicture, "episodes" | "entryTally">;
 
 interface EpisodeFeedOptions {
   readonly history: History;
   readonly format: FormatContext;
   readonly playhead: Playhead;
   readonly events: EventList;
-  readonly source: () => Source;
+  readonly source: () => SourceInfo;
 }
 
 /** Far in the past, the later rows are those of this many events. */
@@ -24,7 +24,7 @@ const eventsAhead = 500;
 /** What has happened up to the moment that one panel shows: as rows, and as a count of the entries. */
 export class EpisodeFeed {
   readonly #options: EpisodeFeedOptions;
-  readonly #sent = new Remembered<EpisodeParts>();
+  readonly #sent = new ChangeTracker<EpisodeParts>();
   /** The rows that the user has opened. */
   readonly #opened = new Set<number>();
   /** At this moment, the user has closed the row that had opened by itself. */
@@ -78,7 +78,7 @@ export class EpisodeFeed {
     if (!hasAllEvents || !keepsRules) return { episodes: null, entryTally: null };
     const now = history.episodesAt(playhead.seq);
     return {
-      episodes: foldsDetails(source) ? this.#rows(now) : null,
+      episodes: hidesMinorEvents(source) ? this.#rows(now) : null,
       entryTally: this.#tally(now),
     };
   }

@@ -28,7 +28,7 @@ import type { EpisodeRow } from "../../panel/index.ts";
 import { namesOrCount, type Translate } from "../../wording/index.ts";
 import { entryText, type FormatContext } from "../../wording/sentences/index.ts";
 import { eventLineText } from "./event-line.ts";
-import { isOfLinks } from "./link-lines.ts";
+import { areLinkEvents } from "./link-lines.ts";
 
 export type FormattedEpisode = Omit<EpisodeRow, "lines"> & EventGroup;
 
@@ -280,7 +280,7 @@ function simpleText(
 
 /** The ends of each link that these events cut or heal. Empty unless they do so in both directions. */
 function bothWayLinks(events: readonly TraceEvent[]): readonly (readonly NodeId[])[] {
-  if (!isOfLinks(events)) return [];
+  if (!areLinkEvents(events)) return [];
   const names = new Set(events.map(({ from, to }) => linkName(from, to)));
   if (events.some(({ from, to }) => !names.has(linkName(to, from)))) return [];
   return events.filter(({ from, to }) => from < to).map(({ from, to }) => [from, to]);

@@ -1,9 +1,9 @@
 import type { History } from "../../../run/history/index.ts";
 import { causeOfLoss, type TraceEvent } from "../../../trace/index.ts";
-import type { Source } from "../../panel/index.ts";
+import type { SourceInfo } from "../../panel/index.ts";
 
 /** Whether the list of events begins without its details. A lesson, a test or a log may be about any line. */
-export function foldsDetails({ about, isGuided }: Source): boolean {
+export function hidesMinorEvents({ about, isGuided }: SourceInfo): boolean {
   const kind = about?.kind;
   return !isGuided && (kind === "live" || kind === "simulation" || kind === "ownNodes");
 }
@@ -12,7 +12,7 @@ export function foldsDetails({ about, isGuided }: Source): boolean {
  * True for the events that come with every election. With their lines, the crash, the candidate, the votes and the
  * win would not fit on one screen.
  */
-export function isDetail(event: TraceEvent, history: History): boolean {
+export function isMinorEvent(event: TraceEvent, history: History): boolean {
   switch (event.kind) {
     // The lines of roles and votes name the term.
     case "termChanged":

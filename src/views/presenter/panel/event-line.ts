@@ -13,7 +13,7 @@ import {
   dropText,
   entryText,
   eventText,
-  isGranted,
+  isSuccessResponse,
   messageLabel,
   type FormatContext,
 } from "../../wording/sentences/index.ts";
@@ -142,7 +142,7 @@ export interface EventLook {
  * The icon and the section of an event in the list of events. Null if its line would only repeat
  * others or bury them.
  */
-export function lookOf(event: TraceEvent, messageOf: MessageLookup): EventLook | null {
+export function eventLookOf(event: TraceEvent, messageOf: MessageLookup): EventLook | null {
   switch (event.kind) {
     case "appeared":
       return event.namedBy === undefined ? { icon: "start", section: "" } : null;
@@ -180,7 +180,7 @@ export function lookOf(event: TraceEvent, messageOf: MessageLookup): EventLook |
     case "dropped":
       return lookOfLost(messageOf(event.id), causeOfLoss(event));
     case "answered":
-      return { icon: isGranted(event.answer) ? "client" : "refuse", section: "§8" };
+      return { icon: isSuccessResponse(event.answer) ? "client" : "refuse", section: "§8" };
     case "readRequested":
       return { icon: "client", section: "dissertation §6.4" };
     case "transferRequested":
@@ -311,7 +311,7 @@ function isRoutine(message: Message): boolean {
 }
 
 /** The icon for an event that the list usually leaves out. */
-export function iconOfRoutine({ kind }: TraceEvent): EventIcon {
+export function routineEventIcon({ kind }: TraceEvent): EventIcon {
   switch (kind) {
     case "received":
       return "receive";

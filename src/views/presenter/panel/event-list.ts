@@ -1,11 +1,20 @@
 import type { Finding } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import { isPlayedLog, maxEventLines, type EventLine, type Source } from "../../panel/index.ts";
+import {
+  isLogPlayback,
+  maxEventLines,
+  type EventLine,
+  type SourceInfo,
+} from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
-import { inNames, replacementText, type FormatContext } from "../../wording/sentences/index.ts";
-import { formatLinkChanges, isOfLinks, isSameWork } from "./link-lines.ts";
-import { iconOfRoutine, eventLineText, lookOf } from "./event-line.ts";
-import { foldsDetails, isDetail } from "./event-details.ts";
+import {
+  overwrittenCommandsText,
+  replaceIdsWithNames,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
+import { areLinkEvents, formatLinkChanges, isSameNetworkChange } from "./link-lines.ts";
+import { eventLineText, eventLookOf, routineEventIcon } from "./event-line.ts";
+import { hidesMinorEvents, isMinorEvent } from "./event-details.ts";
 import type { ListedEvents } from "./print-feed.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
@@ -21,7 +30,7 @@ const scanBatchSize = 512;
 export class EventList {
   readonly #history: History;
   readonly #format: FormatContext;
-  readonly #source: () => Source;
+  readonly #source: () => SourceInfo;
   readonly #messageOf = (id: MessageId) => this.#history.journey(id)?.message;
   /** The findings of the checks, by the `seq` of the event that showed them. */
   readonly #findingsBySeq = new Map<number, Finding>();
@@ -31,7 +40,7 @@ export class EventList {
   /** The moments of the lines that the panel has. */
   #moments: readonly number[] = [];
 
-  constructor(history: History, format: FormatContext, source: () => Source) {
+  constructor(history: History, format: FormatContext, source: () => SourceInfo) {
     this.#history = history;
     this.#format = format;
     this.#source = source;
@@ -45,7 +54,7 @@ export class EventList {
   whole(seq: number, isPast: boolean): readonly EventLine[] {
     this.#readFindings();
     const before = this.#newestLines(0, seq);
-    this.#sentUpTo = this.#reach(seq, isPast);
+    this.#sentUpTo = this.#windowEnd(seq, isPast);
     const after = this.#history.events(seq, this.#sentUpTo).flatMap((event) => this.#line(event));
     const lines = [...before, ...after];
     this.#moments = lines.map((line) => line.seq);
@@ -56,7 +65,7 @@ export class EventList {
   change(seq: number, isPast: boolean): readonly EventLine[] {
     this.#readFindings();
     const from = this.#sentUpTo;
-    this.#sentUpTo = Math.max(from, this.#reach(seq, isPast));
+    this.#sentUpTo = Math.max(from, this.#windowEnd(seq, isPast));
     const lines = this.#newestLines(from, this.#sentUpTo);
     this.#moments = [...this.#moments, ...lines.map((line) => line.seq)].slice(-maxEventLines);
     return lines;
@@ -82,11 +91,11 @@ export class EventList {
     const [line] = this.#line(event);
     if (line !== undefined) return line;
     const text = eventLineText(event, this.#messageOf, this.#format);
-    return { seq, time: event.time, icon: iconOfRoutine(event), text, section: "" };
+    return { seq, time: event.time, icon: routineEventIcon(event), text, section: "" };
   }
 
   /** The moment up to which the panel is sent lines. */
-  #reach(seq: number, isPast: boolean): number {
+  #windowEnd(seq: number, isPast: boolean): number {
     if (!isPast) return seq;
     let left = linesAfter;
     const end = Math.min(this.#history.count, seq + this.#maxScanned);
@@ -127,24 +136,24 @@ export class EventList {
 
   #hasLine(event: TraceEvent): boolean {
     if (this.#findingsBySeq.has(event.seq)) return true;
-    return lookOf(event, this.#messageOf) !== null && !this.#goesOn(event);
+    return eventLookOf(event, this.#messageOf) !== null && !this.#isMidNetworkChange(event);
   }
 
   /**
    * True if the tester cuts or heals another link right after this one. Only the last of these
    * links gets a line.
    */
-  #goesOn(event: TraceEvent): boolean {
-    if (!this.#history.isObserved || !isOfLinks([event])) return false;
+  #isMidNetworkChange(event: TraceEvent): boolean {
+    if (!this.#history.isObserved || !areLinkEvents([event])) return false;
     const next = this.#history.eventBefore(event.seq + 2);
-    return next !== undefined && isSameWork(event, next);
+    return next !== undefined && isSameNetworkChange(event, next);
   }
 
   /** The events, up to this one, in which the tester cut or healed links in one go. */
   #linksUpTo(event: TraceEvent): readonly TraceEvent[] {
     const links = [event];
     let before = this.#history.eventBefore(event.seq);
-    while (before !== undefined && isSameWork(before, event)) {
+    while (before !== undefined && isSameNetworkChange(before, event)) {
       links.push(before);
       before = this.#history.eventBefore(before.seq);
     }
@@ -152,7 +161,7 @@ export class EventList {
   }
 
   #textOf(event: TraceEvent): string {
-    if (event.kind === "roleChanged" && this.#isHopeless(event)) {
+    if (event.kind === "roleChanged" && this.#lacksMajority(event)) {
       const { t, nameOf } = this.#format;
       return t(
         "{0} becomes candidate in term {1}, but no majority is up",
@@ -160,15 +169,15 @@ export class EventList {
         event.term,
       );
     }
-    const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
-    return links.length > 1 && isOfLinks(links)
+    const links = this.#history.isObserved && areLinkEvents([event]) ? this.#linksUpTo(event) : [];
+    return links.length > 1 && areLinkEvents(links)
       ? formatLinkChanges(links, this.#format)
       : eventLineText(event, this.#messageOf, this.#format);
   }
 
   /** A played log may not show that a node has started again. */
-  #isHopeless(event: TraceEvent): boolean {
-    return this.#history.annotationOf(event) === "noMajorityUp" && !isPlayedLog(this.#source());
+  #lacksMajority(event: TraceEvent): boolean {
+    return this.#history.annotationOf(event) === "noMajorityUp" && !isLogPlayback(this.#source());
   }
 
   /**
@@ -179,19 +188,21 @@ export class EventList {
     const at = { seq: event.seq + 1, time: event.time };
     const finding = this.#findingsBySeq.get(event.seq);
     if (finding !== undefined) {
-      const text = inNames(finding.text, this.#format);
+      const text = replaceIdsWithNames(finding.text, this.#format);
       return [{ ...at, icon: "finding", text, section: finding.section }];
     }
-    const look = lookOf(event, this.#messageOf);
-    if (look === null || this.#goesOn(event)) return [];
+    const look = eventLookOf(event, this.#messageOf);
+    if (look === null || this.#isMidNetworkChange(event)) return [];
     const replaced = this.#history
       .replacedBetween(event.seq, at.seq)
-      .map((replacement) => replacementText(replacement, this.#format));
+      .map((replacement) => overwrittenCommandsText(replacement, this.#format));
     // The line of a deletion would only repeat this, without naming the commands.
     const own = replaced.length > 0 && event.kind === "truncated" ? [] : [this.#textOf(event)];
     const line = { ...at, ...look, text: [...replaced, ...own].join(" ") };
     const isFolded =
-      replaced.length === 0 && isDetail(event, this.#history) && foldsDetails(this.#source());
+      replaced.length === 0 &&
+      isMinorEvent(event, this.#history) &&
+      hidesMinorEvents(this.#source());
     return [isFolded ? { ...line, isDetail: true } : line];
   }
 

@@ -1,6 +1,10 @@
 import type { FindingLine } from "../../panel/index.ts";
 import { detailsOf, type Finding } from "../../../rules/index.ts";
-import { eventText, inNames, type FormatContext } from "../../wording/sentences/index.ts";
+import {
+  eventText,
+  replaceIdsWithNames,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
 
 /** What the checks have found, as the panel shows it. */
 export function findingLines(
@@ -11,8 +15,8 @@ export function findingLines(
     const { code, section, text, at, because, method, places: [location] = [] } = finding;
     return {
       check: code,
-      text: inNames(text, format),
-      details: inNames(detailsOf(finding), format),
+      text: replaceIdsWithNames(text, format),
+      details: replaceIdsWithNames(detailsOf(finding), format),
       section,
       seq: at.seq + 1,
       because: because.map((event) => ({ seq: event.seq + 1, text: eventText(event, format) })),

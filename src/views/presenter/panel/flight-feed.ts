@@ -1,6 +1,6 @@
 import { shortened } from "../../../cluster/index.ts";
 import type { History, MessageJourney, Moment } from "../../../run/history/index.ts";
-import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
+import { messageWindow, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
 import { entryText, messageLabel, type FormatContext } from "../../wording/sentences/index.ts";
@@ -77,7 +77,7 @@ export class FlightFeed {
 
   /** The messages that were on their way around this time, as they were known at the moment `seq`. */
   around(time: Millis, seq: number): readonly FlightPicture[] {
-    const { before, after, limit } = messagesAround;
+    const { before, after, limit } = messageWindow;
     const around = { from: time - before, time, to: time + after, limit };
     return this.#history
       .messages(around)

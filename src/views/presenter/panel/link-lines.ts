@@ -3,18 +3,20 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { eventText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** Whether all of these events cut or heal links. */
-export function isOfLinks(group: readonly TraceEvent[]): group is readonly LinkEvent[] {
+export function areLinkEvents(group: readonly TraceEvent[]): group is readonly LinkEvent[] {
   return group.every(({ kind }) => kind === "linkCut" || kind === "linkHealed");
 }
 
 type LinkEvent = Extract<TraceEvent, { readonly kind: "linkCut" | "linkHealed" }>;
 
 /** The tester cuts off a node link by link. Links that it cuts within this time belong together. */
-const togetherMillis = 5;
+const mergeWindowMillis = 5;
 
 /** Whether the tester cut, or healed, two links in one go. The earlier event comes first. */
-export function isSameWork(one: TraceEvent, other: TraceEvent): boolean {
-  return one.kind === other.kind && isOfLinks([one]) && other.time - one.time < togetherMillis;
+export function isSameNetworkChange(one: TraceEvent, other: TraceEvent): boolean {
+  return (
+    one.kind === other.kind && areLinkEvents([one]) && other.time - one.time < mergeWindowMillis
+  );
 }
 
 /**
@@ -31,9 +33,9 @@ export function formatLinkChanges(links: readonly LinkEvent[], format: FormatCon
     for (const node of others.flatMap(({ from, to }) => [from, to])) {
       counts.set(node, (counts.get(node) ?? 0) + 1);
     }
-    const [[most] = [""]] = [...counts].toSorted(([, one], [, other]) => other - one);
-    nodes.push(most);
-    others = others.filter(({ from, to }) => from !== most && to !== most);
+    const [[mostCommon] = [""]] = [...counts].toSorted(([, one], [, other]) => other - one);
+    nodes.push(mostCommon);
+    others = others.filter(({ from, to }) => from !== mostCommon && to !== mostCommon);
   }
   const names = nodes.toSorted().map(format.nameOf).join(", ");
   return first?.kind === "linkCut"

@@ -1,6 +1,6 @@
 import { isStartEntry, shortened, type Member } from "../../../cluster/index.ts";
 import { authoritativeEntryLookup, entryHeldBy, type Moment } from "../../../run/history/index.ts";
-import { noOpCommand, type LogTablePicture, type OtherCommand } from "../../panel/index.ts";
+import { noOpCommand, type DivergentCommand, type LogTablePicture } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
 import { isObserved } from "../../../trace/index.ts";
 import { entryText, type FormatContext } from "../../wording/sentences/index.ts";
@@ -43,23 +43,25 @@ export function logTablePicture(
     return textOf(one) === textOf(other);
   };
   const entryOf = authoritativeEntryLookup(moment);
-  const counted = Array.from({ length: Math.max(0, to - first + 1) }, (_, at) =>
+  const authoritativeEntries = Array.from({ length: Math.max(0, to - first + 1) }, (_, at) =>
     entryOf(first + at),
   );
-  const others: OtherCommand[] = [];
+  const others: DivergentCommand[] = [];
   const rows = nodes.map(([id, node]) => {
     const end = node === undefined ? first - 1 : Math.min(to, lastIndex(node.log));
-    const terms = counted.slice(0, Math.max(0, end - first + 1)).map((counting, at) => {
-      const entry = node && entryHeldBy(node, first + at, counting);
-      if (entry === undefined) return null;
-      if (!isSameEntry(entry, counting)) {
-        others.push({ node: id, index: first + at, command: commandOf(entry, first + at) });
-      }
-      return entry.term;
-    });
+    const terms = authoritativeEntries
+      .slice(0, Math.max(0, end - first + 1))
+      .map((authoritativeEntry, at) => {
+        const entry = node && entryHeldBy(node, first + at, authoritativeEntry);
+        if (entry === undefined) return null;
+        if (!isSameEntry(entry, authoritativeEntry)) {
+          others.push({ node: id, index: first + at, command: commandOf(entry, first + at) });
+        }
+        return entry.term;
+      });
     return [id, terms] as const;
   });
-  const commands = counted.map((entry, at) => commandOf(entry, first + at));
+  const commands = authoritativeEntries.map((entry, at) => commandOf(entry, first + at));
   return {
     first,
     last,

@@ -1,5 +1,5 @@
 import type { PanelUpdate } from "../../panel/index.ts";
-import { Pump, type PumpOptions } from "../pump.ts";
+import { UpdatePump, type UpdatePumpOptions } from "../update-pump.ts";
 
 /** Thirty updates a second at most. */
 const defaultIntervalMillis = 33;
@@ -16,7 +16,7 @@ const unattendedIntervalMillis = 100;
 const maxTickMillis = 100;
 
 /** The parts of a session that the pump needs. */
-export interface Pumped {
+export interface PumpedSession {
   /**
    * True while time goes on by itself. The page then gets the new time even if nothing else
    * happens.
@@ -27,24 +27,27 @@ export interface Pumped {
   nextUpdate(): PanelUpdate | undefined;
 }
 
-export interface PanelPumpOptions extends Omit<PumpOptions<PanelUpdate>, "subject" | "restMillis"> {
-  readonly session: () => Pumped | undefined;
+export interface PanelPumpOptions extends Omit<
+  UpdatePumpOptions<PanelUpdate>,
+  "subject" | "restMillis"
+> {
+  readonly session: () => PumpedSession | undefined;
   /** True while the page says that nothing happens and nobody uses it. */
   readonly isUnattended: () => boolean;
 }
 
 /** Sends the panel's updates to its page, and moves the time on while a past is played. */
-export class PanelPump extends Pump<PanelUpdate> {
+export class PanelPump extends UpdatePump<PanelUpdate> {
   constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
-    let ticked = page.now();
-    let lastChangeAt = ticked;
-    const isQuiet = () => ticked - lastChangeAt >= quietAfterMillis;
-    const next = (session: Pumped, isRequested: boolean) => {
+    let lastTickAt = page.now();
+    let lastChangeAt = lastTickAt;
+    const isQuiet = () => lastTickAt - lastChangeAt >= quietAfterMillis;
+    const next = (session: PumpedSession, isRequested: boolean) => {
       const time = page.now();
-      if (!isRequested && session.runs && isQuiet() && time - ticked < clockOnlyMillis)
+      if (!isRequested && session.runs && isQuiet() && time - lastTickAt < clockOnlyMillis)
         return undefined;
-      if (session.isPlaying) session.tick(Math.min(time - ticked, maxTickMillis));
-      ticked = time;
+      if (session.isPlaying) session.tick(Math.min(time - lastTickAt, maxTickMillis));
+      lastTickAt = time;
       const update = session.nextUpdate();
       if (session.isPlaying || !session.runs || hasChanges(update)) lastChangeAt = time;
       return update;

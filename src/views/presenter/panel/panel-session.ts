@@ -2,24 +2,24 @@ import type { Member } from "../../../cluster/index.ts";
 import { authoritativeEntryLookup, type History, type Moment } from "../../../run/history/index.ts";
 import {
   decodePanelRequest,
+  isLogPlayback,
   isOfOwnNodes,
-  isPlayedLog,
   isScriptDriven,
   momentTime,
   virtualSeedOf,
   type BeatPicture,
+  type CommandTarget,
   type DebuggingPicture,
   type MomentPicture,
   type NodePicture,
   type PanelCommand,
+  type PanelPicture,
   type PanelRequest,
   type PanelUpdate,
-  type Picture,
   type PictureChange,
   type Selection,
-  type Source,
-  type Strings,
-  type Target,
+  type SourceInfo,
+  type Translations,
 } from "../../panel/index.ts";
 import {
   invariant,
@@ -30,31 +30,31 @@ import {
   type NodeId,
 } from "../../../raft/index.ts";
 import { cutLinksAmong } from "../../../trace/index.ts";
-import { Aids } from "./aids.ts";
-import { Beats } from "./beats.ts";
+import { ReadingAidsFeed } from "./reading-aids-feed.ts";
+import { BeatPlayer } from "./beat-player.ts";
 import { Bookmarks } from "./bookmarks.ts";
 import type { Beat, Bookmark } from "../../../run/index.ts";
 import {
   commandText,
+  createNameLookup,
   entryText,
   inEnglish,
-  inNames,
-  namesOf,
+  replaceIdsWithNames,
   type FormatContext,
 } from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
-import { detailOf } from "./detail.ts";
+import { selectionDetail } from "./selection-detail.ts";
 import { EpisodeFeed } from "./episode-feed.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
 import { FlightFeed } from "./flight-feed.ts";
 import { logTablePicture, type LogTableWindow } from "./log-table.ts";
-import { isDifferent, nodePicture } from "./nodes.ts";
+import { hasNodeChanged, nodePicture } from "./node-picture.ts";
 import { nodeText } from "./node-text.ts";
 import { Playhead } from "./playhead.ts";
 import { PrintFeed } from "./print-feed.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
-import { Remembered } from "./remembered.ts";
+import { ChangeTracker } from "./change-tracker.ts";
 import { TimelineFeed } from "./timeline-feed.ts";
 import { withoutFuture } from "./without-future.ts";
 
@@ -62,13 +62,13 @@ export interface SessionOptions {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
-  readonly source: () => Source;
+  readonly source: () => SourceInfo;
   /** The current time of a running cluster. No new event will have an earlier time. */
   readonly now?: () => Millis;
   /** Translates texts. If it is left out, they are in English. */
   readonly t?: FormatContext["t"];
   /** Translations of the panel's own texts. */
-  readonly strings?: Strings;
+  readonly strings?: Translations;
   /** Changes what the run's own beats show. The tour, for example, counts the beats of all its runs. */
   readonly guided?: (own: BeatPicture | null) => BeatPicture | null;
   /** All runs that the panel can show, including this one. */
@@ -84,14 +84,14 @@ export interface SessionOptions {
 }
 
 /** A command that the extension must run, because it goes beyond this panel. */
-export interface RunCommand {
+export interface RunCommandRequest {
   readonly kind: "run";
   readonly command: PanelCommand;
-  readonly target: Target;
+  readonly target: CommandTarget;
 }
 
 /** A request that may lead to another run. */
-export type ShowRun = Extract<PanelRequest, { readonly kind: "showRun" | "visit" }>;
+export type ShowRunRequest = Extract<PanelRequest, { readonly kind: "showRun" | "visit" }>;
 
 /** These parts are sent whole when they have changed. */
 type SmallParts = Omit<
@@ -108,9 +108,9 @@ const defaultColumns = 40;
 export class PanelSession {
   /** The moments of this run that the user has marked. */
   readonly bookmarks: Bookmarks;
-  readonly beats: Beats;
+  readonly beats: BeatPlayer;
   /** The id of this run. No other run has the same id, even in another window. */
-  readonly #run = crypto.getRandomValues(new Uint32Array(4)).join("-");
+  readonly #runId = crypto.getRandomValues(new Uint32Array(4)).join("-");
   readonly #options: SessionOptions;
   readonly #format: FormatContext;
   readonly #playhead: Playhead;
@@ -120,8 +120,8 @@ export class PanelSession {
   readonly #episodes: EpisodeFeed;
   readonly #prints: PrintFeed;
   readonly #runs: RunList;
-  readonly #aids: Aids;
-  readonly #sent = new Remembered<SmallParts>();
+  readonly #aids: ReadingAidsFeed;
+  readonly #sent = new ChangeTracker<SmallParts>();
   #window: LogTableWindow = { first: null, columns: defaultColumns };
   #selection: Selection | null = null;
   /** True from `select` until the page has told its own selection. */
@@ -132,9 +132,9 @@ export class PanelSession {
   #variable: string | null = null;
   #debugging: DebuggingPicture | undefined;
   /** The last moment that the panel was sent; undefined if the panel needs the whole picture. */
-  #moment: Moment | undefined;
+  #lastSentMoment: Moment | undefined;
   /** The question whose future the panel was not told. */
-  #withheld: Beat | undefined;
+  #lastHorizon: Beat | undefined;
   #jumps = 0;
   #findingCount = 0;
 
@@ -142,7 +142,7 @@ export class PanelSession {
     const { history, members, t = inEnglish } = options;
     this.#options = options;
     const isOwnProgram = () => isOfOwnNodes(options.source());
-    this.#format = { t, nameOf: namesOf(members, history), isOwnProgram };
+    this.#format = { t, nameOf: createNameLookup(members, history), isOwnProgram };
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#format);
     this.#timeline = new TimelineFeed(history, this.#format);
@@ -157,9 +157,9 @@ export class PanelSession {
     this.#prints = new PrintFeed(history, this.#format);
     this.#runs = new RunList(history, this.#format);
     const { beats: all = [] } = options;
-    this.beats = new Beats({ all, history, playhead: this.#playhead, format: this.#format });
+    this.beats = new BeatPlayer({ all, history, playhead: this.#playhead, format: this.#format });
     this.bookmarks = new Bookmarks(options.bookmarks);
-    this.#aids = new Aids({
+    this.#aids = new ReadingAidsFeed({
       history,
       bookmarks: this.bookmarks,
       playhead: this.#playhead,
@@ -243,7 +243,7 @@ export class PanelSession {
   }
 
   /** Handles a request from the panel. Returns what the extension must still do, or a refusal. */
-  request(raw: unknown): PanelUpdate | RunCommand | ShowRun | undefined {
+  request(raw: unknown): PanelUpdate | RunCommandRequest | ShowRunRequest | undefined {
     const request = decodePanelRequest(raw);
     if (request === undefined) {
       const { t } = this.#format;
@@ -283,7 +283,7 @@ export class PanelSession {
         this.#episodes.setOpen(request.seq, request.isOpen);
         return undefined;
       case "choosePrints":
-        this.#prints.choose(request.choice);
+        this.#prints.setFilter(request.choice);
         return undefined;
       case "lookAtLanes":
         this.#prints.setLaneRange(request.from, request.to);
@@ -313,7 +313,7 @@ export class PanelSession {
 
   /** The panel has lost everything, so the next update is the whole picture. */
   reset(): void {
-    this.#moment = undefined;
+    this.#lastSentMoment = undefined;
   }
 
   /** Travels to the moment after `seq` events, at a time before the next one. The last moment is live. */
@@ -412,8 +412,8 @@ export class PanelSession {
   /** The next update for the panel; undefined if nothing has changed. */
   nextUpdate(): PanelUpdate | undefined {
     const next = this.beats.horizon;
-    if (next !== this.#withheld) this.reset();
-    this.#withheld = next;
+    if (next !== this.#lastHorizon) this.reset();
+    this.#lastHorizon = next;
     const update = this.#update();
     if (update === undefined || next === undefined) return update;
     return withoutFuture(update, next);
@@ -423,16 +423,22 @@ export class PanelSession {
     const { history, strings = {} } = this.#options;
     this.#playhead.clampToHistory();
     const moment = history.moment(this.seq);
-    const before = this.#moment;
+    const before = this.#lastSentMoment;
     const hasJumped = this.#jumps !== this.#playhead.jumps;
     this.#jumps = this.#playhead.jumps;
-    this.#moment = moment;
+    this.#lastSentMoment = moment;
     // The timing becomes known with the first event. A `changed` update cannot carry it, so the
     // panel gets the whole picture again.
     if (before === undefined || before.timing !== moment.timing) {
       const picture = { ...this.#momentPicture(moment), timeline: this.#timeline.whole() };
       const selection = this.#isSelectionNew ? this.#selection : null;
-      return { kind: "opened", run: this.#run, picture, strings, ...(selection && { selection }) };
+      return {
+        kind: "opened",
+        run: this.#runId,
+        picture,
+        strings,
+        ...(selection && { selection }),
+      };
     }
     if (hasJumped) {
       const timeline = this.#timeline.change();
@@ -476,7 +482,7 @@ export class PanelSession {
     const { isPast, time } = this.#playhead;
     const known = this.#members(before);
     const nodes = this.#members(moment)
-      .filter((member) => !known.includes(member) || isDifferent(member.id, before, moment))
+      .filter((member) => !known.includes(member) || hasNodeChanged(member.id, before, moment))
       .map(({ id }) => this.#node(id, moment));
     const events = this.#events.change(moment.seq, isPast);
     const timeline = this.#timeline.change();
@@ -517,23 +523,23 @@ export class PanelSession {
     };
   }
 
-  #forecast(forecast: Picture["forecast"]): Picture["forecast"] {
+  #forecast(forecast: PanelPicture["forecast"]): PanelPicture["forecast"] {
     // The forecast would answer the question.
     if (this.isAsking) return { ...forecast, lines: [] };
     // A log does not show which nodes are up, or all votes that have arrived.
-    if (isPlayedLog(this.#options.source())) return { ...forecast, lines: [] };
+    if (isLogPlayback(this.#options.source())) return { ...forecast, lines: [] };
     if (!isScriptDriven(this.#options.source())) return forecast;
     // A line with a time rests on a timer, or on a message that the script may never deliver.
     return { ...forecast, lines: forecast.lines.filter(({ at }) => at === null) };
   }
 
   /** Only for a past that stands still. The list lacks routine events, so the panel gets this one apart. */
-  #event(): Picture["event"] {
+  #event(): PanelPicture["event"] {
     return this.isPast && !this.isPlaying ? this.#events.at(this.seq) : null;
   }
 
   /** Only for a past that stands still, because nobody can read sentences that pass by. Not at a question. */
-  #reason(): Picture["reason"] {
+  #reason(): PanelPicture["reason"] {
     if (!this.isPast || this.isPlaying || this.isAsking) return null;
     const seq = this.#events.newest(this.seq);
     if (seq === undefined) return null;
@@ -541,17 +547,17 @@ export class PanelSession {
     const details = history.findings
       .filter(({ at }) => at.seq + 1 === seq)
       .flatMap(({ details: text = "" }) =>
-        text === "" ? [] : [{ text: inNames(text, this.#format), section: "" }],
+        text === "" ? [] : [{ text: replaceIdsWithNames(text, this.#format), section: "" }],
       );
     const why = [...details, ...stepTexts(history.stepBehind(seq), this.#format)];
     return why.length === 0 ? null : { seq, why };
   }
 
-  #detail(moment: Moment): Picture["detail"] {
+  #detail(moment: Moment): PanelPicture["detail"] {
     const { history } = this.#options;
     const members = this.#members(moment);
     const shown = this.#selection ?? this.#inspected;
-    const detail = detailOf(shown, moment, {
+    const detail = selectionDetail(shown, moment, {
       history,
       members,
       format: this.#format,

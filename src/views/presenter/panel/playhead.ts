@@ -1,10 +1,10 @@
 import type { History, Moment } from "../../../run/history/index.ts";
 import {
-  isGoingOn,
-  isOnlyWatched,
-  isPlayedLog,
+  isLogPlayback,
+  isRunInProgress,
+  isWatchOnly,
   type ClockPicture,
-  type Source,
+  type SourceInfo,
 } from "../../panel/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
@@ -17,32 +17,32 @@ type Position =
       readonly seq: number;
       /** From the moment `seq` to just before the next event. */
       readonly time: Millis;
-      readonly play: Play | null;
+      readonly play: Playback | null;
     };
 
 /** A past that is being played. */
-interface Play {
+interface Playback {
   /** How fast the past is played, compared to real time. */
   readonly speed: number;
   /** Where it stops; null if it plays to the end. */
-  readonly until: PlayGoal | null;
+  readonly until: PlaybackTarget | null;
 }
 
 /** A moment, and a time before the next event. Without that, it is the time of the moment's last event. */
-export interface PlayGoal {
+export interface PlaybackTarget {
   readonly seq: number;
   readonly time?: Millis;
 }
 
 /** A student's messages arrive within milliseconds. At this speed, the user can follow them. */
-const watchingSpeed = 0.1;
+const observedRunSpeed = 0.1;
 
 /** At the speed 1, a played log takes this much real time from one event to the next. */
 const stepMillis = 600;
 
 export interface PlayheadOptions {
   readonly history: History;
-  readonly source: () => Source;
+  readonly source: () => SourceInfo;
   /** The current time of a running cluster. If it is left out, the time of the last event counts. */
   readonly now?: () => Millis;
   /** If it is left out, a past is played as fast as the cluster ran. */
@@ -52,12 +52,12 @@ export interface PlayheadOptions {
 /** The position of one panel in time. */
 export class Playhead {
   readonly #history: History;
-  readonly #source: () => Source;
+  readonly #source: () => SourceInfo;
   readonly #now: () => Millis;
   #speed: number | undefined;
   #position: Position = { kind: "live" };
   #jumps = 0;
-  #known: Millis = 0;
+  #lastKnownTime: Millis = 0;
 
   constructor({ history, source, now = () => history.end, speed }: PlayheadOptions) {
     this.#history = history;
@@ -95,8 +95,8 @@ export class Playhead {
 
   /** The newest time up to which we know all events. It stays the same when the cluster stops. */
   get #end(): Millis {
-    if (this.#isRunning) this.#known = this.#now();
-    return Math.max(this.#history.end, this.#known);
+    if (this.#isRunning) this.#lastKnownTime = this.#now();
+    return Math.max(this.#history.end, this.#lastKnownTime);
   }
 
   get #isRunning(): boolean {
@@ -109,15 +109,15 @@ export class Playhead {
   }
 
   #speedIn(view: Moment["view"]): number {
-    if (isPlayedLog(this.#source())) return this.#speed ?? 1;
-    return this.#speed ?? (this.#source().isObserved ? watchingSpeed : view.speed);
+    if (isLogPlayback(this.#source())) return this.#speed ?? 1;
+    return this.#speed ?? (this.#source().isObserved ? observedRunSpeed : view.speed);
   }
 
   /** The clock as the panel shows it at this moment. */
   clock({ view }: Moment): ClockPicture {
     const { seq, time, runs } = this;
     const end = this.isPast ? this.#end : time;
-    const stepped = isPlayedLog(this.#source()) && ({ isStepped: true } as const);
+    const stepped = isLogPlayback(this.#source()) && ({ isStepped: true } as const);
     const at = { time, seq, count: this.#history.count, end, ...stepped };
     if (this.#position.kind === "past") {
       const { play } = this.#position;
@@ -133,13 +133,13 @@ export class Playhead {
     const history = this.#history;
     if (seq >= history.count) return this.goLive();
     const kept = Math.max(seq, history.start.seq);
-    this.#stand(kept, Math.max(history.timeAt(kept), Math.min(time, history.timeAt(kept + 1))));
+    this.#pauseAt(kept, Math.max(history.timeAt(kept), Math.min(time, history.timeAt(kept + 1))));
   }
 
   seekTime(time: Millis): void {
     const seq = this.#history.seqAt(time);
     if (seq >= this.#history.count) return this.goLive();
-    this.#stand(seq, Math.max(time, this.#history.start.time));
+    this.#pauseAt(seq, Math.max(time, this.#history.start.time));
   }
 
   goLive(): void {
@@ -161,17 +161,17 @@ export class Playhead {
    * scenario or a saved run starts again if it is at its end. Returns false if there was nothing to play
    * or to pause.
    */
-  playOrPause(latest: PlayGoal | null = null): boolean {
+  playOrPause(latest: PlaybackTarget | null = null): boolean {
     const { count, start } = this.#history;
     const source = this.#source();
-    if (isOnlyWatched(source) && this.seq === count) {
+    if (isWatchOnly(source) && this.seq === count) {
       // The user cannot pause the student's test, but can stop the picture to look at it.
-      if (isGoingOn(source)) {
+      if (isRunInProgress(source)) {
         if (this.isPast) this.goLive();
-        else this.#stand(count);
+        else this.#pauseAt(count);
         return true;
       }
-      this.#stand(start.seq);
+      this.#pauseAt(start.seq);
     }
     const position = this.#position;
     if (position.kind === "live") return false;
@@ -184,7 +184,7 @@ export class Playhead {
   }
 
   /** Plays from the shown moment to `until`, then stops. */
-  playTo(until: PlayGoal, speed: number): void {
+  playTo(until: PlaybackTarget, speed: number): void {
     const { seq, time } = this;
     this.#position = { kind: "past", seq, time, play: { speed, until } };
   }
@@ -196,24 +196,24 @@ export class Playhead {
     const { play } = position;
     const { count } = this.#history;
     const played = realMillis * play.speed;
-    const time = isPlayedLog(this.#source())
-      ? this.#steppedOn(position.time, played)
+    const time = isLogPlayback(this.#source())
+      ? this.#advanceLogTime(position.time, played)
       : position.time + played;
     const seq = this.#history.seqAt(time);
     const { until } = play;
     if (until !== null && until.seq < count && seq >= until.seq && time >= (until.time ?? 0)) {
-      this.#position = this.#at(until.seq, until.time);
+      this.#position = this.#pausedPosition(until.seq, until.time);
     } else if (seq < count) {
       this.#position = { kind: "past", seq, time, play };
-    } else if (isGoingOn(this.#source())) {
+    } else if (isRunInProgress(this.#source())) {
       this.#position = { kind: "live" };
     } else {
-      this.#position = this.#at(count);
+      this.#position = this.#pausedPosition(count);
     }
   }
 
   /** The time of a log after it was played for so long. An hour of silence takes one step, and so does a millisecond. */
-  #steppedOn(from: Millis, played: number): Millis {
+  #advanceLogTime(from: Millis, played: number): Millis {
     const history = this.#history;
     let [time, left] = [from, played];
     for (;;) {
@@ -222,7 +222,9 @@ export class Playhead {
       if (next === undefined) return time;
       const length = next.time - history.timeAt(seq);
       // A log may tell of thousands of entries, so these pass faster if they are close together.
-      const step = isAboutEntries(next) ? Math.min(stepMillis, length / watchingSpeed) : stepMillis;
+      const step = isAboutEntries(next)
+        ? Math.min(stepMillis, length / observedRunSpeed)
+        : stepMillis;
       const needed = (step * (next.time - time)) / length;
       if (needed > left) return time + (length * left) / step;
       [time, left] = [next.time, left - needed];
@@ -238,12 +240,12 @@ export class Playhead {
     this.#jumps++;
   }
 
-  #stand(seq: number, time?: Millis): void {
-    this.#position = this.#at(seq, time);
+  #pauseAt(seq: number, time?: Millis): void {
+    this.#position = this.#pausedPosition(seq, time);
     this.#jumps++;
   }
 
-  #at(seq: number, time = this.#history.timeAt(seq)): Position {
+  #pausedPosition(seq: number, time = this.#history.timeAt(seq)): Position {
     return { kind: "past", seq, time, play: null };
   }
 }

@@ -7,8 +7,8 @@ import {
   type PrintEvent,
 } from "../../../run/history/index.ts";
 import {
-  everyPrint,
-  type PrintChoice,
+  allPrintsFilter,
+  type PrintFilter,
   type PrintLine,
   type PrintMarks,
   type PrintsPicture,
@@ -16,8 +16,8 @@ import {
 import type { FormatContext } from "../../wording/sentences/index.ts";
 
 /** How many prints before and after the moment have a line of their own. */
-const alone = { before: 60, after: 40 };
-const amongEvents = { before: 5, after: 3 };
+const printsOnlyWindow = { before: 60, after: 40 };
+const interleavedWindow = { before: 5, after: 3 };
 /** Farther from the moment, more prints than this between two events are folded into one line. */
 const maxUnfolded = 2;
 /** The greatest number of marks in one row of the timeline. */
@@ -36,7 +36,7 @@ export interface ListedEvents {
 export class PrintFeed {
   readonly #history: History;
   readonly #format: FormatContext;
-  #choice = everyPrint;
+  #filter = allPrintsFilter;
   /** The prints that match the choice, among the events up to the moment `searched`. */
   #matches: { readonly prints: PrintEvent[]; searched: number } = { prints: [], searched: 0 };
   #lanes: { readonly from: Millis; readonly to: Millis } | null = null;
@@ -47,8 +47,8 @@ export class PrintFeed {
     this.#format = format;
   }
 
-  choose(choice: PrintChoice): void {
-    this.#choice = choice;
+  setFilter(choice: PrintFilter): void {
+    this.#filter = choice;
     this.#matches = { prints: [], searched: 0 };
   }
 
@@ -59,14 +59,14 @@ export class PrintFeed {
 
   /** The prints around the moment `seq`. */
   picture(seq: number, events: ListedEvents): PrintsPicture {
-    const choice = this.#choice;
+    const choice = this.#filter;
     const prints = this.#filteredPrints();
     const now = countPrintsUpTo(prints, seq);
     const lines = choice.isAlone
       ? prints
-          .slice(Math.max(0, now - alone.before), now + alone.after)
+          .slice(Math.max(0, now - printsOnlyWindow.before), now + printsOnlyWindow.after)
           .map((print) => printLine(print, this.#format))
-      : this.#between(events, prints, now);
+      : this.#linesBetweenEvents(events, prints, now);
     return { count: this.#history.prints.all.length, choice, lines };
   }
 
@@ -78,9 +78,11 @@ export class PrintFeed {
     const lanes = this.#lanes;
     const key = `${start.seq} ${last.seq} ${lanes?.from} ${lanes?.to}`;
     if (this.#marks?.key === key) return this.#marks.marks;
-    const times = bunches(prints.all, start.time, end, marksInRun).map(({ first }) => first.time);
+    const times = bucketByTime(prints.all, start.time, end, marksInRun).map(
+      ({ first }) => first.time,
+    );
     const inLanes = [...prints.byNode].flatMap(([node, own]) =>
-      (lanes === null ? [] : bunches(own, lanes.from, lanes.to, marksInLane)).map(
+      (lanes === null ? [] : bucketByTime(own, lanes.from, lanes.to, marksInLane)).map(
         ({ first: { seq, time, text }, count }) => {
           return { node, seq: seq + 1, time, text: shortened(text, markLength), count };
         },
@@ -91,13 +93,13 @@ export class PrintFeed {
   }
 
   /** The lines for the prints between the events. `now` of the prints have been printed at the moment. */
-  #between(
+  #linesBetweenEvents(
     events: ListedEvents,
     prints: readonly PrintEvent[],
     now: number,
   ): PrintsPicture["lines"] {
     // A filter hides most events, so the prints that the user looks for have room.
-    const { before, after } = this.#choice.filter === "" ? amongEvents : alone;
+    const { before, after } = this.#filter.filter === "" ? interleavedWindow : printsOnlyWindow;
     const [first, last] = [
       countPrintsUpTo(prints, events.moments[0] ?? 0),
       countPrintsUpTo(prints, events.end),
@@ -125,7 +127,7 @@ export class PrintFeed {
 
   #filteredPrints(): readonly PrintEvent[] {
     const { prints, start, count } = this.#history;
-    const { node, filter } = this.#choice;
+    const { node, filter } = this.#filter;
     const all = node === null ? prints.all : (prints.byNode.get(node) ?? []);
     const wanted = filter.trim().toLowerCase();
     if (wanted === "") return all;
@@ -152,7 +154,7 @@ export function printLine(print: PrintEvent, { nameOf }: FormatContext): PrintLi
 }
 
 /** Divides the prints between two times into about `max` groups at most. */
-function bunches(
+function bucketByTime(
   prints: readonly PrintEvent[],
   from: Millis,
   to: Millis,

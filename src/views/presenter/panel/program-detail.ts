@@ -41,7 +41,7 @@ export function programDetail(
     variables: values.map(({ name, value, last }) => ({
       name,
       value: shortened(value, valueLength),
-      before: last?.seq === newest ? short(last.before) : null,
+      before: last?.seq === newest ? shortenValue(last.before) : null,
     })),
     indexShift,
     changed: newest === 0 ? null : { seq: newest, time: history.timeAt(newest) },
@@ -62,8 +62,8 @@ export function programDetail(
       changes: all.slice(from, to).map((each) => ({
         seq: each.seq,
         time: each.time,
-        value: short(each.value),
-        before: short(each.before),
+        value: shortenValue(each.value),
+        before: shortenValue(each.before),
         lines: linesOf(each.writes),
       })),
       earlier: others(from - first, from - 1),
@@ -91,6 +91,6 @@ function linesOf(
   return [...byLocation.values()].slice(-shownLines);
 }
 
-function short(value: string | null): string | null {
+function shortenValue(value: string | null): string | null {
   return value === null ? null : shortened(value, valueLength);
 }

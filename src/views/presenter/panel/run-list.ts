@@ -1,6 +1,6 @@
 import type { History } from "../../../run/history/index.ts";
 import type { RunPicture } from "../../panel/index.ts";
-import { DifferenceSearch } from "./difference.ts";
+import { DifferenceSearch } from "./run-difference.ts";
 import { eventText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /**

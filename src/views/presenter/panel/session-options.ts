@@ -1,6 +1,6 @@
 import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { Source } from "../../panel/index.ts";
+import type { SourceInfo } from "../../panel/index.ts";
 import type { SessionOptions } from "./panel-session.ts";
 
 /** What a session of the panel needs to show a run. `isGuided` tells whether the tour plays the run. */
@@ -18,7 +18,7 @@ export function sessionOptionsOf(run: Run, isGuided = false): SessionOptions {
   };
 }
 
-function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boolean): Source {
+function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boolean): SourceInfo {
   const {
     about,
     recorded,

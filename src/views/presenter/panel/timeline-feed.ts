@@ -1,7 +1,11 @@
 import type { History, LeaderSpan, Mark, RoleSpan, Timeline } from "../../../run/history/index.ts";
 import type { MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import { eventText, inNames, type FormatContext } from "../../wording/sentences/index.ts";
+import {
+  eventText,
+  replaceIdsWithNames,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
 
 /** If there are more marks of one kind, or more stretches of one node, some are left out. */
 const maxMarks = 300;
@@ -27,16 +31,16 @@ export class TimelineFeed {
   whole(): TimelinePicture {
     const { timeline, start, end } = this.#history;
     this.#recordSent();
-    const apart = (end - start.time) / maxMarks;
+    const minGapMillis = (end - start.time) / maxMarks;
     const lanes = [...timeline.lanes].map(
-      ([id, { items }]) => [id, visibleRoleSpans(items, apart)] as const,
+      ([id, { items }]) => [id, visibleRoleSpans(items, minGapMillis)] as const,
     );
     return {
       start: start.time,
       forgotten: start.seq,
       end,
       leaders: this.#withLeaderNames(timeline.leaders.items),
-      marks: this.#visibleMarks(timeline.marks.items, apart),
+      marks: this.#visibleMarks(timeline.marks.items, minGapMillis),
       lanes: Object.fromEntries(lanes),
       ...(timeline.chapters.length === 0 ? {} : { chapters: timeline.chapters }),
     };
@@ -50,8 +54,8 @@ export class TimelineFeed {
     const { chapters } = timeline;
     const hasChapters = chapters !== this.#chapters;
     const lanes = [...timeline.lanes].flatMap(([id, lane]) => {
-      const stretches = lane.since(this.#lanes.get(id) ?? 0);
-      return stretches.length === 0 ? [] : [[id, stretches] as const];
+      const roleSpans = lane.since(this.#lanes.get(id) ?? 0);
+      return roleSpans.length === 0 ? [] : [[id, roleSpans] as const];
     });
     const isSame = this.#start === start.time && this.#end === end && marks.length === 0;
     if (isSame && !hasChapters && leaders.length === 0 && lanes.length === 0) return undefined;
@@ -89,11 +93,11 @@ export class TimelineFeed {
    * If there are too many marks of a kind, one mark stands for several that are close to each
    * other.
    */
-  #visibleMarks(marks: readonly Mark[], apart: Millis): readonly MarkPicture[] {
+  #visibleMarks(marks: readonly Mark[], minGapMillis: Millis): readonly MarkPicture[] {
     const kinds = new Set(marks.map(({ kind }) => kind));
     const seen = [...kinds].flatMap((kind) => {
       const ofKind = marks.filter((mark) => mark.kind === kind);
-      return thinned(ofKind, maxMarks, ({ time }) => time, apart);
+      return downsample(ofKind, maxMarks, ({ time }) => time, minGapMillis);
     });
     return seen
       .toSorted((one, other) => one.seq - other.seq)
@@ -107,7 +111,9 @@ export class TimelineFeed {
       const { kind, time, seq, event, finding } = mark;
       if (kind === "test") return [];
       const text =
-        finding === null ? eventText(event, this.#format) : inNames(finding.text, this.#format);
+        finding === null
+          ? eventText(event, this.#format)
+          : replaceIdsWithNames(finding.text, this.#format);
       this.#pictures.set(mark, (picture = { kind, time, seq, text }));
     }
     return picture;
@@ -115,19 +121,19 @@ export class TimelineFeed {
 }
 
 /**
- * If there are more than `max` items, leaves out each one that begins less than `apart` after the
+ * If there are more than `max` items, leaves out each one that begins less than `minGapMillis` after the
  * last kept one.
  */
-function thinned<Item>(
+function downsample<Item>(
   items: readonly Item[],
   max: number,
   timeOf: (item: Item) => Millis,
-  apart: Millis,
+  minGapMillis: Millis,
 ): readonly Item[] {
   if (items.length <= max) return items.slice();
   let kept = -Infinity;
   return items.filter((item) => {
-    if (timeOf(item) < kept + apart) return false;
+    if (timeOf(item) < kept + minGapMillis) return false;
     kept = timeOf(item);
     return true;
   });
@@ -137,7 +143,12 @@ function thinned<Item>(
  * If there are many stretches, leaves out those that are too short to be seen. The last one is
  * always kept.
  */
-function visibleRoleSpans(stretches: readonly RoleSpan[], apart: Millis): readonly RoleSpan[] {
-  if (stretches.length <= maxRoleSpans) return stretches.slice();
-  return stretches.filter(({ from }, at) => (stretches[at + 1]?.from ?? Infinity) - from >= apart);
+function visibleRoleSpans(
+  roleSpans: readonly RoleSpan[],
+  minGapMillis: Millis,
+): readonly RoleSpan[] {
+  if (roleSpans.length <= maxRoleSpans) return roleSpans.slice();
+  return roleSpans.filter(
+    ({ from }, at) => (roleSpans[at + 1]?.from ?? Infinity) - from >= minGapMillis,
+  );
 }

@@ -1,8 +1,13 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { PanelUpdate, Picture, PictureChange, TimelinePicture } from "../../panel/index.ts";
+import type {
+  PanelPicture,
+  PanelUpdate,
+  PictureChange,
+  TimelinePicture,
+} from "../../panel/index.ts";
 
 /** The last moment that the panel may know of. */
-export interface Horizon {
+export interface VisibilityHorizon {
   readonly seq: number;
   readonly time: Millis;
 }
@@ -11,7 +16,7 @@ export interface Horizon {
  * An update of a run that has ended, as if the run had got only as far as the horizon. The timeline and the
  * list of events would otherwise give away the answer to a question.
  */
-export function withoutFuture(update: PanelUpdate, horizon: Horizon): PanelUpdate {
+export function withoutFuture(update: PanelUpdate, horizon: VisibilityHorizon): PanelUpdate {
   if (update.kind === "changed") return { ...update, change: partsUpTo(update.change, horizon) };
   if (update.kind === "moved") return { ...update, picture: partsUpTo(update.picture, horizon) };
   if (update.kind !== "opened") return update;
@@ -20,9 +25,9 @@ export function withoutFuture(update: PanelUpdate, horizon: Horizon): PanelUpdat
 }
 
 type Parts = Pick<PictureChange, "clock" | "events" | "findings"> &
-  Partial<Pick<Picture, "messages">>;
+  Partial<Pick<PanelPicture, "messages">>;
 
-function partsUpTo<Some extends Parts>(parts: Some, { seq, time }: Horizon): Some {
+function partsUpTo<Some extends Parts>(parts: Some, { seq, time }: VisibilityHorizon): Some {
   const { clock, events, findings, messages } = parts;
   return {
     ...parts,
@@ -33,7 +38,10 @@ function partsUpTo<Some extends Parts>(parts: Some, { seq, time }: Horizon): Som
   };
 }
 
-function timelineUpTo(timeline: TimelinePicture, { seq, time }: Horizon): TimelinePicture {
+function timelineUpTo(
+  timeline: TimelinePicture,
+  { seq, time }: VisibilityHorizon,
+): TimelinePicture {
   const hasBegun = ({ from }: { readonly from: Millis }) => from <= time;
   const lanes = Object.entries(timeline.lanes).map(
     ([id, lane]) => [id, lane.filter(hasBegun)] as const,

@@ -11,17 +11,17 @@ import {
 import {
   causeTexts,
   diagnosisTexts,
-  earlierLabel,
+  earlierCauseLabel,
   formatSourceLocation,
-  hasFact,
+  hasObservedFact,
 } from "../format-diagnosis.ts";
 import {
   formatCounterexample,
-  isMarkedIn,
+  isCauseInCounterexample,
   violationTitle,
   type FormattedCounterexample,
 } from "../format-counterexample.ts";
-import { joined } from "../joined.ts";
+import { joinWithAnd } from "../join-with-and.ts";
 import type { Translate } from "../translate.ts";
 import {
   formatServiceDiagnosis,
@@ -77,7 +77,7 @@ export function formatBugs({ bugs }: LabCheckResult, t: Translate): readonly For
       age: isNew === null ? "" : isNew ? t("new") : t("still fails"),
       reach,
       violation: violation === undefined ? null : formatCounterexample(violation, t),
-      isMarked: isMarkedIn(violation, cause),
+      isMarked: isCauseInCounterexample(violation, cause),
       fact: violation === undefined ? fact : factBehindViolation(bug, fact, t),
       risk: riskText(bug, t),
       reasons,
@@ -102,7 +102,7 @@ export function bugTitle(bug: BugExample, t: Translate): string {
 function doubtText(bug: Bug, t: Translate): string {
   if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
     return t("This run is not shortened or diagnosed yet.");
-  if (!hasFact(bug.cause)) return t("The cause is not known.");
+  if (!hasObservedFact(bug.cause)) return t("The cause is not known.");
   return bug.cause?.isHint === true ? t("The suggested cause is not certain.") : "";
 }
 
@@ -110,12 +110,12 @@ function doubtText(bug: Bug, t: Translate): string {
 function earlierText({ kind, failure, isEarlier }: Bug, t: Translate): string {
   const { earlier } = failure.diagnosis;
   if (earlier === undefined || isEarlier || (kind === "course" && !earlier.isHint)) return "";
-  if (isMarkedIn(failure.diagnosis.harm, earlier)) return "";
+  if (isCauseInCounterexample(failure.diagnosis.harm, earlier)) return "";
   const [fact = ""] = causeTexts(earlier, t);
   const locations = earlier.places
     .slice(0, 1)
     .map((location) => `(${formatSourceLocation(location, t)})`);
-  return [earlierLabel(earlier, t), fact, ...locations].join(" ");
+  return [earlierCauseLabel(earlier, t), fact, ...locations].join(" ");
 }
 
 function textsOf(
@@ -131,7 +131,7 @@ function textsOf(
 }
 
 function factBehindViolation({ cause }: Bug, fact: string, t: Translate): string {
-  return hasFact(cause) ? t("In this run, {0}", fact) : "";
+  return hasObservedFact(cause) ? t("In this run, {0}", fact) : "";
 }
 
 function riskText(bug: Bug, t: Translate): string {
@@ -151,7 +151,7 @@ function headingOf({ kind, reach, tests }: Bug, t: Translate): string {
   const parts = [...new Set(tests.map(labPartOfTest))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
-      return parts.length === 0 ? t("Fails a test") : t("Fails {0}", joined(parts, t));
+      return parts.length === 0 ? t("Fails a test") : t("Fails {0}", joinWithAnd(parts, t));
     case "hidden":
       return t("Breaks a rule, which the tester does not notice");
     case "harsh":
@@ -177,11 +177,11 @@ function oftenText(bug: Bug, t: Translate): string {
           "In {0} of {1} short runs, and in {2}. Seed: {3}",
           shown,
           runs,
-          joined(names, t),
+          joinWithAnd(names, t),
           bug.failure.seed,
         );
   }
-  const often = t("In {0} of {1} runs of {2}.", shown, runs, joined(names, t));
+  const often = t("In {0} of {1} runs of {2}.", shown, runs, joinWithAnd(names, t));
   if (failure.seed === null) return `${often} ${t("It has appeared only in real time.")}`;
   return `${often} ${t("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;
 }

@@ -5,7 +5,7 @@ import {
   type LabCheckResult,
   type LabTestResult,
 } from "../../../rules/lab-check/index.ts";
-import { joined } from "../joined.ts";
+import { joinWithAnd } from "../join-with-and.ts";
 import type { Translate } from "../translate.ts";
 
 /** What the runs of a check do and do not show. */
@@ -97,7 +97,7 @@ function checkedTexts(
   if (runs === 0) return [];
   const { failed, broken, doubtful } = graded;
   const passed = countPassedRuns(graded);
-  const shares = joined(
+  const shares = joinWithAnd(
     [
       ...(passed > 0 ? [t("{0} passed", passed)] : []),
       ...(failed > 0 ? [t("{0} failed", failed)] : []),
@@ -141,7 +141,7 @@ function uncheckedTexts(unchecked: LabCheckResult["unjudged"], t: Translate): re
 }
 
 function rulesText(rules: readonly string[], t: Translate): string {
-  if (rules.length <= maxRules) return joined(rules, t);
+  if (rules.length <= maxRules) return joinWithAnd(rules, t);
   const named = rules.slice(0, maxRules - 1);
-  return joined([...named, t("{0} more rules", rules.length - named.length)], t);
+  return joinWithAnd([...named, t("{0} more rules", rules.length - named.length)], t);
 }

@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ServiceDiagnosis } from "../../../rules/index.ts";
 import { serviceDiagnosisOfBug, type BugExample } from "../../../rules/lab-check/index.ts";
-import { serviceHeading, symptomTexts } from "../format-diagnosis.ts";
+import { serviceFailureHeading, symptomTexts } from "../format-diagnosis.ts";
 import type { Translate } from "../translate.ts";
 
 /** What the replay of a bug's run says in a lab on top of Raft. */
@@ -21,7 +21,11 @@ export function formatServiceDiagnosis(bug: BugExample, t: Translate): Formatted
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;
   const notes = [...symptomTexts(diagnosis, t), ...service.notes];
-  const calls = { heading: serviceHeading(diagnosis, t), histories: service.requests, notes };
+  const calls = {
+    heading: serviceFailureHeading(diagnosis, t),
+    histories: service.requests,
+    notes,
+  };
   return { whose: whoseText(service, t), calls };
 }
 

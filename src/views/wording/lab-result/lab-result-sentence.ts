@@ -1,7 +1,7 @@
 import { groupBy } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabCheckResult, LabPartResult } from "../../../rules/lab-check/index.ts";
-import { joined } from "../joined.ts";
+import { joinWithAnd } from "../join-with-and.ts";
 import type { Translate } from "../translate.ts";
 import { verdictsSentence } from "./fix-verdict-texts.ts";
 
@@ -18,7 +18,7 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
   const named = byVerdict(parts.filter(({ name }) => name !== ""));
   const rest = byVerdict(parts.filter(({ name }) => name === ""));
   const ofParts = [...named, ...rest].map(([verdict, same]) => {
-    const names = joined(
+    const names = joinWithAnd(
       same.map((part) => partName(part, parts, t)),
       t,
     );

@@ -11,10 +11,10 @@ export {
   nodeName,
 } from "./short/phrases.ts";
 export {
-  aside,
-  neglect,
+  ignoredRuleRemark,
+  keyRemark,
+  minorRemark,
   remark,
-  turningPoint,
   type BoardStep,
   type Remark,
 } from "./short/remark.ts";

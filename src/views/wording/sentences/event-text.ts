@@ -20,7 +20,7 @@ import type { FormatContext } from "./format-context.ts";
 import { clientResponseText, membershipText, transferText } from "./response-text.ts";
 import { submittedCount } from "../../../cluster/index.ts";
 import { entriesText, configurationText } from "./entry-text.ts";
-import { mentionText } from "./fact-text.ts";
+import { logMentionText } from "./mention-text.ts";
 import { failureText } from "./failure-text.ts";
 import { noticeText } from "./notice-text.ts";
 import { refusalText } from "./refusal-text.ts";
@@ -45,7 +45,7 @@ export function eventLevelOf(event: TraceEvent): EventLevel {
     case "noticed":
       return isExpected(event.notice) ? "info" : "warning";
     case "answered":
-      return isGranted(event.answer) ? "info" : "warning";
+      return isSuccessResponse(event.answer) ? "info" : "warning";
     case "roleChanged":
       return event.role === "follower" ? "debug" : "info";
     case "started":
@@ -103,7 +103,7 @@ export function eventLevelOf(event: TraceEvent): EventLevel {
 }
 
 /** True if the client got what it asked for. */
-export function isGranted({ kind }: Answer): boolean {
+export function isSuccessResponse({ kind }: Answer): boolean {
   return kind === "committed" || kind === "read" || kind === "confirmed";
 }
 
@@ -130,7 +130,7 @@ function nodeEventText(event: NodeEvent, node: string, format: FormatContext): s
         ? format.t("{0} started", node)
         : format.t("The logs name {0}", node);
     case "mentioned":
-      return mentionText(event, format);
+      return logMentionText(event, format);
     case "printed":
       return format.t("{0} prints: {1}", node, event.text);
     case "variablesChanged": {

@@ -5,7 +5,7 @@ import type {
   ReplicaStatus,
 } from "../../../run/history/index.ts";
 import { unreachable, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
-import { joined, type CitedSentence } from "../index.ts";
+import { joinWithAnd, type CitedSentence } from "../index.ts";
 import type { FormatContext } from "./format-context.ts";
 
 /** Why an entry is committed or not, and what would change it. */
@@ -280,7 +280,7 @@ function copiesTexts(
     if (reason === null || alike.length === 1) return copyTexts(copy, format);
     if (alike[0] !== copy) return [];
     const names = alike.map(({ node }) => format.nameOf(node));
-    return [commonText(reason, joined(names, format.t), format)];
+    return [commonText(reason, joinWithAnd(names, format.t), format)];
   });
 }
 

@@ -1,6 +1,6 @@
 import type { Prediction, QuorumShortfall } from "../../../run/history/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { joined, type ForecastSentence } from "../index.ts";
+import { joinWithAnd, type ForecastSentence } from "../index.ts";
 import type { FormatContext } from "./format-context.ts";
 
 /** What must happen next, as sentences. `at` is the time, if it is already known. */
@@ -234,7 +234,7 @@ function finalTexts(
 }
 
 function listed(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
-  return joined(nodes.map(nameOf), t);
+  return joinWithAnd(nodes.map(nameOf), t);
 }
 
 function line(section: string, text: string, at: number | null = null): ForecastSentence {

@@ -3,21 +3,21 @@ import type { NodeId } from "../../../raft/index.ts";
 import { createTranslator, type Translate } from "../index.ts";
 
 /** Finds the name that users know for a node. */
-export type NameOf = (id: NodeId) => string;
+export type NodeNameLookup = (id: NodeId) => string;
 
 /** How to write texts about a run: the language, and the names of its nodes. */
 export interface FormatContext {
   readonly t: Translate;
-  readonly nameOf: NameOf;
+  readonly nameOf: NodeNameLookup;
   /** True for a student's own nodes, of which only the messages are known. */
   readonly isOwnProgram?: () => boolean;
 }
 
 /** The names of a cluster's first members, and of the nodes that joined later. */
-export function namesOf(
+export function createNameLookup(
   first: readonly Member[],
   later?: { newcomer(node: NodeId): Member | undefined },
-): NameOf {
+): NodeNameLookup {
   const names = new Map(first.map(({ id, name }) => [id, name]));
   return (id) => names.get(id) ?? later?.newcomer(id)?.name ?? id;
 }
@@ -26,7 +26,7 @@ export function namesOf(
  * Checks use the ids of nodes, but users know their names. Text in quotes stays as it is, because a
  * user wrote it.
  */
-export function inNames(text: string, { nameOf }: FormatContext): string {
+export function replaceIdsWithNames(text: string, { nameOf }: FormatContext): string {
   return text.replace(/"(?:[^"\\]|\\.)*"?|\bn\d{1,4}\b/g, (found) =>
     found.startsWith('"') ? found : nameOf(found),
   );

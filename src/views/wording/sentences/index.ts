@@ -1,10 +1,15 @@
 export { clientResponseText, membershipText, transferText } from "./response-text.ts";
 export { commandText, configurationText, entryText } from "./entry-text.ts";
-export { eventLevelOf, eventText, isGranted, type EventLevel } from "./event-text.ts";
+export { eventLevelOf, eventText, isSuccessResponse, type EventLevel } from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { dropText, messageFields, messageLabel } from "./message-text.ts";
 export { forecastTexts } from "./forecast-texts.ts";
 export { refusalText } from "./refusal-text.ts";
-export { replacementText } from "./replacement-text.ts";
+export { overwrittenCommandsText } from "./replacement-text.ts";
 export { explainCommitStatus } from "./explain-commit-status.ts";
-export { inEnglish, inNames, namesOf, type FormatContext } from "./format-context.ts";
+export {
+  createNameLookup,
+  inEnglish,
+  replaceIdsWithNames,
+  type FormatContext,
+} from "./format-context.ts";

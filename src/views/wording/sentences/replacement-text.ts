@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Replacement } from "../../../trace/index.ts";
-import { joined } from "../index.ts";
+import { joinWithAnd } from "../index.ts";
 import { commandText } from "./entry-text.ts";
 import type { FormatContext } from "./format-context.ts";
 
@@ -8,7 +8,7 @@ const maxNamed = 3;
 const commandLength = 40;
 
 /** What became of commands that vanished from a node's log, as a sentence. */
-export function replacementText(
+export function overwrittenCommandsText(
   { node, fate, commands }: Replacement,
   format: FormatContext,
 ): string {
@@ -16,7 +16,7 @@ export function replacementText(
   const named = commands.length > maxNamed ? commands.slice(0, maxNamed - 1) : commands;
   const texts = named.map(({ entry }) => commandText(entry.command, commandLength));
   const others = commands.length - named.length;
-  const what = joined(others === 0 ? texts : [...texts, t("{0} more commands", others)], t);
+  const what = joinWithAnd(others === 0 ? texts : [...texts, t("{0} more commands", others)], t);
   const [name, isOne] = [format.nameOf(node), commands.length === 1];
   switch (fate) {
     case "neverCommitted":

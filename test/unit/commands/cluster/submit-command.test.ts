@@ -7,7 +7,7 @@ import { slice } from "../../../../src/raft/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { until } from "../../../support/until.ts";
 import { RunWatcher } from "../../../../src/run/index.ts";
-import { inEnglish, namesOf } from "../../../../src/views/wording/sentences/index.ts";
+import { createNameLookup, inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
 
@@ -23,7 +23,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
     watch,
     history,
     cluster: { members, known: members },
-    format: { t: inEnglish, nameOf: namesOf(members) },
+    format: { t: inEnglish, nameOf: createNameLookup(members) },
     sessions: new ClientSessions(
       () => "client",
       () => 0,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { writeFinding } from "../../../../src/commands/cluster/write-finding.ts";
 import { findingOf } from "../../../support/findings.ts";
-import { events, format } from "../../views/presenter/stormy-cluster.ts";
+import { events, format } from "../../views/presenter/faulty-cluster.ts";
 
 test("a finding is written with the events that prove it, one line each, and what it leads to", () => {
   const lines: string[] = [];

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { onlyForOurNodes } from "../../../../src/views/panel/cluster/offered.ts";
+import { builtInNodeCommands } from "../../../../src/views/panel/cluster/available-commands.ts";
 import { clauseHolds, type ContextValues } from "../../../../src/hosts/web/menus/when-clause.ts";
 
 // Tests which commands the palette shows, by the clauses of package.json.
@@ -221,7 +221,13 @@ test("whatever state a cluster is in, the commands that are asked by name are sh
 
 test("no palette, menu or key offers what a student's own nodes cannot do", () => {
   const contexts = { ...running, ...on("ownNodes", "hasCrashed", "hasFaults") };
-  const impossible = [...onlyForOurNodes, "takeSnapshot", "setSpeed", "playOrPause", "breakFile"];
+  const impossible = [
+    ...builtInNodeCommands,
+    "takeSnapshot",
+    "setSpeed",
+    "playOrPause",
+    "breakFile",
+  ];
   const offered = (ids: readonly string[]) => ids.filter((id) => impossible.includes(id));
   assert.deepEqual(offered(shown(contexts)), []);
   assertShown(contexts, [

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { isSelectedArgument } from "../../../../src/commands/host/arguments.ts";
 import { nodeStates } from "../../../../src/hosts/vscode/ui/manifest.ts";
-import { travelKeys } from "../../../../src/views/node-output/index.ts";
+import { timeTravelKeys } from "../../../../src/views/node-output/index.ts";
 import { panelCommands } from "../../../../src/views/panel/index.ts";
 
 // The page shows keys and opens menus that are defined in package.json, so the two must agree.
@@ -69,7 +69,7 @@ test("every key of the panel but those of the tour is told by a tooltip", () => 
 });
 
 test("a key that also works in the node output does the same there", () => {
-  for (const [key, command] of Object.entries(travelKeys)) {
+  for (const [key, command] of Object.entries(timeTravelKeys)) {
     const bound = panelKeys.find((binding) => binding.key === key);
     assert.equal(bound?.command, `raftLab.${command}`, key);
   }

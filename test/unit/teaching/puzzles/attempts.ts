@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { PuzzleAttempt, readLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
-import type { Film, Spot } from "../../../../src/views/practice/index.ts";
+import type { BoardSpot, Film } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { linesOf, puzzleText } from "../../sources/scenario/puzzles.ts";
 
@@ -39,6 +39,6 @@ export function firstFilmStop(film: Film | null): {
   };
 }
 
-export function spotsText(spots: readonly Spot[]): string {
+export function spotsText(spots: readonly BoardSpot[]): string {
   return spots.map((spot) => Object.values(spot).join(" ")).join(", ");
 }

@@ -2,7 +2,7 @@
 // options and what a part points at.
 import assert from "node:assert/strict";
 import type { QuestionKind } from "../../../../src/teaching/questions/index.ts";
-import type { Board, BoardNode, Part } from "../../../../src/views/practice/index.ts";
+import type { Board, BoardNode, QuestionPart } from "../../../../src/views/practice/index.ts";
 import {
   appended,
   keyOf,
@@ -15,7 +15,7 @@ import {
 } from "./plain-raft.ts";
 
 /** The ids of the right options of each part. */
-type Oracle = (board: Board, parts: readonly Part[]) => readonly (readonly string[])[];
+type Oracle = (board: Board, parts: readonly QuestionPart[]) => readonly (readonly string[])[];
 
 export const answerOracles: Readonly<Record<QuestionKind, Oracle>> = {
   election,
@@ -26,7 +26,7 @@ export const answerOracles: Readonly<Record<QuestionKind, Oracle>> = {
   lost,
 };
 
-function election({ nodes }: Board, [, second]: readonly Part[]) {
+function election({ nodes }: Board, [, second]: readonly QuestionPart[]) {
   const running = nodes.filter(({ isUp }) => isUp);
   const majorities = subsetsOf(running).filter((some) => 2 * some.length > nodes.length);
   const winners = running.filter((node) =>
@@ -70,7 +70,7 @@ function reply({ nodes, messages }: Board) {
   return reasons.length > 0 ? [[`no:${term}`], reasons] : [[`yes:${term}`], ...afterwards];
 }
 
-function repair({ nodes }: Board, [, second]: readonly Part[]) {
+function repair({ nodes }: Board, [, second]: readonly QuestionPart[]) {
   const follower = markedNode(nodes, second);
   const [own, leaders] = [termsOf(follower), termsOf(leaderOf(nodes))];
   const accepted = leaders.findLastIndex(
@@ -101,7 +101,7 @@ function canOccur(logs: readonly Terms[]): boolean {
   return possible[logs.length]?.has(keyOf(logs)) === true;
 }
 
-function together({ nodes }: Board, [, second]: readonly Part[]) {
+function together({ nodes }: Board, [, second]: readonly QuestionPart[]) {
   assert.equal(nodes.length, 3);
   const impossible = subsetsOf(nodes).filter((some) => !canOccur(some.map(termsOf)));
   if (impossible.length === 0) return [["yes"]];
@@ -153,7 +153,7 @@ function safe({ nodes }: Board) {
   ];
 }
 
-function lost({ nodes }: Board, [part]: readonly Part[]) {
+function lost({ nodes }: Board, [part]: readonly QuestionPart[]) {
   const spot = part?.marked[0];
   assert(spot?.kind === "entry");
   const term = nodes.find(({ id }) => id === spot.node)?.log[spot.index - 1]?.term;
@@ -191,7 +191,7 @@ function leaderOf(nodes: readonly BoardNode[]): BoardNode {
   return leader;
 }
 
-function markedNode(nodes: readonly BoardNode[], part: Part | undefined): BoardNode {
+function markedNode(nodes: readonly BoardNode[], part: QuestionPart | undefined): BoardNode {
   const spot = part?.marked.find(({ kind }) => kind === "node");
   const node = nodes.find(({ id }) => spot?.kind === "node" && id === spot.node);
   assert(node !== undefined);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { generateQuestion, type Question } from "../../../../src/teaching/questions/index.ts";
-import type { Board, BoardFrame, Spot } from "../../../../src/views/practice/index.ts";
+import type { Board, BoardFrame, BoardSpot } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { wholeProof } from "./whole-proof.ts";
@@ -132,7 +132,7 @@ longTest("a real rival overwrites the entry that can be lost, and is refused oth
       const holders = board.nodes.filter(({ log }) => log[at]?.term === term);
       assert.deepEqual(
         marked.filter(({ kind }) => kind === "entry"),
-        holders.map(({ id }): Spot => ({ kind: "entry", node: id, index: spot.index })),
+        holders.map(({ id }): BoardSpot => ({ kind: "entry", node: id, index: spot.index })),
       );
     }
     const kindsShown = frames.map(({ board }) => board.messages[0]?.kind).filter(Boolean);

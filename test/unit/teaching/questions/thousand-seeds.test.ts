@@ -5,16 +5,16 @@ import {
   type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
-import type { Option } from "../../../../src/views/practice/index.ts";
+import type { AnswerOption } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { answerOracles } from "./answer-oracle.ts";
 
 const seeds = 1000;
 
-type Guess = (options: readonly Option[]) => Option | undefined;
+type Guess = (options: readonly AnswerOption[]) => AnswerOption | undefined;
 
-const byLength = (options: readonly Option[]) =>
+const byLength = (options: readonly AnswerOption[]) =>
   options.toSorted((one, other) => one.label.length - other.label.length);
 
 /** Ways to answer without looking at the logs. */

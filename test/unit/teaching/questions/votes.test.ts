@@ -6,7 +6,12 @@ import {
   type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
-import type { Board, BoardNode, Option, Spot } from "../../../../src/views/practice/index.ts";
+import type {
+  AnswerOption,
+  Board,
+  BoardNode,
+  BoardSpot,
+} from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -37,7 +42,7 @@ function markedNode(part: PartWithAnswer | undefined): string {
   return spot?.kind === "node" ? spot.node : assert.fail("the part marks no node");
 }
 
-function isOnBoard(spot: Spot, { nodes, messages }: Board): boolean {
+function isOnBoard(spot: BoardSpot, { nodes, messages }: Board): boolean {
   if (spot.kind === "message") return messages.some(({ key }) => key === spot.key);
   const index = "index" in spot ? spot.index : 0;
   return nodes.some(
@@ -145,7 +150,7 @@ for (const kind of kinds) {
     const parts = questions(kind).flatMap((question) => question.parts);
     const alike = grouped(parts, ({ prompt }) => prompt.replaceAll(/\d/g, ""));
     for (const [prompt, group] of alike) {
-      const positionsOf = (order: (options: readonly Option[]) => readonly Option[]) =>
+      const positionsOf = (order: (options: readonly AnswerOption[]) => readonly AnswerOption[]) =>
         group.map(({ options, right }) =>
           right.map((id) => order(options).findIndex((each) => each.id === id)),
         );

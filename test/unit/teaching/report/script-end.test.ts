@@ -7,7 +7,7 @@ import { openRun, openRunFromBytes, runMetadataOf } from "../../../../src/source
 import { serializeRun } from "../../../../src/sources/saved/writing/serialize-run.ts";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
 import { scriptEndAction, TraceEncoder } from "../../../../src/trace/index.ts";
-import { loadDrawing } from "../../../../src/views/pictures/index.ts";
+import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
 import { NodeOutputLines } from "../../../../src/views/presenter/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { Observer } from "../../../support/observed-run.ts";
@@ -18,7 +18,7 @@ const opened = await openRun(join(import.meta.dirname, path));
 assert(opened.kind === "run");
 
 test("no sentence or picture of a report calls the end of a script a crash", async () => {
-  const drawing = await loadDrawing();
+  const drawing = await loadPictureRenderer();
   const report = reportOfRun(
     { ...opened, files: null, problem: null },
     { t: inEnglish, questions: ["Why?"], draw: (picture) => drawing.draw(picture) },

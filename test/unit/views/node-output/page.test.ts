@@ -11,11 +11,11 @@ import {
   readArrangement,
 } from "../../../../src/views/node-output/model.ts";
 import type {
+  NodeOutputMetadata,
   NumberedLine,
-  NodeOutputHeading,
 } from "../../../../src/views/node-output/protocol.ts";
 
-const metadata: NodeOutputHeading = {
+const metadata: NodeOutputMetadata = {
   nodes: [{ id: "n1", name: "node1", address: "127.0.0.1:8000", what: "leader", term: 2 }],
   moment: null,
   closeMillis: 300,

@@ -3,11 +3,11 @@ import { test } from "node:test";
 import {
   applyPanelUpdate,
   applyPictureChange,
-  loading,
+  loadingPanelModel,
   type PanelModel,
 } from "../../../../src/views/panel/model.ts";
 import { withEvent } from "../../../../src/views/panel/events/event-filter.ts";
-import type { EventLine, Picture } from "../../../../src/views/panel/protocol/protocol.ts";
+import type { EventLine, PanelPicture } from "../../../../src/views/panel/protocol/protocol.ts";
 import { readSavedState } from "../../../../src/views/panel/saved-state.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 import { flight, node, picture } from "./pictures.ts";
@@ -117,7 +117,7 @@ test("the timeline grows at its end and forgets what ended before its start", ()
 test("an opened picture of the same run keeps what is selected; a closed one forgets everything", () => {
   const selection = { kind: "node", node: "n1" } as const;
   const opened = applyPanelUpdate(
-    { ...loading, run: "a", selection },
+    { ...loadingPanelModel, run: "a", selection },
     { kind: "opened", run: "a", picture: picture([]), strings: {} },
   );
   assert.equal(opened.phase, "open");
@@ -128,7 +128,7 @@ test("an opened picture of the same run keeps what is selected; a closed one for
     strings: { a: "b" },
   });
   assert.deepEqual(closed, {
-    ...loading,
+    ...loadingPanelModel,
     phase: "closed",
     closedBecause: "noCluster",
     strings: { a: "b" },
@@ -137,14 +137,14 @@ test("an opened picture of the same run keeps what is selected; a closed one for
 
 test("another run begins without what was selected in the one before", () => {
   const selection = { kind: "message", id: 7 } as const;
-  const before = { ...loading, run: "a", selection };
+  const before = { ...loadingPanelModel, run: "a", selection };
   const update = { kind: "opened", picture: picture([]), strings: {} } as const;
   assert.equal(applyPanelUpdate(before, { ...update, run: "a" }).selection, selection);
   assert.equal(applyPanelUpdate(before, { ...update, run: "b" }).selection, null);
 });
 
 test("a seed that runs again keeps the selected node, or selects the node at fault", () => {
-  const ofSeed = (seed: string): Picture => {
+  const ofSeed = (seed: string): PanelPicture => {
     const about = { kind: "recording", test: diagnosis.test, seed } as const;
     const members = ["n0", "n1", "n2"].map((id) => ({ id, name: id, address: "" }));
     const plain = picture([]);
@@ -152,7 +152,7 @@ test("a seed that runs again keeps the selected node, or selects the node at fau
   };
   const selectedAfter = (selection: PanelModel["selection"], seed: string) =>
     applyPanelUpdate(
-      { ...loading, run: "a", picture: ofSeed("7"), selection },
+      { ...loadingPanelModel, run: "a", picture: ofSeed("7"), selection },
       { kind: "opened", run: "b", picture: ofSeed(seed), strings: {} },
     ).selection;
   const first = { kind: "node", node: "n0" } as const;
@@ -167,7 +167,10 @@ test("a diagnosis selects the node at fault when it comes, and only then", () =>
   const source = { ...running.source, diagnoses: [diagnosis] };
   const selection = { kind: "node", node: "a" } as const;
   const update = { kind: "changed", change: { source } } as const;
-  const failed = applyPanelUpdate({ ...loading, run: "a", picture: running, selection }, update);
+  const failed = applyPanelUpdate(
+    { ...loadingPanelModel, run: "a", picture: running, selection },
+    update,
+  );
   assert.deepEqual(failed.selection, { kind: "node", node: "c" });
   assert.equal(applyPanelUpdate({ ...failed, selection }, update).selection, selection);
   const reopened = {
@@ -177,17 +180,20 @@ test("a diagnosis selects the node at fault when it comes, and only then", () =>
     strings: {},
   } as const;
   assert.equal(
-    applyPanelUpdate({ ...loading, run: "a", selection }, reopened).selection,
+    applyPanelUpdate({ ...loadingPanelModel, run: "a", selection }, reopened).selection,
     selection,
   );
 });
 
 test("a change before anything was opened is of no use", () => {
-  assert.equal(applyPanelUpdate(loading, { kind: "changed", change: {} }), loading);
+  assert.equal(
+    applyPanelUpdate(loadingPanelModel, { kind: "changed", change: {} }),
+    loadingPanelModel,
+  );
 });
 
 test("a refusal is kept until the next picture", () => {
-  const opened = applyPanelUpdate(loading, {
+  const opened = applyPanelUpdate(loadingPanelModel, {
     kind: "opened",
     run: "a",
     picture: picture([]),

@@ -1,15 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { logTableHeight, logTableShape } from "../../../../src/views/panel/log-table/shape.ts";
+import {
+  logTableDimensions,
+  logTableHeight,
+} from "../../../../src/views/panel/log-table/dimensions.ts";
 import { ringLayout } from "../../../../src/views/panel/ring/ring-layout.ts";
 import {
   computePageLayout,
-  narrowBelow,
-  railWidth,
+  inspectorColumnWidth,
+  narrowBreakpoint,
   type PageLayout,
   type PageLayoutOptions,
 } from "../../../../src/views/panel/page-layout.ts";
-import { timelineShape } from "../../../../src/views/panel/timeline/view/shape.ts";
+import { timelineDimensions } from "../../../../src/views/panel/timeline/view/dimensions.ts";
 
 // The room that the page has for its parts. test/panel/sizes.test.ts measures the real page.
 
@@ -20,8 +23,8 @@ function room(
   more: Partial<PageLayoutOptions> = {},
 ): PageLayoutOptions {
   const timeline = {
-    lanes: timelineShape({ nodes }, width, false).height,
-    run: timelineShape({ nodes }, width, true).height,
+    lanes: timelineDimensions({ nodes }, width, false).height,
+    run: timelineDimensions({ nodes }, width, true).height,
   };
   return {
     nodes,
@@ -40,9 +43,9 @@ function room(
  * place.
  */
 function left({ nodes, width, height, timeline }: PageLayoutOptions, plan: PageLayout): number {
-  const main = width - (plan.inspector === "rail" ? railWidth : 0);
-  const isNarrow = main < narrowBelow;
-  const shape = logTableShape(nodes, { isNarrow, isLow: plan.isLow });
+  const main = width - (plan.inspector === "rail" ? inspectorColumnWidth : 0);
+  const isNarrow = main < narrowBreakpoint;
+  const shape = logTableDimensions(nodes, { isNarrow, isLow: plan.isLow });
   const taken = plan.hasLanes ? timeline.lanes : plan.hasTimeline ? timeline.run : 0;
   return height - taken - logTableHeight(shape, nodes);
 }
@@ -58,7 +61,7 @@ test("up to nine nodes and all their rows are in sight at every size, whatever i
           const rest = left(asked, plan);
           assert(rest >= 0, `the log table is cut off: ${where}`);
           if (plan.ring === "above") {
-            const main = width - (plan.inspector === "rail" ? railWidth : 0);
+            const main = width - (plan.inspector === "rail" ? inspectorColumnWidth : 0);
             const ids = Array.from({ length: nodes }, (_, at) => `n${at}`);
             assert.notEqual(ringLayout(ids, main, rest - 40), null, `no ring fits: ${where}`);
           }

@@ -1,7 +1,7 @@
 import type {
   FlightPicture,
   NodePicture,
-  Picture,
+  PanelPicture,
 } from "../../../../src/views/panel/protocol/protocol.ts";
 import { liveSource } from "../../../support/sources.ts";
 
@@ -31,7 +31,7 @@ export function node(id: string, more: Partial<NodePicture> = {}): NodePicture {
 }
 
 /** A node with `last` submitted entries, with everything up to `commitIndex` applied. */
-export function holding(
+export function nodeWithEntries(
   id: string,
   last: number,
   commitIndex: number,
@@ -60,7 +60,10 @@ export function flight(id: number, more: Partial<FlightPicture> = {}): FlightPic
   };
 }
 
-export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = {}): Picture {
+export function picture(
+  nodes: readonly NodePicture[],
+  more: Partial<PanelPicture> = {},
+): PanelPicture {
   return {
     source: liveSource,
     members: nodes.map(({ id }, at) => ({

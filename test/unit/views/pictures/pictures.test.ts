@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  loadDrawing,
+  loadPictureRenderer,
   type DrawnPicture,
   type PictureRequest,
 } from "../../../../src/views/pictures/index.ts";
 import { openSample, SampleCluster } from "../../../support/sample-pictures.ts";
 import { longTest } from "../../../support/long-test.ts";
 
-const { draw } = await loadDrawing();
+const { draw } = await loadPictureRenderer();
 
 /**
  * Things that must not be in a picture: what a viewer cannot look up, what only the page needs, and

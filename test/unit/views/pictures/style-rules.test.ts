@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { format } from "oxfmt";
-import { plainValue } from "../../../../src/views/pictures/colour.ts";
-import { styleRules, variables } from "../../../../src/views/pictures/style-rules.ts";
-import { mono, sans } from "../../../../src/views/pictures/text-width.ts";
+import { resolveCssValue } from "../../../../src/views/pictures/colour.ts";
+import { lightThemeVariables, styleRules } from "../../../../src/views/pictures/style-rules.ts";
+import { monoFonts, sansFonts } from "../../../../src/views/pictures/text-width.ts";
 import { themeVariables } from "../../../panel/themes.ts";
 
 // A picture in its own file has no style sheet. So src/views/pictures/style-rules.ts has the rules of
@@ -73,8 +73,8 @@ function variablesIn(all: readonly string[]): Declarations {
   const values = new Map([
     ...bodies.flatMap(([, body = ""]) => Object.entries(declarationsIn(body))),
     ["--vscode-sideBar-background", "#ffffff"],
-    ["--vscode-font-family", sans],
-    ["--vscode-editor-font-family", mono],
+    ["--vscode-font-family", sansFonts],
+    ["--vscode-editor-font-family", monoFonts],
   ]);
   const valueOf = (name: string): string | undefined => {
     const value = values.get(name);
@@ -83,7 +83,9 @@ function variablesIn(all: readonly string[]): Declarations {
   const names = [...values.keys()].filter(
     (name) => !name.startsWith("--vscode-") || name === "--vscode-font-family",
   );
-  return Object.fromEntries(names.map((name) => [name, plainValue(valueOf(name) ?? "", valueOf)]));
+  return Object.fromEntries(
+    names.map((name) => [name, resolveCssValue(valueOf(name) ?? "", valueOf)]),
+  );
 }
 
 test("the rules of the pictures are those of the page", async () => {
@@ -98,7 +100,7 @@ test("the rules of the pictures are those of the page", async () => {
     const text = `// Written from media/panel.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
 
 /** The variables of the page in the light theme, on white paper. */
-export const variables: Readonly<Record<string, string>> = ${JSON.stringify(expected.variables)};
+export const lightThemeVariables: Readonly<Record<string, string>> = ${JSON.stringify(expected.variables)};
 
 /** What the style sheets of the page say of the elements of a picture: selector and declarations. */
 export const styleRules: readonly (readonly [string, Readonly<Record<string, string>>])[] = ${JSON.stringify(expected.rules)};
@@ -108,5 +110,5 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
     return;
   }
   assert(styleRules.length > 100, `only ${styleRules.length} rules`);
-  assert.deepEqual({ variables, rules: styleRules }, expected);
+  assert.deepEqual({ variables: lightThemeVariables, rules: styleRules }, expected);
 });

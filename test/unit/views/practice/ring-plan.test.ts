@@ -6,14 +6,14 @@ import {
   distanceBetween,
   distanceToBox,
   distanceToLine,
-} from "../../../../src/views/practice/plane.ts";
-import { ringPlan, type RingRoom } from "../../../../src/views/practice/ring-plan.ts";
+} from "../../../../src/views/practice/geometry.ts";
+import { ringPlan, type RingSpace } from "../../../../src/views/practice/ring-plan.ts";
 import { tokenLength, tokenRadius } from "../../../../src/views/practice/token-positions.ts";
 import { screensOfSolution } from "../../../support/puzzle-screens.ts";
 import { sampleBoard } from "../../../support/sample-practice.ts";
 
 /** What lies on something else, or outside the room. */
-function overlapsOf(board: Board, room: RingRoom): readonly string[] {
+function overlapsOf(board: Board, room: RingSpace): readonly string[] {
   const { nodes, radius, scale, buttons, arrows, inFront, tokens } = ringPlan(board, room);
   const discs = [
     ...[...nodes].map(([name, at]) => ({ name, at, radius: radius * 1.15 })),
@@ -48,7 +48,7 @@ function overlapsOf(board: Board, room: RingRoom): readonly string[] {
 }
 
 /** The rooms that the page leaves in windows of 1024 × 700 and 1440 × 900, and at a width of 400. */
-function roomsFor({ nodes }: Board, isWon: boolean): readonly RingRoom[] {
+function roomsFor({ nodes }: Board, isWon: boolean): readonly RingSpace[] {
   const isLarge = nodes.length > 3;
   return [
     isWon

@@ -5,8 +5,8 @@ import { formatCauseParts } from "../../../../src/rules/observed/index.ts";
 import { parseDiagnosis } from "../../../../src/trace/index.ts";
 import {
   createTranslator,
+  diagnosisHeadline,
   diagnosisTexts,
-  headlineOf,
 } from "../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
@@ -85,5 +85,5 @@ test("in an old diagnosis, only a long fact loses its details, and never a part 
 
 test("without a cause, the first line is the tester's complaint", () => {
   const complaint = "The test ended with: expected one leader";
-  assert.equal(headlineOf({ ...diagnosis, cause: null }, createTranslator({})), complaint);
+  assert.equal(diagnosisHeadline({ ...diagnosis, cause: null }, createTranslator({})), complaint);
 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noCoverage } from "../../../../src/rules/observed/index.ts";
 import { createTranslator, ownNodesSummary } from "../../../../src/views/wording/index.ts";
-import type { SummedNodes } from "../../../../src/views/wording/summed-nodes.ts";
+import type { OwnNodesSummaryInput } from "../../../../src/views/wording/own-nodes-summary-input.ts";
 
 const t = createTranslator({});
 const exercised = { ...noCoverage.exercised, elections: 2, entries: 9, commits: 8 };
@@ -36,7 +36,7 @@ function seriesWithout(missed = "") {
   };
 }
 
-type Found = SummedNodes["findings"][number];
+type Found = OwnNodesSummaryInput["findings"][number];
 const error = (rule: Found["rule"], seq: number): Found => ({
   certainty: "proved",
   rule,
@@ -49,8 +49,11 @@ const hint = (rule: Found["rule"], seq: number): Found => ({
 });
 
 /** Without changes, this is a correct Raft after the whole test with faults. */
-function summaryOf(result: Partial<SummedNodes["result"]>, more: Partial<SummedNodes> = {}) {
-  const nodes: SummedNodes = {
+function summaryOf(
+  result: Partial<OwnNodesSummaryInput["result"]>,
+  more: Partial<OwnNodesSummaryInput> = {},
+) {
+  const nodes: OwnNodesSummaryInput = {
     wire: "http",
     members: ["a", "b", "c"].map((id) => ({ id, name: id })),
     findings: [],
@@ -145,7 +148,7 @@ test("a row points to an earlier mistake, and not to the hint that may follow fr
   assert.match(summaryOf({}, { findings }).rows[4]?.text ?? "", /^Look at the rule above/);
 });
 
-test("an error is an accusation, and a hint is none", () => {
+test("an error reports a broken rule, and a hint does not", () => {
   const [likely, proved] = [hint("log-matching", 50), error("log-matching", 50)];
   assert.match(
     linesOf({}, { findings: [likely] })[0] ?? "",

@@ -6,14 +6,17 @@ import {
   type Coverage,
 } from "../../../../src/rules/observed/index.ts";
 import { recordingSummary, verdictLines } from "../../../../src/views/wording/index.ts";
-import type { SummedSearch, SummedTests } from "../../../../src/views/wording/recording-summary.ts";
+import type {
+  SearchSummaryInput,
+  TestsSummaryInput,
+} from "../../../../src/views/wording/recording-summary.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
 const exercised = { ...noCoverage.exercised, elections: 1, commits: 3 };
 const defaultLine = "Exercised: 58 messages, 1 election, 3 commits, no restart, no snapshot.";
 
-function linesOf(recorded: Partial<SummedTests>, search?: Partial<SummedSearch>) {
+function linesOf(recorded: Partial<TestsSummaryInput>, search?: Partial<SearchSummaryInput>) {
   const defaults = {
     exitCode: 0,
     tests: [{ name: "TestA", outcome: "passed" }],
@@ -73,7 +76,7 @@ test("the hint of a diagnosis is counted as a hint, and not as a cause", () => {
 
 test("the result says only what the tester and the rules have said", () => {
   const failed = { exitCode: 1, diagnoses: [{ test: "TestB" }] };
-  const cases: readonly (readonly [Partial<SummedTests>, string])[] = [
+  const cases: readonly (readonly [Partial<TestsSummaryInput>, string])[] = [
     [
       { ...failed, findings: [{ check: "a", isHint: true }] },
       "1 of 2 tests failed (TestB): 0 errors, 1 hint.",

@@ -2,11 +2,11 @@ import { html, nothing, render, type TemplateResult } from "lit";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { html as element } from "../../drawing/view/html.ts";
-import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
+import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { PanelModel } from "../../model.ts";
-import type { BeatPicture, PanelCommand, Picture } from "../../protocol/protocol.ts";
-import { sceneLines } from "../scene-labels.ts";
+import type { BeatPicture, PanelCommand, PanelPicture } from "../../protocol/protocol.ts";
+import { sceneScreenReaderLines } from "../scene-labels.ts";
 import { guessText, renderBeatCaption } from "./beat-caption.ts";
 import { endPage } from "./end-page.ts";
 import { SceneView } from "./scene-view.ts";
@@ -68,7 +68,7 @@ export class BeatView {
     this.#scene.drawMessages(model, time);
   }
 
-  #drawCaption(beat: BeatPicture, picture: Picture, t: Translate): void {
+  #drawCaption(beat: BeatPicture, picture: PanelPicture, t: Translate): void {
     const key = JSON.stringify({ ...beat, scene: beat.scene !== null });
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -88,9 +88,11 @@ export class BeatView {
   }
 
   /** A screen reader gets the sentence, and what has changed in the picture since the last beat. */
-  #speak(beat: BeatPicture, picture: Picture, t: Translate): void {
+  #speak(beat: BeatPicture, picture: PanelPicture, t: Translate): void {
     const lines =
-      beat.scene === null || beat.end !== null ? [] : sceneLines(beat.scene, picture, t);
+      beat.scene === null || beat.end !== null
+        ? []
+        : sceneScreenReaderLines(beat.scene, picture, t);
     const changedLines = lines
       .filter((line) => !this.#lines.includes(line))
       .map((line) => `${line}.`);
@@ -133,7 +135,7 @@ export class BeatView {
     // After a click on Next or Back, the space bar must still go on or pause.
     const space = (event: KeyboardEvent) => {
       if (event.key !== " ") return;
-      used(event);
+      consumeEvent(event);
       if (event.type === "keydown") this.#run("playOrPause")();
     };
     const isLast = at === count - 1;

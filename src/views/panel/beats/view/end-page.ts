@@ -1,26 +1,26 @@
 import { html, type TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
-import { startClusterCommand } from "../../cluster/offered.ts";
+import { startClusterCommand } from "../../cluster/available-commands.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import {
-  hostHas,
-  type EndPicture,
+  hostSupports,
   type HostLimits,
   type PanelCommand,
   type ReaderGuess,
+  type TourEndPicture,
 } from "../../protocol/protocol.ts";
 
 /** The last page of the tour. Courses ask for a picture of it, so it fits on one screen. */
 export function endPage(
   title: string,
-  { points, guesses }: EndPicture,
+  { points, guesses }: TourEndPicture,
   limits: HostLimits,
   t: Translate,
   send: Send,
 ): TemplateResult {
   const start = startClusterCommand(limits, t);
   const commandButton = (label: string, command: PanelCommand, more = {}) =>
-    hostHas(limits, command)
+    hostSupports(limits, command)
       ? html`<button
           class="button ${command === start.command ? "primary" : ""}"
           @click=${() => send({ kind: "run", command, ...more })}

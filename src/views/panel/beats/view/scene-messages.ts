@@ -5,11 +5,11 @@ import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import type { SceneMessage } from "../../protocol/protocol.ts";
 import { messagePosition } from "../../ring/message-position.ts";
 import type { Point } from "../../ring/ring-layout.ts";
-import { sceneSizes, type wallBetween } from "../scene-layout.ts";
+import { sceneSizes, type partitionLineBetween } from "../scene-layout.ts";
 
-export interface MessageScene {
+export interface SceneMessageContext {
   readonly positions: ReadonlyMap<string, Point>;
-  readonly wall: ReturnType<typeof wallBetween>;
+  readonly wall: ReturnType<typeof partitionLineBetween>;
   /** The term whose colour stands for this one. */
   readonly colourOf: (term: number) => number;
 }
@@ -22,7 +22,7 @@ const fadeMillis = 4;
 export function sceneMessagesView(
   messages: readonly SceneMessage[],
   time: number,
-  scene: MessageScene,
+  scene: SceneMessageContext,
 ) {
   const placed = messages.flatMap((message) => {
     const route = routeOf(message, scene);
@@ -67,7 +67,7 @@ function pill({ text, half, reach, along }: Route, isLost: boolean): TemplateRes
 type Route = NonNullable<ReturnType<typeof routeOf>>;
 
 /** The part of the link on which the message covers neither of its ends, and where a wall stops it. */
-function routeOf(message: SceneMessage, { positions, wall }: MessageScene) {
+function routeOf(message: SceneMessage, { positions, wall }: SceneMessageContext) {
   const [from, to] = [positions.get(message.from), positions.get(message.to)];
   if (from === undefined || to === undefined) return undefined;
   const text = cutToFit(message.text, 100, font);

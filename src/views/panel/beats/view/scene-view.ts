@@ -1,10 +1,10 @@
 import { html, nothing, render, svg, type TemplateResult } from "lit";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
-import { timerOf } from "../../cluster/node-status.ts";
-import { sidesOf } from "../../cluster/partition.ts";
+import { remainingTimer } from "../../cluster/node-status.ts";
+import { partitionSides } from "../../cluster/partition.ts";
 import { html as element } from "../../drawing/view/html.ts";
 import { figureRadius, nodeFigure } from "../../drawing/view/node-figure.ts";
-import { used } from "../../drawing/view/rove.ts";
+import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
 import { arc, circle, nodeClasses } from "../../drawing/view/shapes.ts";
 import { termColour } from "../../drawing/view/svg.ts";
 import { cutToFit } from "../../drawing/view/text-size.ts";
@@ -14,22 +14,22 @@ import type { PanelRequest } from "../../protocol/decode-request.ts";
 import type {
   BeatPicture,
   NodePicture,
-  Picture,
+  PanelPicture,
   SceneClient,
   ScenePicture,
 } from "../../protocol/protocol.ts";
 import {
+  partitionLineBetween,
   sceneLayout,
   sceneSizes,
-  wallBetween,
   type SceneLayout,
   type ScenePosition,
 } from "../scene-layout.ts";
 import { formatClientState, formatSceneNode } from "../scene-labels.ts";
-import { sceneMessagesView, type MessageScene } from "./scene-messages.ts";
+import { sceneMessagesView, type SceneMessageContext } from "./scene-messages.ts";
 
-interface Drawing extends MessageScene {
-  readonly picture: Picture;
+interface Drawing extends SceneMessageContext {
+  readonly picture: PanelPicture;
   readonly beat: BeatPicture;
   readonly scene: ScenePicture;
   readonly layout: SceneLayout;
@@ -70,10 +70,10 @@ export class SceneView implements View {
       ...seated(scene.clients, layout.clients),
     ]);
     const cutLinks = scene.invited?.kind === "cut" ? scene.invited.links : picture.cutLinks;
-    const [one, other] = sidesOf({ ...picture, cutLinks }).map(({ nodes }) =>
+    const [one, other] = partitionSides({ ...picture, cutLinks }).map(({ nodes }) =>
       nodes.flatMap((id) => positions.get(id) ?? []),
     );
-    const wall = one && other && wallBetween(one, other);
+    const wall = one && other && partitionLineBetween(one, other);
     const colourOf = (term: number) =>
       scene.parts.includes("terms") ? term : scene.parts.includes("roles") ? 1 : 0;
     const drawing = {
@@ -207,7 +207,9 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
   };
   const { inside, term, label, spoken } = formatSceneNode(node, scene, picture, t);
   const timer =
-    scene.parts.includes("timers") && role !== "leader" ? timerOf(node, picture, time) : null;
+    scene.parts.includes("timers") && role !== "leader"
+      ? remainingTimer(node, picture, time)
+      : null;
   const ring = sceneSizes.radius + (role === "candidate" ? 14 : 10);
   const isInvited = scene.invited?.kind === "node" && scene.invited.id === node.id;
   return svg`<g class=${nodeClasses(look)} data-node=${node.id} .style=${`--term: ${termColour(look.term)}`}
@@ -273,7 +275,7 @@ function clickable(
   const press = (event: Event) => {
     if (request === undefined) return;
     if (event instanceof KeyboardEvent && event.key !== "Enter" && event.key !== " ") return;
-    used(event);
+    consumeEvent(event);
     send(request);
   };
   const role = target === undefined ? nothing : request === undefined ? "img" : "button";

@@ -1,5 +1,5 @@
 import { circle } from "./shapes.ts";
-import { move, set, svg } from "./svg.ts";
+import { move, setAttributes, svg } from "./svg.ts";
 
 /** An exclamation mark on the node that a diagnosis blames. The label of the node says the same. */
 export class BlameMark {
@@ -15,7 +15,7 @@ export class BlameMark {
 
   draw(blame: "certain" | "likely" | undefined, x: number, y: number): void {
     if (blame === undefined) return this.#element.remove();
-    set(this.#element, { class: `blame is-${blame}` });
+    setAttributes(this.#element, { class: `blame is-${blame}` });
     move(this.#element, x, y);
     this.#holder.append(this.#element);
   }

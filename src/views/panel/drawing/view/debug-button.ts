@@ -1,6 +1,6 @@
 import type { Translate } from "../../../wording/index.ts";
 import { codicon, html } from "./html.ts";
-import { isolateButtonKeys } from "./rove.ts";
+import { isolateButtonKeys } from "./roving-tabindex.ts";
 import type { Send } from "./view.ts";
 
 /** The small button at the end of a line that opens the debugger at the line's moment. */

@@ -1,5 +1,5 @@
 import { svg, type TemplateResult } from "lit";
-import { roleShape, roomForName, type NodeLook } from "./shapes.ts";
+import { maxNameWidth, roleShape, type NodeLook } from "./shapes.ts";
 import { cutToFit, textWidth } from "./text-size.ts";
 
 /** The radius for which a node's shape and texts are designed. A picture scales the figure to its own. */
@@ -11,7 +11,7 @@ export const figureRadius = 29;
  */
 export function nodeFigure(look: NodeLook, name: string, term: string): TemplateResult {
   const { outline, inner, mark } = roleShape(look, figureRadius);
-  const room = roomForName(figureRadius);
+  const room = maxNameWidth(figureRadius);
   const size = Math.max(10, Math.min(15, (15 * room) / textWidth(name, "600 15px")));
   const line = (mark === null ? 2 : 5) + (term === "" ? 3.5 : 0);
   const markTransform = name === "" && look.isDown ? "scale(2.4)" : "translate(0 -15)";

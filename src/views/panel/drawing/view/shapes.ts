@@ -1,6 +1,6 @@
 import { unreachable } from "../../../../raft/index.ts";
 import type { LoggedNode } from "../../../../trace/index.ts";
-import { svg, set, termColour } from "./svg.ts";
+import { setAttributes, svg, termColour } from "./svg.ts";
 
 /** The look of a node. Its shape shows the role, and its colour the term. */
 export interface NodeLook {
@@ -17,7 +17,7 @@ export interface NodeLook {
 const leaderLine = 2.5;
 
 /** The greatest width of a name in a node. The name must not touch the lines of a leader. */
-export function roomForName(radius: number): number {
+export function maxNameWidth(radius: number): number {
   return radius > 20 ? 2 * (radius * 0.9 - leaderLine - 2) : 2 * radius - 5;
 }
 
@@ -69,7 +69,7 @@ export function lostMessageBar(reach: number): string {
   return `M0 ${-reach}V${reach}`;
 }
 
-export const tick = "M-3 0.3L-0.9 2.5L3 -2.1";
+export const checkMarkPath = "M-3 0.3L-0.9 2.5L3 -2.1";
 
 /** A part of a circle, clockwise from 12 o'clock. */
 export function arc(radius: number, part: number): string {
@@ -101,8 +101,8 @@ export class NodeIcon {
     if (key === this.#drawn) return;
     this.#drawn = key;
     const { outline, mark } = roleShape(look, this.#radius);
-    set(this.#outline, { d: outline });
-    set(this.#mark, { d: mark ?? "" });
+    setAttributes(this.#outline, { d: outline });
+    setAttributes(this.#mark, { d: mark ?? "" });
     this.#mark.style.transform = mark === crown ? `scale(${this.#radius / 9})` : "";
     this.element.setAttribute("class", nodeClasses(look));
     this.element.style.setProperty("--term", termColour(look.term));

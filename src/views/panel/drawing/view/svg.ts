@@ -9,7 +9,7 @@ export function svg<Name extends keyof SVGElementTagNameMap>(
   ...children: readonly (Node | string)[]
 ): SVGElementTagNameMap[Name] {
   const element = document.createElementNS(namespace, name);
-  set(element, attributes);
+  setAttributes(element, attributes);
   element.append(...children);
   return element;
 }
@@ -18,7 +18,7 @@ export function svg<Name extends keyof SVGElementTagNameMap>(
  * Sets only the attributes that differ, because each one costs a new layout. Null removes an
  * attribute.
  */
-export function set(element: Element, attributes: Attributes): void {
+export function setAttributes(element: Element, attributes: Attributes): void {
   for (const [name, value] of Object.entries(attributes)) {
     if (value === null) {
       if (element.hasAttribute(name)) element.removeAttribute(name);
@@ -39,7 +39,7 @@ const shown = new WeakMap<Element, boolean>();
 const moved = new WeakMap<Element, string>();
 
 /** Shows or hides an element without removing it from the page. */
-export function show(element: SVGElement | HTMLElement, isShown: boolean): void {
+export function setVisible(element: SVGElement | HTMLElement, isShown: boolean): void {
   if (shown.get(element) === isShown) return;
   shown.set(element, isShown);
   element.style.display = isShown ? "" : "none";
@@ -55,7 +55,7 @@ export function move(element: SVGElement, x: number, y: number, degrees = 0): vo
 }
 
 /** Elements by key. Elements that stay are used again, and the others are removed. */
-export class Pool<Key, Item extends { readonly element: Element }> {
+export class ElementPool<Key, Item extends { readonly element: Element }> {
   readonly #items = new Map<Key, Item>();
   readonly #parent: Element;
   readonly #create: (key: Key) => Item;

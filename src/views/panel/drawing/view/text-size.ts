@@ -2,7 +2,7 @@
  * Sets the size of a text if it differs. It uses the style, because the style sheet would override
  * an attribute.
  */
-export function textSize(element: SVGTextElement, pixels: number): void {
+export function setTextSize(element: SVGTextElement, pixels: number): void {
   const size = `${Math.round(pixels * 10) / 10}px`;
   if (element.style.fontSize !== size) element.style.fontSize = size;
 }

@@ -2,10 +2,15 @@ import type { Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { iconOf } from "../event-filter.ts";
 import { printedAfterCrashText, printLocation, type ListLine } from "../print-list.ts";
-import { canBeDebugged, hostHas, type PrintLine, type Source } from "../../protocol/protocol.ts";
+import {
+  canBeDebugged,
+  hostSupports,
+  type PrintLine,
+  type SourceInfo,
+} from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
-import { isolateButtonKeys } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 /** One line of the list of events. */
@@ -17,13 +22,13 @@ export interface EventRow {
   readonly extras: readonly HTMLElement[];
 }
 
-export function eventRow(line: ListLine, source: Source, t: Translate, send: Send): EventRow {
+export function eventRow(line: ListLine, source: SourceInfo, t: Translate, send: Send): EventRow {
   const button = momentButton(line, t);
   button.prepend(html("span", "event-time", bareMomentTime(source, line.time)));
   const kind = "icon" in line ? "event" : line.kind;
   // A process prints lines, and does not say where in its code.
   const hasLocation = "file" in line && line.file !== "";
-  const hasEditor = hostHas(source, "goToCode");
+  const hasEditor = hostSupports(source, "goToCode");
   const location =
     hasLocation && !hasEditor ? [html("span", "muted print-place", printLocation(line))] : [];
   const extras = [

@@ -2,14 +2,23 @@ import type { PanelModel } from "../../model.ts";
 import { withoutDetails } from "../event-filter.ts";
 import { episodeItems, itemAt, lineItem, type EventListItem } from "../list-items.ts";
 import { listLines, type ListLine } from "../print-list.ts";
-import { canBeDebugged, isOfOwnNodes, type Picture, type Source } from "../../protocol/protocol.ts";
+import {
+  canBeDebugged,
+  isOfOwnNodes,
+  type PanelPicture,
+  type SourceInfo,
+} from "../../protocol/protocol.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { drawEpisode, episodeButton } from "./episode-button.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { PrintSwitch } from "./print-switch.ts";
-import { isolateButtonKeys, rove, used } from "../../drawing/view/rove.ts";
+import {
+  consumeEvent,
+  enableRovingTabindex,
+  isolateButtonKeys,
+} from "../../drawing/view/roving-tabindex.ts";
 import type { Send, ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The list counts as scrolled to its end if it is at most this many pixels away from it. */
@@ -37,14 +46,14 @@ export class EventsView implements View {
   readonly #switch: PrintSwitch;
   readonly #send: Send;
   #drawn: {
-    readonly events: Picture["events"];
-    readonly episodes: Picture["episodes"];
+    readonly events: PanelPicture["events"];
+    readonly episodes: PanelPicture["episodes"];
     readonly showsDetails: boolean;
     readonly seq: number;
     readonly filter: string;
-    readonly event: Picture["event"];
-    readonly reason: Picture["reason"];
-    readonly prints: Picture["prints"];
+    readonly event: PanelPicture["event"];
+    readonly reason: PanelPicture["reason"];
+    readonly prints: PanelPicture["prints"];
     readonly hasDebugger: boolean;
   } | null = null;
   #last: PanelModel | null = null;
@@ -77,7 +86,7 @@ export class EventsView implements View {
       const row = [...this.#rows.values()].find((each) => each.button === button);
       if (row !== undefined) this.#press(row.item, row.button);
     });
-    rove(this.#list, anyRow);
+    enableRovingTabindex(this.#list, anyRow);
     this.#listenToFilter();
     this.#all.addEventListener("keydown", isolateButtonKeys);
     this.#all.addEventListener("click", () => {
@@ -211,7 +220,7 @@ export class EventsView implements View {
     this.#toggle.setAttribute("aria-expanded", "false");
   }
 
-  #drawAllButton({ events, episodes, prints }: Picture, t: Translate): void {
+  #drawAllButton({ events, episodes, prints }: PanelPicture, t: Translate): void {
     const hasMore = episodes !== null || events.some(({ isDetail }) => isDetail);
     this.#all.hidden = !hasMore || prints?.choice.isAlone === true;
     const text = this.#wantsAll ? t("Show Fewer") : t("Show All");
@@ -219,7 +228,7 @@ export class EventsView implements View {
   }
 
   /** Keeps the rows that stay, so that the focus and the scroll position of the list stay too. */
-  #drawRows(shown: readonly EventListItem[], source: Source, t: Translate): void {
+  #drawRows(shown: readonly EventListItem[], source: SourceInfo, t: Translate): void {
     const wanted = new Map(shown.map((item) => [item.key, item]));
     for (const [key, { element, item }] of this.#rows) {
       if (isSameRow(item, wanted.get(key))) continue;
@@ -244,7 +253,7 @@ export class EventsView implements View {
     return row.parentNode !== null && after === next;
   }
 
-  #newRow(item: EventListItem, source: Source, t: Translate): EventRow {
+  #newRow(item: EventListItem, source: SourceInfo, t: Translate): EventRow {
     if (item.kind === "line") return eventRow(item.line, source, t, this.#send);
     const button = episodeButton(item.episode);
     return { element: button, button, extras: [] };
@@ -277,7 +286,7 @@ export class EventsView implements View {
   }
 
   /** Shows the explanation below its line, which is the last line before the moment. */
-  #drawReason(shown: readonly EventListItem[], reason: Picture["reason"]): void {
+  #drawReason(shown: readonly EventListItem[], reason: PanelPicture["reason"]): void {
     const row = this.#rows.get(shown.findLast(({ seq }) => seq === reason?.seq)?.key ?? "");
     this.#lines.querySelector("[aria-describedby]")?.removeAttribute("aria-describedby");
     if (reason === null || row === undefined) return this.#reason.remove();
@@ -346,7 +355,7 @@ export class EventsView implements View {
     for (const kind of ["keydown", "keyup", "keypress"] as const) {
       this.#filter.addEventListener(kind, (event) => {
         if (event.key === "Escape" && kind === "keydown") {
-          used(event);
+          consumeEvent(event);
           this.#open(false);
           this.#toggle.focus();
         }
@@ -368,7 +377,11 @@ export class EventsView implements View {
   }
 }
 
-function itemsOf(picture: Picture, listsAll: boolean, filter: string): readonly EventListItem[] {
+function itemsOf(
+  picture: PanelPicture,
+  listsAll: boolean,
+  filter: string,
+): readonly EventListItem[] {
   if (picture.episodes !== null && !listsAll) return episodeItems(picture.episodes, picture);
   const events = listsAll ? picture.events : withoutDetails(picture);
   return listLines({ ...picture, events }, filter).map((line) => lineItem(line));
@@ -381,7 +394,7 @@ function isSameRow(one: EventListItem, other: EventListItem | undefined): boolea
   return other?.kind === "line" && content(one.line) === content(other.line);
 }
 
-function emptyText({ prints, source }: Picture, filter: string, t: Translate): string {
+function emptyText({ prints, source }: PanelPicture, filter: string, t: Translate): string {
   if (prints?.choice.isAlone !== true) {
     return filter === "" ? t("Nothing has happened yet.") : t("No event matches the filter.");
   }

@@ -2,9 +2,9 @@ import { html as template, nothing, render } from "lit";
 import { createTranslator } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { hasDiagnosis } from "../../protocol/protocol.ts";
-import { nameIn } from "../../cluster/node-status.ts";
+import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { html } from "../../drawing/view/html.ts";
-import { isolateButtonKeys } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 type Shown = "events" | "prints" | "node";
@@ -52,7 +52,7 @@ export class PrintSwitch {
     render(
       template`${button("events", t("Events"))}
         ${button("prints", template`${t("Prints")} <span class="print-count">${count}</span>`)}
-        ${selected === null ? nothing : button("node", t("Prints of {0}", nameIn(picture)(selected)))}`,
+        ${selected === null ? nothing : button("node", t("Prints of {0}", nodeNameLookup(picture)(selected)))}`,
       this.element,
     );
   }

@@ -5,13 +5,13 @@ import {
   causeTexts,
   complaintBelowHeadline,
   diagnosisText,
-  earlierLabel,
-  endingText,
+  earlierCauseLabel,
   formatCounterexample,
   formatSourceLocation,
   reasonsTexts,
-  serviceHeading,
+  serviceFailureHeading,
   symptomTexts,
+  testerComplaintText,
   unobservedStateNote,
 } from "../../../wording/index.ts";
 import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
@@ -19,13 +19,13 @@ import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
   codeLink,
   momentLink,
-  relatedLines,
+  renderRelatedLines,
   renderSourceLocation,
   type DiagnosisViewContext,
 } from "./diagnosis-links.ts";
 import {
-  guessList,
   nodesFileLink,
+  renderGuessedMessageKinds,
   renderOwnNodesSummary,
   warningLines,
 } from "./own-nodes-header.ts";
@@ -74,8 +74,8 @@ const why: FoldOf = ({ cause }, context) => {
   const [first, ...others] = cause.places;
   const texts = reasonsTexts(cause, context.t);
   if (texts.length + others.length + (first?.related?.length ?? 0) === 0) return undefined;
-  const content = html`${paragraphs(texts)} ${first && relatedLines(first, context)}
-  ${others.map((location) => [renderSourceLocation(location, context), relatedLines(location, context)])}`;
+  const content = html`${paragraphs(texts)} ${first && renderRelatedLines(first, context)}
+  ${others.map((location) => [renderSourceLocation(location, context), renderRelatedLines(location, context)])}`;
   return { name: "why", title: context.t("Why"), content };
 };
 
@@ -99,7 +99,7 @@ const calls: FoldOf = (diagnosis, context) => {
   );
   const content = html`${paragraphs(symptomTexts(diagnosis, t))} ${stories}
   ${service.notes.map((text) => html`<p class="muted">${text}</p>`)}`;
-  return { name: "calls", title: serviceHeading(diagnosis, t), content };
+  return { name: "calls", title: serviceFailureHeading(diagnosis, t), content };
 };
 
 const earlierMistake: FoldOf = ({ earlier }, context) => {
@@ -107,7 +107,7 @@ const earlierMistake: FoldOf = ({ earlier }, context) => {
   const { picture, t, send } = context;
   const { seq, places } = earlier;
   const [fact, ...reasons] = causeTexts(earlier, t);
-  const content = html`<p><b>${earlierLabel(earlier, t)}</b> ${fact}</p>
+  const content = html`<p><b>${earlierCauseLabel(earlier, t)}</b> ${fact}</p>
     ${paragraphs(reasons)}
     ${places.slice(0, 1).map((location) => renderSourceLocation(location, context))}
     <p class="diagnosis-links">
@@ -140,7 +140,7 @@ const otherTests: FoldOf = (shown, context) => {
   const content = others.map(
     (each) =>
       html`<p>
-        ${diagnosisText(each, t)} ${each.cause === null ? endingText(each, t) : nothing}
+        ${diagnosisText(each, t)} ${each.cause === null ? testerComplaintText(each, t) : nothing}
         ${momentLink(each, t("Show {0}", each.test), context)}
       </p>`,
   );
@@ -183,7 +183,7 @@ const aboutRun: FoldOf = (_, context) => {
       guesses.length === 0
         ? nothing
         : html`<h3>${t("How messages are read")}</h3>
-            ${guessList(guesses, t)}`
+            ${renderGuessedMessageKinds(guesses, t)}`
     }`;
   if (remarks.length > 0) {
     const title = remarks.length === 1 ? t("1 note") : t("{0} notes", remarks.length);

@@ -2,17 +2,22 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
 import {
   causeHeading,
-  headlineOf,
+  diagnosisHeadline,
   violationTitle,
   type Translate,
 } from "../../../wording/index.ts";
-import { isMomentKept } from "../../cluster/failure.ts";
+import { isMomentKept } from "../../cluster/shown-diagnosis.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import { canBeDebugged, hostHas, isOfOwnNodes, type Source } from "../../protocol/protocol.ts";
+import {
+  canBeDebugged,
+  hostSupports,
+  isOfOwnNodes,
+  type SourceInfo,
+} from "../../protocol/protocol.ts";
 import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
 import { momentLink, renderSourceLocation, type DiagnosisViewContext } from "./diagnosis-links.ts";
-import { againButton, problemLine, testTitle } from "./run-header.ts";
+import { problemLine, rerunButton, testTitle } from "./run-header.ts";
 
 /** The fold that the user has opened, if any, and how to open another. Undefined before the first choice. */
 export interface OpenFold {
@@ -44,22 +49,26 @@ export function diagnosisHeader(
       </div>
       ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
-    <p class="diagnosis-cause">${headlineOf(diagnosis, t)}</p>
+    <p class="diagnosis-cause">${diagnosisHeadline(diagnosis, t)}</p>
     ${cause === null ? momentLine(diagnosis, context) : location && renderSourceLocation(location, context)}
     <div class="diagnosis-buttons">
-      ${mainButton(nextStep(diagnosis, context), context)} ${againButton(source, t, context)}
+      ${mainButton(nextStep(diagnosis, context), context)} ${rerunButton(source, t, context)}
     </div>
     ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, context), { ...fold, name })}
   </section>`;
 }
 
-function titleOf({ test, harm }: Diagnosis, { file, about, group }: Source, t: Translate): string {
+function titleOf(
+  { test, harm }: Diagnosis,
+  { file, about, group }: SourceInfo,
+  t: Translate,
+): string {
   if (harm !== undefined) return file?.name ?? t("Short test");
   return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group, t));
 }
 
 /** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
-function outcomeOf({ test, harm }: Diagnosis, source: Source, t: Translate): string {
+function outcomeOf({ test, harm }: Diagnosis, source: SourceInfo, t: Translate): string {
   if (isOfOwnNodes(source)) return "·";
   if (harm !== undefined) return `· ${violationTitle(harm, t)}`;
   if (source.file !== undefined) return `· ${t("{0} failed.", test)}`;
@@ -107,7 +116,7 @@ function mainButton(
   { command, icon, text, target }: PanelAction,
   { picture, send }: DiagnosisViewContext,
 ): TemplateResult | typeof nothing {
-  if (!hostHas(picture.source, command)) return nothing;
+  if (!hostSupports(picture.source, command)) return nothing;
   return html`<button
     class="button primary"
     data-command=${command}

@@ -5,13 +5,13 @@ import {
   formatSupportingLine,
   type Translate,
 } from "../../../wording/index.ts";
-import { isMomentKept, nodeAtFault } from "../../cluster/failure.ts";
+import { isMomentKept, nodeAtFault } from "../../cluster/shown-diagnosis.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
-import { hostHas, type Picture } from "../../protocol/protocol.ts";
+import { hostSupports, type PanelPicture } from "../../protocol/protocol.ts";
 
 /** What the parts of a diagnosis need to draw themselves. */
 export interface DiagnosisViewContext extends ViewContext {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly t: Translate;
 }
 
@@ -25,7 +25,7 @@ export function renderSourceLocation(
 }
 
 /** The condition around a location, and its caller. */
-export function relatedLines(
+export function renderRelatedLines(
   { related = [] }: SourceLocation,
   context: DiagnosisViewContext,
 ): unknown {
@@ -50,7 +50,7 @@ export function codeLink(
   text: string,
   { picture, t, send }: DiagnosisViewContext,
 ): TemplateResult {
-  if (!hostHas(picture.source, "goToCode")) return html`${text}`;
+  if (!hostSupports(picture.source, "goToCode")) return html`${text}`;
   return html`<button
     class="link-button"
     title=${t("Go to Code")}

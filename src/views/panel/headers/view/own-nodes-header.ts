@@ -2,16 +2,16 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { OwnNodesSummary } from "../../../../rules/index.ts";
 import { rowStatusText, unobservedStateNote, type Translate } from "../../../wording/index.ts";
 import {
-  hostHas,
-  type GuessPicture,
-  type Source,
+  hostSupports,
+  type GuessedMessageKind,
+  type SourceInfo,
   type WarningPicture,
 } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says whose nodes run, how their messages are read, what is not checked, and what went wrong. */
 export function ownNodesHeader(
-  source: Source,
+  source: SourceInfo,
   { name, wire }: { readonly name: string; readonly wire: string },
   t: Translate,
   context: ViewContext,
@@ -71,20 +71,23 @@ function summaryParagraphs(lines: readonly string[]): readonly TemplateResult[] 
     });
 }
 
-export function nodesFileLink(source: Source, { send }: ViewContext): TemplateResult {
-  if (!hostHas(source, "openNodesFile")) return html`raft-nodes.jsonc`;
+export function nodesFileLink(source: SourceInfo, { send }: ViewContext): TemplateResult {
+  if (!hostSupports(source, "openNodesFile")) return html`raft-nodes.jsonc`;
   const open = () => send({ kind: "run", command: "openNodesFile" });
   return html`<button class="link-button" @click=${open}>raft-nodes.jsonc</button>`;
 }
 
-function guessesPart(guesses: readonly GuessPicture[], t: Translate): TemplateResult {
+function guessesPart(guesses: readonly GuessedMessageKind[], t: Translate): TemplateResult {
   return html`<details class="head-fold guesses">
     <summary>${t("How messages are read")}</summary>
-    ${guessList(guesses, t)}
+    ${renderGuessedMessageKinds(guesses, t)}
   </details>`;
 }
 
-export function guessList(guesses: readonly GuessPicture[], t: Translate): TemplateResult {
+export function renderGuessedMessageKinds(
+  guesses: readonly GuessedMessageKind[],
+  t: Translate,
+): TemplateResult {
   return html`<p class="muted">
       ${t('Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.')}
     </p>

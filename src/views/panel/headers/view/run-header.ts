@@ -3,14 +3,14 @@ import { unreachable } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { seedOf, type RunOrigin } from "../../../../trace/index.ts";
 import {
-  hostHas,
+  hostSupports,
   virtualSeedOf,
   type FilePicture,
-  type Source,
+  type SourceInfo,
   type VerdictPicture,
 } from "../../protocol/protocol.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import { isolateButtonKeys } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 import { splitAtLogReferences, type SentenceSegment } from "../quoted-lines.ts";
 import { renderUncheckedNotes } from "./own-nodes-header.ts";
 import { renderIgnoredRules } from "./scenario-header.ts";
@@ -21,7 +21,7 @@ import type { ViewContext } from "../../drawing/view/view.ts";
  * missing.
  */
 export function savedRunHeader(
-  source: Source,
+  source: SourceInfo,
   file: FilePicture,
   t: Translate,
   context: ViewContext,
@@ -31,7 +31,7 @@ export function savedRunHeader(
   const about = describeSavedRun(of, file, t);
   const content = html`
     ${about === "" ? null : html`<p class="muted">${about}${renderSeed(of, t)}</p>`}
-    ${againButton(source, t, context)} ${renderIgnoredRules(without, t)}
+    ${rerunButton(source, t, context)} ${renderIgnoredRules(without, t)}
     ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
     ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
     ${renderUncheckedNotes(missing, t)} ${problemLine(file)}
@@ -42,7 +42,7 @@ export function savedRunHeader(
 /** Who led in a played log, in the words of `raft-lab leaders`. */
 function renderLogResult(
   answer: readonly string[],
-  { logFiles = [] }: Source,
+  { logFiles = [] }: SourceInfo,
   t: Translate,
   { send }: ViewContext,
 ): TemplateResult {
@@ -93,7 +93,7 @@ export function testTitle(test: string, group: string | undefined, t: Translate)
 
 /** Shows the name and the result of the recorded test. */
 export function recordingHeader(
-  source: Source,
+  source: SourceInfo,
   { outcome, complaint }: VerdictPicture,
   t: Translate,
   context: ViewContext,
@@ -103,7 +103,7 @@ export function recordingHeader(
   const details = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
   ${unrecorded(t, about)}`;
   const content = html`<p class="muted">${outcomeText(outcome, t)}${renderSeed(about, t)}</p>
-    ${outcome === null ? null : againButton(source, t, context)} ${details}
+    ${outcome === null ? null : rerunButton(source, t, context)} ${details}
     ${remarks.map(remarkLine)}`;
   const close = t("Close the Test");
   const title = testTitle(name, group, t);
@@ -145,12 +145,13 @@ function remarkLine(remark: string): TemplateResult {
   </p>`;
 }
 
-export function againButton(
-  source: Source,
+export function rerunButton(
+  source: SourceInfo,
   t: Translate,
   { send }: ViewContext,
 ): TemplateResult | null {
-  if (virtualSeedOf(source.about) === undefined || !hostHas(source, "runSeedAgain")) return null;
+  if (virtualSeedOf(source.about) === undefined || !hostSupports(source, "runSeedAgain"))
+    return null;
   return html`<button
     class="link-button seed-again"
     title=${t("Saves your files, and reproduces this run with your new prints")}

@@ -1,11 +1,11 @@
 import { html, type TemplateResult } from "lit";
-import type { Picture, RunPicture } from "../../protocol/protocol.ts";
+import type { PanelPicture, RunPicture } from "../../protocol/protocol.ts";
 import { timeText, type Translate } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** The runs that can be shown, as a list of buttons; null if there is only one. */
 export function runSwitcher(
-  runs: Picture["runs"],
+  runs: PanelPicture["runs"],
   t: Translate,
   context: ViewContext,
 ): TemplateResult | null {
@@ -50,7 +50,7 @@ export function runSwitcher(
 
 /** Says where the shown run first differs from the run that it continues, or from its newest branch. */
 export function differenceLine(
-  runs: Picture["runs"],
+  runs: PanelPicture["runs"],
   t: Translate,
   { send }: ViewContext,
 ): TemplateResult | null {

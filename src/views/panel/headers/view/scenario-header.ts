@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import { hostHas, type LessonPicture, type Picture } from "../../protocol/protocol.ts";
+import { hostSupports, type LessonPicture, type PanelPicture } from "../../protocol/protocol.ts";
 import type { CitedSentence, Translate } from "../../../wording/index.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
@@ -7,7 +7,7 @@ import type { Send, ViewContext } from "../../drawing/view/view.ts";
 
 /** The name of the scenario that is played. A lesson with beats says at its end what it shows. */
 export function scenarioHeader(
-  { source, beat, clock, findings }: Picture,
+  { source, beat, clock, findings }: PanelPicture,
   lesson: LessonPicture,
   t: Translate,
   { send }: ViewContext,
@@ -29,7 +29,7 @@ export function scenarioHeader(
           ? null
           : html`<p class="muted">${t("Only some of its {0} events are kept.", total)}</p>`
       }
-      ${isOver && hostHas(source, "practise") ? practiseButton(t, send) : null}
+      ${isOver && hostSupports(source, "practise") ? practiseButton(t, send) : null}
     </div>
     ${closeButton(close, () => send({ kind: "run", command: "closeScenario" }))}
   </section>`;

@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
+import type { PanelPicture, RunPicture, SourceInfo } from "../../protocol/protocol.ts";
 import { timeText, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { differenceLine } from "./run-switcher.ts";
@@ -8,9 +8,9 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says that the user acts on a simulated cluster, and on which one. */
 export function simulationHeader(
-  { without, advice, state }: Source,
+  { without, advice, state }: SourceInfo,
   seed: number,
-  runs: Picture["runs"],
+  runs: PanelPicture["runs"],
   t: Translate,
   context: ViewContext,
 ): TemplateResult {
@@ -43,7 +43,7 @@ export function simulationHeader(
 }
 
 /** Says from which run a branch continues. The name of the branch is on the tab above. */
-function branchText({ from }: RunPicture, runs: Picture["runs"], t: Translate): string {
+function branchText({ from }: RunPicture, runs: PanelPicture["runs"], t: Translate): string {
   const { name: origin = t("another run"), isOfTour } =
     runs.find(({ id }) => id === from?.id) ?? {};
   if (isOfTour === true) {

@@ -1,11 +1,16 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { LogIndex } from "../../../../raft/index.ts";
-import { isSavingKnown } from "../../cluster/node-status.ts";
-import { isOfOwnNodes, isPlayedLog, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
+import { isPersistenceKnown } from "../../cluster/node-status.ts";
+import {
+  isLogPlayback,
+  isOfOwnNodes,
+  type EntryCopy,
+  type SelectionDetail,
+} from "../../protocol/protocol.ts";
 import { forecastBox } from "./forecast.ts";
 import { hint, nodeLink, renderReasons, termChip, type InspectorContext } from "./widgets.ts";
 
-type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
+type EntryDetail = Extract<SelectionDetail, { readonly kind: "entry" }>;
 
 /** The entry at one index in all logs: whether it is committed, why, and which nodes hold it. */
 export function renderEntryDetails(
@@ -21,7 +26,7 @@ export function renderEntryDetails(
   const committed = copies.find(({ isCommitted, entry }) => isCommitted && entry !== null);
   const shown = committed ?? copies.find(({ entry }) => entry !== null);
   // A log shows only some of the copies and commits, so it cannot answer the question.
-  const isLog = isPlayedLog(context.picture.source);
+  const isLog = isLogPlayback(context.picture.source);
   const question =
     committed === undefined
       ? t("Why is entry {0} not committed?", index)
@@ -66,14 +71,14 @@ function statusOf(
   { entry, isUp, isSaved, isCommitted, isApplied }: EntryCopy,
   { picture, t }: InspectorContext,
 ): unknown {
-  const isLog = isPlayedLog(picture.source);
+  const isLog = isLogPlayback(picture.source);
   if (entry === null)
     return html`<span class="muted">${isLog ? t("unknown") : t("missing")}</span>`;
   return [
     isCommitted ? t("committed") : isLog ? t("no commit seen") : t("not committed"),
     ...(isApplied ? [t("applied")] : []),
     ...(isUp || isLog || isOfOwnNodes(picture.source) ? [] : [t("on disk")]),
-    ...(isSaved || !isSavingKnown(picture) ? [] : [t("not durable")]),
+    ...(isSaved || !isPersistenceKnown(picture) ? [] : [t("not durable")]),
   ].join(", ");
 }
 

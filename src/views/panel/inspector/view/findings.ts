@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { formatSourceLocation } from "../../../wording/index.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
-import { actionButtons, hint, toCode, type InspectorContext } from "./widgets.ts";
+import { actionButtons, goToCodeAction, hint, type InspectorContext } from "./widgets.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
 export function renderFindings(chosen: number | null, context: InspectorContext): TemplateResult {
@@ -67,7 +67,7 @@ function findingItem(
       <button class="button small" @click=${go}>
         <i class="codicon codicon-history" aria-hidden="true"></i>${t("Go to That Moment")}
       </button>
-      ${code === undefined ? nothing : actionButtons([toCode(t)], code, context)}
+      ${code === undefined ? nothing : actionButtons([goToCodeAction(t)], code, context)}
     </div>
   </li>`;
 }

@@ -1,11 +1,11 @@
 import { html as template, nothing, render, type TemplateResult } from "lit";
 import { unreachable } from "../../../../raft/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from "../model.ts";
-import { isReplaced } from "../../log-table/model.ts";
+import { inspectedNode, inspectorTabs, tabAfterKey, tabOf, type InspectorTab } from "../model.ts";
+import { isCompacted } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
-import { isDebuggingLayout, type Picture } from "../../protocol/protocol.ts";
-import { nameIn } from "../../cluster/node-status.ts";
+import { isDebuggingLayout, type PanelPicture } from "../../protocol/protocol.ts";
+import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { renderLinkDetails } from "./link.ts";
@@ -15,7 +15,7 @@ import { renderFindings } from "./findings.ts";
 import { renderMessageDetails } from "./message.ts";
 import type { InspectorContext } from "./widgets.ts";
 import { renderFigure2Rules } from "./rules.ts";
-import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
+import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
@@ -72,7 +72,7 @@ export class InspectorView implements View {
       ...this.#context,
       picture,
       time,
-      nameOf: nameIn(picture),
+      nameOf: nodeNameLookup(picture),
       t: createTranslator(model.strings),
     };
     render(this.#page(model, context), this.element);
@@ -93,7 +93,7 @@ export class InspectorView implements View {
   }
 
   /** Scrolls to a rule that is followed, because the list is longer than its pane. */
-  #showFollowed({ rules, clock }: Picture): void {
+  #showFollowed({ rules, clock }: PanelPicture): void {
     const followed = rules.followed.join();
     if (followed === this.#followed || clock.runs) return;
     this.#followed = followed;
@@ -101,7 +101,7 @@ export class InspectorView implements View {
   }
 
   /** Scrolls to the changes of a variable that was just chosen. They may open below the edge. */
-  #showChanges({ detail }: Picture): void {
+  #showChanges({ detail }: PanelPicture): void {
     const variable = detail?.kind === "node" ? detail.program?.past?.name : undefined;
     if (variable === this.#variable) return;
     this.#variable = variable;
@@ -148,7 +148,7 @@ export class InspectorView implements View {
         return renderNodeDetails(node, known, selection?.kind === "node", context);
       }
       case "entry":
-        if (selection?.kind === "entry" && isReplaced(picture.logTable, selection.index)) {
+        if (selection?.kind === "entry" && isCompacted(picture.logTable, selection.index)) {
           return renderCompactedEntry(selection.index, context);
         }
         return renderEntryDetails(detail?.kind === "entry" ? detail : null, context);
@@ -173,9 +173,9 @@ export class InspectorView implements View {
 
   #key(event: KeyboardEvent): void {
     const isTab = event.target instanceof Element && event.target.getAttribute("role") === "tab";
-    const next = isTab ? tabAfter(this.#tab, event.key) : undefined;
+    const next = isTab ? tabAfterKey(this.#tab, event.key) : undefined;
     if (next === undefined) return;
-    used(event);
+    consumeEvent(event);
     this.#open(next);
     this.element.querySelector<HTMLElement>(`#tab-${next}`)?.focus();
   }

@@ -1,18 +1,22 @@
 import { html, type TemplateResult } from "lit";
-import { linkFaults } from "../../cluster/fault-actions.ts";
-import { formatLinkConditions, linkConditionsOf, type Ends } from "../../cluster/link-status.ts";
-import { actionButtons, factList, hint, nodeLink, type InspectorContext } from "./widgets.ts";
+import { linkFaultActions } from "../../cluster/fault-actions.ts";
+import {
+  formatLinkConditions,
+  linkConditionsOf,
+  type LinkEnds,
+} from "../../cluster/link-status.ts";
+import { actionButtons, hint, nodeLink, renderFields, type InspectorContext } from "./widgets.ts";
 
 /** A link between two nodes, and what happens to messages in each direction. */
-export function renderLinkDetails(ends: Ends, context: InspectorContext): TemplateResult {
+export function renderLinkDetails(ends: LinkEnds, context: InspectorContext): TemplateResult {
   const { picture, nameOf, t } = context;
   const back = { from: ends.to, to: ends.from };
   const [from, to] = [nameOf(ends.from), nameOf(ends.to)];
   return html`<h2>${t("Link")}</h2>
     <p class="lead">${nodeLink(ends.from, context)} – ${nodeLink(ends.to, context)}</p>
-    ${actionButtons(linkFaults(ends, picture, nameOf, t), {}, context)}
+    ${actionButtons(linkFaultActions(ends, picture, nameOf, t), {}, context)}
     <h3>${t("Messages")}</h3>
-    ${factList([
+    ${renderFields([
       {
         name: `${from} → ${to}`,
         value: formatLinkConditions(linkConditionsOf(picture, ends), t),

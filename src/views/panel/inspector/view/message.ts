@@ -1,21 +1,21 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { CitedSentence } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
-import { messageFaults } from "../../cluster/fault-actions.ts";
+import { messageFaultActions } from "../../cluster/fault-actions.ts";
 import { formatMessageStatus } from "../model.ts";
-import { canBeDebugged, isOfOwnNodes, type Detail } from "../../protocol/protocol.ts";
+import { canBeDebugged, isOfOwnNodes, type SelectionDetail } from "../../protocol/protocol.ts";
 import {
   actionButtons,
-  factList,
+  goToCodeAction,
   hint,
   nodeLink,
+  renderFields,
   renderReasons,
   termChip,
-  toCode,
   type InspectorContext,
 } from "./widgets.ts";
 
-type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
+type MessageDetail = Extract<SelectionDetail, { readonly kind: "message" }>;
 
 /** A message with its fields as Figure 2 names them. */
 export function renderMessageDetails(
@@ -33,7 +33,7 @@ export function renderMessageDetails(
       ${nodeLink(flight.from, context)} → ${nodeLink(flight.to, context)} ·
       ${formatMessageStatus(flight, time, t)}
     </p>
-    ${actionButtons(messageFaults(flight, picture, time, t), {}, context)}
+    ${actionButtons(messageFaultActions(flight, picture, time, t), {}, context)}
     ${original === undefined ? nothing : originalPart(original, flight.id, context)}
     <h3>${original === undefined ? t("Fields") : paperTitle}</h3>
     ${fieldList(fields)}
@@ -43,7 +43,7 @@ export function renderMessageDetails(
         : nothing
     }
     <h3>${t("Delivery")}</h3>
-    ${factList([
+    ${renderFields([
       { name: t("sent"), value: momentTime(picture.source, flight.sent), isCode: false },
       {
         name: flight.end === null ? t("arrives") : t("ended"),
@@ -71,13 +71,13 @@ function originalPart(
     : [];
   const head = isOfOwnNodes(picture.source)
     ? html`<h3>${t("Fields")}</h3>`
-    : html`${actionButtons([toCode(t), ...debugging], { message }, context)}
+    : html`${actionButtons([goToCodeAction(t), ...debugging], { message }, context)}
         <h3 class="mono">${method}</h3>`;
   return html`${head} ${fields.length === 0 ? hint(t("It has no fields.")) : fieldList(fields)}`;
 }
 
 function fieldList(fields: MessageDetail["fields"]): TemplateResult {
-  return factList(
+  return renderFields(
     fields.map(([name, value]) => ({ name, value: html`<span class="mono">${value}</span>` })),
   );
 }

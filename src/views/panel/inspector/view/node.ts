@@ -2,32 +2,32 @@ import { html, nothing, type TemplateResult } from "lit";
 import { logLengthText } from "../../../wording/index.ts";
 import { nodeActions, peersOf } from "../model.ts";
 import {
-  ballotTallies,
-  isSavingKnown,
+  isPersistenceKnown,
   nodeMenuContext,
-  shownRoleText,
   roundedMillis,
+  shownRoleText,
+  voteTallies,
 } from "../../cluster/node-status.ts";
 import { loggedValues } from "../../cluster/logged-node.ts";
 import type { LoggedNode } from "../../../../trace/index.ts";
-import type { Detail, NodePicture } from "../../protocol/protocol.ts";
+import type { NodePicture, SelectionDetail } from "../../protocol/protocol.ts";
 import { isMajorityKnown } from "../../cluster/voting.ts";
 import { forecastBox } from "./forecast.ts";
 import {
   actionButtons,
-  factList,
   hint,
   nodeLink,
+  renderFields,
   termChip,
-  type Fact,
   type InspectorContext,
+  type InspectorField,
 } from "./widgets.ts";
 import { renderProgramDetails } from "./program.ts";
 
 /** How many of the last entries are shown. With more, the rest of the state would be out of sight. */
 const shownEntries = 6;
 
-type NodeDetail = Extract<Detail, { readonly kind: "node" }>;
+type NodeDetail = Extract<SelectionDetail, { readonly kind: "node" }>;
 
 /** The whole state of a node, laid out as in Figure 2. */
 export function renderNodeDetails(
@@ -51,7 +51,7 @@ export function renderNodeDetails(
     ${detail?.program === undefined ? nothing : renderProgramDetails(node, detail.program, context)}
     ${forecastBox(isChosen ? "node" : "cluster", context)}
     <h3>${isUp ? t("Persistent state") : t("Persistent state, on disk")}</h3>
-    ${factList([
+    ${renderFields([
       { name: "currentTerm", value: termChip(node.currentTerm) },
       {
         name: "votedFor",
@@ -114,7 +114,7 @@ function loggedPart(
     </h2>
     ${logged.isHearsay ? hint(t("The log of this node is missing. It is known only from the logs of other nodes.")) : nothing}
     <h3>${t("As last logged")}</h3>
-    ${factList([...values, ...follows])} ${logTable(detail, context)}`;
+    ${renderFields([...values, ...follows])} ${logTable(detail, context)}`;
 }
 
 function volatilePart(
@@ -127,7 +127,7 @@ function volatilePart(
   const isOurs = !context.picture.source.isObserved;
   const isShifted = (detail?.program?.indexShift ?? 0) !== 0;
   return html`<h3>${t("Volatile state")}</h3>
-    ${factList([
+    ${renderFields([
       { name: "commitIndex", value: node.commitIndex },
       { name: "lastApplied", value: node.lastApplied },
     ])}
@@ -139,14 +139,14 @@ function volatilePart(
         : nothing
     }
     <h3>${t("More about this node")}</h3>
-    ${factList(besideFigure2(node, context))} ${isOurs ? stateTable(detail, context) : nothing}`;
+    ${renderFields(besideFigure2(node, context))} ${isOurs ? stateTable(detail, context) : nothing}`;
 }
 
 /** A node that goes down loses what it keeps in memory. */
 function lostPart({ t }: InspectorContext): TemplateResult {
   const lost = none(t("lost"));
   return html`<h3>${t("Volatile state, lost")}</h3>
-    ${factList([
+    ${renderFields([
       { name: "commitIndex", value: lost },
       { name: "lastApplied", value: lost },
     ])}
@@ -159,7 +159,7 @@ function logText(
 ): string {
   if (lastLogIndex === 0) return t("no entries");
   const entries = logLengthText(lastLogIndex, submitted?.held ?? null, t);
-  if (!isSavingKnown(picture)) return entries;
+  if (!isPersistenceKnown(picture)) return entries;
   return savedIndex >= lastLogIndex
     ? t("{0}, durable", entries)
     : t("{0}, durable up to {1}", entries, savedIndex);
@@ -231,10 +231,10 @@ function peersTable(node: NodePicture, context: InspectorContext): TemplateResul
   </table>`;
 }
 
-function besideFigure2(node: NodePicture, context: InspectorContext): readonly Fact[] {
+function besideFigure2(node: NodePicture, context: InspectorContext): readonly InspectorField[] {
   const { picture, t, time } = context;
   const isRunning = node.life === "running";
-  const facts: Fact[] = [
+  const facts: InspectorField[] = [
     { name: t("role"), value: shownRoleText(node, picture, t), isCode: false },
   ];
   if (node.leaderId !== null) {
@@ -254,7 +254,7 @@ function besideFigure2(node: NodePicture, context: InspectorContext): readonly F
 }
 
 function ballots(node: NodePicture, { picture, nameOf, t }: InspectorContext): TemplateResult {
-  const [now, old] = ballotTallies(node, picture);
+  const [now, old] = voteTallies(node, picture);
   const count = !isMajorityKnown(picture)
     ? t("{0} received", now.counted)
     : old === undefined

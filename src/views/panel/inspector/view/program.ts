@@ -6,16 +6,16 @@ import { printedAfterCrashText, printLocation } from "../../events/print-list.ts
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
   canBeDebugged,
-  hostHas,
+  hostSupports,
   type NodePicture,
-  type OtherChanges,
+  type OmittedVariableChanges,
   type PrintLine,
   type ProgramDetail,
   type VariableHistoryPage,
   type VariableLine,
 } from "../../protocol/protocol.ts";
 import type { InspectorContext } from "./widgets.ts";
-import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
+import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 
 /** The student's own variables of a node, and what the node has printed last. */
 export function renderProgramDetails(
@@ -42,7 +42,7 @@ export function renderProgramDetails(
 function moveFocus(event: KeyboardEvent): void {
   const { key, currentTarget: list, target } = event;
   if ((key !== "ArrowDown" && key !== "ArrowUp") || !(list instanceof Element)) return;
-  used(event);
+  consumeEvent(event);
   const buttons = [
     ...list.querySelectorAll<HTMLElement>("button:not(.change-line, .debug-moment)"),
   ];
@@ -133,7 +133,7 @@ function pastPart(
   const { seq: shown } = picture.clock;
   const now = changes.findLast(({ seq }) => seq <= shown);
   // A button without further changes stays, because it may have the focus.
-  const more = (others: OtherChanges | null, text: string) =>
+  const more = (others: OmittedVariableChanges | null, text: string) =>
     html`<button
       class="link-button"
       aria-disabled=${String(others === null)}
@@ -204,7 +204,7 @@ function lineLink(
   { picture, send }: InspectorContext,
 ): TemplateResult {
   const location = printLocation({ file, line });
-  if (!hostHas(picture.source, "goToCode"))
+  if (!hostSupports(picture.source, "goToCode"))
     return html`<span class="muted ${look}">${location}</span>`;
   return html`<button
     class="link-button ${look}"

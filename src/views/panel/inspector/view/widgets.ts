@@ -1,15 +1,15 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { termClass } from "../../../frame/view/index.ts";
-import { offeredBy } from "../../cluster/offered.ts";
+import { filterAvailableButtons } from "../../cluster/available-commands.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
-import type { Picture, Target } from "../../protocol/protocol.ts";
+import type { CommandTarget, PanelPicture } from "../../protocol/protocol.ts";
 import type { CitedSentence, Translate } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 
 /** What the parts of the inspector need to draw themselves. */
 export interface InspectorContext extends ViewContext {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly time: number;
   readonly nameOf: (id: string) => string;
   readonly t: Translate;
@@ -36,14 +36,14 @@ export function renderReasons(why: readonly CitedSentence[], deciding = -1): Tem
   </ol>`;
 }
 
-export interface Fact {
+export interface InspectorField {
   readonly name: string;
   readonly value: unknown;
   /** The name is written in the code font, like the names in the paper. */
   readonly isCode?: boolean;
 }
 
-export function factList(facts: readonly Fact[]): TemplateResult {
+export function renderFields(facts: readonly InspectorField[]): TemplateResult {
   return html`<dl class="facts">
     ${facts.map(
       ({ name, value, isCode = true }) =>
@@ -57,11 +57,11 @@ export function factList(facts: readonly Fact[]): TemplateResult {
 
 export function actionButtons(
   all: readonly PanelAction[],
-  target: Target,
+  target: CommandTarget,
   { picture, send }: InspectorContext,
   more: TemplateResult | typeof nothing = nothing,
 ): TemplateResult | typeof nothing {
-  const actions = offeredBy(picture.source, all);
+  const actions = filterAvailableButtons(picture.source, all);
   if (actions.length === 0) return nothing;
   return html`<div class="buttons">
     ${actions.map(
@@ -81,7 +81,7 @@ export function actionButtons(
 }
 
 /** The action that opens a method of the student's program. */
-export function toCode(t: Translate): PanelAction {
+export function goToCodeAction(t: Translate): PanelAction {
   return { command: "goToCode", icon: "go-to-file", text: t("Go to Code"), isEnabled: true };
 }
 

@@ -1,7 +1,7 @@
 import { cellFonts, cellPadding, noOpDot, prefixGap } from "../columns.ts";
 import type { LogTableCell } from "../model.ts";
 import { noOpCommand } from "../../protocol/protocol.ts";
-import { setText, set, svg, termColour } from "../../drawing/view/svg.ts";
+import { setAttributes, setText, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface CellLook extends Pick<LogTableCell, "kind" | "term" | "command"> {
@@ -42,9 +42,9 @@ export class LogCellView {
     this.#drawn = key;
     const { kind, term, width, height, isUnsaved = false, isBroken = false } = look;
     this.element.style.setProperty("--term", termColour(term));
-    set(this.element, { class: `cell is-${kind}${isBroken ? " is-broken" : ""}` });
-    set(this.#box, { width: width - 4, height: height - 1 });
-    set(this.#unsaved, { cx: width - 4, cy: height - 2, r: isUnsaved ? 3 : 0 });
+    setAttributes(this.element, { class: `cell is-${kind}${isBroken ? " is-broken" : ""}` });
+    setAttributes(this.#box, { width: width - 4, height: height - 1 });
+    setAttributes(this.#unsaved, { cx: width - 4, cy: height - 2, r: isUnsaved ? 3 : 0 });
     this.#drawTexts(look);
   }
 
@@ -64,14 +64,14 @@ export class LogCellView {
     const commandWidth = textWidth(text, font);
     const [x, middle] = [(width - indent - commandWidth) / 2, height / 2];
     setText(this.#prefix, prefix);
-    set(this.#prefix, { x, y: middle + 3.8 });
+    setAttributes(this.#prefix, { x, y: middle + 3.8 });
     setText(this.#command, text);
-    set(this.#command, {
+    setAttributes(this.#command, {
       class: isNoOp ? "cell-no-op" : "cell-command mono",
       x: (width + indent) / 2,
       y: middle + (isNoOp ? 3 : 4),
     });
     // A level line would turn the = of a command into another sign.
-    set(this.#strike, { d: isStruck ? `M4 ${height - 2}L${width - 4} 2` : "" });
+    setAttributes(this.#strike, { d: isStruck ? `M4 ${height - 2}L${width - 4} 2` : "" });
   }
 }

@@ -1,7 +1,7 @@
 import type { LogTableColumn } from "../model.ts";
-import { withCommand } from "../labels.ts";
+import { formatNumberAndCommand } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { move, setText, set, svg } from "../../drawing/view/svg.ts";
+import { move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import type { LogTableContext } from "./context.ts";
 
 /** The head of a column: its index. The tooltip says whether the entry is committed. */
@@ -28,7 +28,7 @@ export class ColumnHeader {
     const width = widths[index - model.first] ?? 0;
     const isSelected = selection?.kind === "entry" && selection.index === index;
     move(this.element, lefts[index - model.first] ?? 0, shape.top);
-    set(this.element, {
+    setAttributes(this.element, {
       class: `head${isSelected ? " is-selected" : ""}`,
       "data-index": index,
       "data-vscode-context": JSON.stringify({
@@ -37,8 +37,8 @@ export class ColumnHeader {
         preventDefaultContextMenuItems: true,
       }),
     });
-    set(this.#area, { width });
-    set(this.#index, { x: width / 2 });
+    setAttributes(this.#area, { width });
+    setAttributes(this.#index, { x: width / 2 });
     setText(this.#index, String(index));
     setText(this.#title, headLabel(column, context));
   }
@@ -52,7 +52,7 @@ function headLabel(column: LogTableColumn, { model, t }: LogTableContext): strin
   return t(
     "index {0}, term {1}. Copies: {2} of {3}, {4}",
     index,
-    withCommand(term, command),
+    formatNumberAndCommand(term, command),
     copies,
     model.count,
     status,

@@ -1,15 +1,15 @@
 import type { Translate } from "../../../wording/index.ts";
-import type { NodeEntry, Picture, Selection } from "../../protocol/protocol.ts";
+import type { NodeEntry, PanelPicture, Selection } from "../../protocol/protocol.ts";
 import type { LogTableColumns } from "../columns.ts";
-import type { LogTableRoom, LogTableShape } from "../shape.ts";
+import type { LogTableDimensions, LogTableSpace } from "../dimensions.ts";
 
 /** All that is needed to draw the log table. */
 export interface LogTableContext extends LogTableColumns {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly selection: Selection | null;
   readonly cursor: NodeEntry | null;
-  readonly room: LogTableRoom;
-  readonly shape: LogTableShape;
+  readonly room: LogTableSpace;
+  readonly shape: LogTableDimensions;
   /** Where the first column begins, and where the values end. */
   readonly left: number;
   readonly right: number;

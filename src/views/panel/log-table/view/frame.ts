@@ -1,9 +1,21 @@
 import { commitBrackets, termBrackets, type Bracket } from "../brackets.ts";
 import { noOpDot } from "../columns.ts";
-import { isOnlyWatched, isPlayedLog, noOpCommand, type Source } from "../../protocol/protocol.ts";
+import {
+  isLogPlayback,
+  isWatchOnly,
+  noOpCommand,
+  type SourceInfo,
+} from "../../protocol/protocol.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
-import { Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import {
+  ElementPool,
+  setAttributes,
+  setText,
+  setVisible,
+  svg,
+  termColour,
+} from "../../drawing/view/svg.ts";
 import { captionFont, gridMargin, type LogTableContext } from "./context.ts";
 
 /** The baselines of the two lines of text above the rows. */
@@ -19,8 +31,8 @@ export class LogTableFrame {
   readonly #earlier = caption("start");
   readonly #noOpKey = caption("start");
   readonly #values = [caption("end"), caption("end")] as const;
-  readonly #terms = new Pool<number, BracketMark>(this.below, () => new BracketMark());
-  readonly #commits = new Pool<number, BracketMark>(this.below, () => new BracketMark());
+  readonly #terms = new ElementPool<number, BracketMark>(this.below, () => new BracketMark());
+  readonly #commits = new ElementPool<number, BracketMark>(this.below, () => new BracketMark());
   /** The two lines of the sentence that explains an empty log table. */
   readonly #empty = [termLine, termLine + 14].map((y) =>
     svg("text", { class: "log-table-empty", x: gridMargin, y }),
@@ -82,9 +94,9 @@ export class LogTableFrame {
   #drawSelection({ model, lefts, widths, selection }: LogTableContext, bottom: number): void {
     const at = selection?.kind === "entry" ? selection.index - model.first : -1;
     const [width, y] = [widths[at], termLine + 7];
-    show(this.#selection, width !== undefined);
+    setVisible(this.#selection, width !== undefined);
     if (width !== undefined)
-      set(this.#selection, { x: lefts[at] ?? 0, y, width, height: bottom - y });
+      setAttributes(this.#selection, { x: lefts[at] ?? 0, y, width, height: bottom - y });
   }
 
   #drawCursor({ model, shape, lefts, widths, cursor }: LogTableContext): void {
@@ -92,9 +104,9 @@ export class LogTableFrame {
     const row = model.rows.findIndex(({ nodes }) => nodes.some(({ id }) => id === cursor?.node));
     const cell = model.rows[row]?.cells[at];
     const isShown = cell !== undefined && cell.kind !== "missing";
-    show(this.#cursor, isShown);
+    setVisible(this.#cursor, isShown);
     if (!isShown) return;
-    set(this.#cursor, {
+    setAttributes(this.#cursor, {
       x: (lefts[at] ?? 0) - 0.5,
       y: shape.top + row * shape.row - 2,
       width: (widths[at] ?? 0) + 1,
@@ -109,7 +121,7 @@ function caption(anchor: "start" | "end"): SVGTextElement {
 
 function write(element: SVGTextElement, text: string, x: number, y: number): void {
   setText(element, text);
-  set(element, { x, y });
+  setAttributes(element, { x, y });
 }
 
 /** The heights of the lines and the texts of some brackets. The outer texts may reach to `minX` and `maxX`. */
@@ -136,9 +148,9 @@ class BracketMark {
     const text = firstThatFits(texts, maxX - minX, font) ?? "";
     const width = textWidth(text, font);
     const x = Math.max(minX, Math.min(maxX - width, (start + end - width) / 2));
-    set(this.element, { class: `bracket is-${kind}` });
+    setAttributes(this.element, { class: `bracket is-${kind}` });
     this.element.style.setProperty("--term", termColour(term));
-    set(this.#line, { d: `M${start} ${row.line}H${end}` });
+    setAttributes(this.#line, { d: `M${start} ${row.line}H${end}` });
     write(this.#text, text, x + width / 2, row.text);
     setText(this.#title, texts[0] ?? "");
   }
@@ -147,9 +159,9 @@ class BracketMark {
 /** The font size of this text in the style sheet. */
 const emptySize = "12px";
 
-function emptyText(source: Source, t: Translate): string {
-  if (isPlayedLog(source)) return t("Each value is the last one logged up to this moment.");
-  return isOnlyWatched(source)
+function emptyText(source: SourceInfo, t: Translate): string {
+  if (isLogPlayback(source)) return t("Each value is the last one logged up to this moment.");
+  return isWatchOnly(source)
     ? t("The logs are empty.")
     : t("The logs are empty. Submitted entries appear here.");
 }

@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../../../raft/index.ts";
 import type { LogTableModel } from "../model.ts";
 import { positionAfterKey, type LogTablePosition } from "../scrolling.ts";
-import { used } from "../../drawing/view/rove.ts";
+import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 interface LogTable {
@@ -106,14 +106,14 @@ export class LogTableKeys {
     const model = this.#logTable.model();
     if (model === null || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "Enter" || event.key === " ") {
-      used(event);
+      consumeEvent(event);
       return this.#choose(this.#positionOf(event.target));
     }
     const { first, last, columns, rows } = model;
     const size = { rows: rows.length, first, last, columns: columns.length };
     const next = positionAfterKey(event.key, this.#position, size);
     if (next === null) return;
-    used(event);
+    consumeEvent(event);
     this.#position = next;
     this.#hovered = null;
     if (next.index !== null) this.#logTable.scrollTo(next.index);

@@ -1,21 +1,21 @@
 import { layOutColumns } from "../columns.ts";
 import { logTableModel } from "../model.ts";
-import { gridHeight, logTableShape, type LogTableRoom } from "../shape.ts";
+import { gridHeight, logTableDimensions, type LogTableSpace } from "../dimensions.ts";
 import { cellLabel } from "../labels.ts";
 import type { PanelModel } from "../../model.ts";
-import { blameOf } from "../../cluster/failure.ts";
-import { isHanging, nameIn } from "../../cluster/node-status.ts";
-import type { Picture } from "../../protocol/protocol.ts";
+import { blameCertaintyOf } from "../../cluster/shown-diagnosis.ts";
+import { isHanging, nodeNameLookup } from "../../cluster/node-status.ts";
+import type { PanelPicture } from "../../protocol/protocol.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
-import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
+import { ElementPool, move, setAttributes, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { LogTableFrame } from "./frame.ts";
 import { ColumnHeader } from "./column-header.ts";
 import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
-import { ReadableTable } from "./readable-table.ts";
+import { ScreenReaderTable } from "./screen-reader-table.ts";
 import { labelsEnd } from "./row-label.ts";
 import { LogRowView, tailWidth } from "./row.ts";
 import { gridMargin, type LogTableContext } from "./context.ts";
@@ -31,14 +31,14 @@ export class LogTableView implements View {
   readonly element = html("div", "log-table");
   readonly #svg = svg("svg", { role: "group", class: "log-table-picture" });
   readonly #frame = new LogTableFrame();
-  readonly #heads: Pool<number, ColumnHeader>;
-  readonly #rows: Pool<string, LogRowView>;
-  readonly #table = new ReadableTable();
+  readonly #heads: ElementPool<number, ColumnHeader>;
+  readonly #rows: ElementPool<string, LogRowView>;
+  readonly #table = new ScreenReaderTable();
   readonly #legend = new LogTableLegend();
   readonly #scroll: LogTableScroll;
   readonly #keys: LogTableKeys;
   #width = 0;
-  #room: LogTableRoom = { isNarrow: false, isLow: false };
+  #room: LogTableSpace = { isNarrow: false, isLow: false };
   #panel: PanelModel | null = null;
   #context: LogTableContext | null = null;
   /** What the last drawing was made from. Nothing is drawn again while this stays the same. */
@@ -47,8 +47,8 @@ export class LogTableView implements View {
 
   constructor({ send, select }: ViewContext) {
     const [heads, rows] = [svg("g"), svg("g")];
-    this.#heads = new Pool(heads, () => new ColumnHeader());
-    this.#rows = new Pool(rows, () => new LogRowView());
+    this.#heads = new ElementPool(heads, () => new ColumnHeader());
+    this.#rows = new ElementPool(rows, () => new LogRowView());
     this.#svg.append(this.#frame.below, heads, rows, this.#frame.above);
     this.#scroll = new LogTableScroll(send, this.element, () => this.#drawAll());
     this.#keys = new LogTableKeys(this.#svg, {
@@ -61,7 +61,7 @@ export class LogTableView implements View {
     this.element.append(this.#svg, this.#scroll.element, this.#legend.element, this.#table.element);
   }
 
-  resize(width: number, room: LogTableRoom): void {
+  resize(width: number, room: LogTableSpace): void {
     this.#width = width;
     this.#room = room;
     this.#inputs = [];
@@ -83,7 +83,7 @@ export class LogTableView implements View {
 
   #contextOf(
     { selection, cursor, showsDetails, strings }: PanelModel,
-    picture: Picture,
+    picture: PanelPicture,
   ): LogTableContext {
     const t = createTranslator(strings);
     const room = { ...this.#room, showsDetails };
@@ -98,7 +98,7 @@ export class LogTableView implements View {
       first: isScrolledPaper ? model.first : this.#scroll.first,
       measure: textWidth,
     });
-    const shape = logTableShape(picture.members.length, room);
+    const shape = logTableDimensions(picture.members.length, room);
     return { ...columns, picture, selection, cursor, room, shape, left, right, t };
   }
 
@@ -109,7 +109,7 @@ export class LogTableView implements View {
     this.#context = context;
     const { model, shape, selection, t } = context;
     const height = gridHeight(shape, model.rows.length);
-    set(this.#svg, { width: this.#width, height, "aria-label": t("Logs") });
+    setAttributes(this.#svg, { width: this.#width, height, "aria-label": t("Logs") });
     this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, context));
     const rows = model.rows.map((row, at) => [row.key, { row, at }] as const);
     this.#rows.draw(rows, (mark, { row, at }) => {
@@ -145,11 +145,11 @@ export class LogTableView implements View {
     if (this.#context === null) return;
     const { model, picture, t } = this.#context;
     this.#nameCells(this.#context);
-    this.#table.draw({ model, picture, nameOf: nameIn(picture), t });
+    this.#table.draw({ model, picture, nameOf: nodeNameLookup(picture), t });
   }
 
   #nameCells({ model, picture, t }: LogTableContext): void {
-    const nameOf = nameIn(picture);
+    const nameOf = nodeNameLookup(picture);
     for (const row of model.rows) {
       const name = row.nodes.map(({ id }) => nameOf(id)).join(", ");
       const mark = this.#rows.get(row.key);
@@ -161,11 +161,11 @@ export class LogTableView implements View {
 }
 
 /** All that the table may show of the nodes. Each heartbeat changes their timers, so those are left out. */
-function nodesKey(picture: Picture): string {
+function nodesKey(picture: PanelPicture): string {
   const nodes = picture.nodes.map((node) => [
     { ...node, electionDeadline: null, heartbeatDeadline: null },
     isHanging(node, picture),
-    blameOf(node.id, picture),
+    blameCertaintyOf(node.id, picture),
   ]);
   return JSON.stringify(nodes);
 }

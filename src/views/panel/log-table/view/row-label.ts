@@ -1,18 +1,18 @@
 import type { LogTableRow } from "../model.ts";
-import { maxFullHeightRows } from "../shape.ts";
-import { blameOf } from "../../cluster/failure.ts";
+import { maxFullHeightRows } from "../dimensions.ts";
+import { blameCertaintyOf } from "../../cluster/shown-diagnosis.ts";
 import {
   isStaleLeader,
   isTermKnown,
-  nameIn,
   nodeLabel,
+  nodeNameLookup,
   shortTermOf,
   shownRoleText,
 } from "../../cluster/node-status.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import { NodeIcon } from "../../drawing/view/shapes.ts";
-import { setText, set, svg } from "../../drawing/view/svg.ts";
+import { setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import { captionFont, gridMargin, type LogTableContext } from "./context.ts";
 
@@ -47,15 +47,19 @@ export class RowLabel {
     this.#sign.draw({ ...look, logged: node.logged, isStale: isStaleLeader(node, picture) });
     const scale = shape.cell >= 18 ? 1 : 0.85;
     this.#sign.element.style.transform = `translate(${gridMargin + 7}px, ${middle}px) scale(${scale})`;
-    this.#blame.draw(nodes.length === 1 ? blameOf(node.id, picture) : undefined, 25, middle - 6);
+    this.#blame.draw(
+      nodes.length === 1 ? blameCertaintyOf(node.id, picture) : undefined,
+      25,
+      middle - 6,
+    );
     const name = rowName(row, context);
     setText(this.#name, name);
-    set(this.#name, { y: middle + 4 });
+    setAttributes(this.#name, { y: middle + 4 });
     setText(this.#status, statusText(row, context));
-    set(this.#status, { x: nameLeft + textWidth(name, nameFont) + gap, y: middle + 4 });
-    set(this.#area, { width: left - gridMargin + 3, height: shape.cell });
+    setAttributes(this.#status, { x: nameLeft + textWidth(name, nameFont) + gap, y: middle + 4 });
+    setAttributes(this.#area, { width: left - gridMargin + 3, height: shape.cell });
     const isSelected = selection?.kind === "node" && nodes.some(({ id }) => id === selection.node);
-    set(this.element, {
+    setAttributes(this.element, {
       class: `row-label${isSelected ? " is-selected" : ""}`,
       "data-node": node.id,
       "data-vscode-context": JSON.stringify({
@@ -84,7 +88,7 @@ function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelConte
   if (nodes.length > 1) {
     return node.life === "running" ? t("{0} followers", nodes.length) : t("{0} down", nodes.length);
   }
-  const name = nameIn(picture)(node.id);
+  const name = nodeNameLookup(picture)(node.id);
   if (model.last === 0 || textWidth(name, nameFont) <= maxNameWidth) return name;
   const short = shortNames(picture.members.map((member) => member.name));
   return cutToFit(short.get(name) ?? name, maxNameWidth, nameFont);
@@ -113,7 +117,7 @@ function labelTitle(
   { picture, t }: LabelContext,
 ): string {
   if (nodes.length === 1) return nodeLabel(node, picture, t);
-  const nameOf = nameIn(picture);
+  const nameOf = nodeNameLookup(picture);
   return t(
     "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
     nodes.map(({ id }) => nameOf(id)).join(", "),

@@ -1,8 +1,15 @@
 import { cellPrefix } from "../columns.ts";
 import type { LogTableModel, LogTableRow } from "../model.ts";
-import { rowNotes, valuesTexts } from "../labels.ts";
+import { rowNotes, stateMachineValueTexts } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { move, Pool, setText, set, svg, termColour } from "../../drawing/view/svg.ts";
+import {
+  ElementPool,
+  move,
+  setAttributes,
+  setText,
+  svg,
+  termColour,
+} from "../../drawing/view/svg.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { LogCellView } from "./cell.ts";
 import { RowLabel } from "./row-label.ts";
@@ -23,7 +30,7 @@ const maxValuesShare = 0.24;
 export class LogRowView {
   readonly element = svg("g");
   readonly label = new RowLabel();
-  readonly cells: Pool<number, LogCellView>;
+  readonly cells: ElementPool<number, LogCellView>;
   readonly #note = svg("text", { class: "row-note" });
   readonly #values = svg("text", { class: "row-values mono", "text-anchor": "end" });
   readonly #valuesTitle = svg("title");
@@ -34,7 +41,7 @@ export class LogRowView {
 
   constructor() {
     const cells = svg("g");
-    this.cells = new Pool(cells, () => new LogCellView());
+    this.cells = new ElementPool(cells, () => new LogCellView());
     const values = svg("g", {}, this.#valuesTitle, this.#values);
     this.element.append(this.label.element, cells, this.#note, values);
     this.#details.append(this.#commit, this.#match, this.#next);
@@ -43,7 +50,7 @@ export class LogRowView {
   draw(row: LogTableRow, context: LogTableContext): void {
     const leading = row.node.id === context.model.leader?.id ? " is-leading" : "";
     const down = row.node.life === "running" ? "" : " is-down";
-    set(this.element, { class: `log-table-row${leading}${down}` });
+    setAttributes(this.element, { class: `log-table-row${leading}${down}` });
     this.label.draw(row, context);
     this.#drawCells(row, context);
     this.#drawTail(row, context);
@@ -78,7 +85,8 @@ export class LogRowView {
   #drawTail(row: LogTableRow, { model, shape, lefts, right, t }: LogTableContext): void {
     const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
     const [x, y] = [(lefts[held] ?? 0) + gap / 2, shape.cell / 2 + 4];
-    const texts = row.values === null || model.last === 0 ? [] : valuesTexts(row.values, t);
+    const texts =
+      row.values === null || model.last === 0 ? [] : stateMachineValueTexts(row.values, t);
     const notes = rowNotes(row, t);
     const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", valuesFont);
     const note =
@@ -86,19 +94,19 @@ export class LogRowView {
       firstThatFits(notes, right - x, captionFont) ??
       "";
     setText(this.#note, note);
-    set(this.#note, { x, y });
+    setAttributes(this.#note, { x, y });
     const noteEnd = note === "" ? 0 : x + textWidth(note, captionFont);
     const room = right - Math.max(noteEnd, lefts.at(-1) ?? 0) - gap;
     const cut = room < minTailWidth / 2 ? "" : cutToFit(texts.at(-1) ?? "", room, valuesFont);
     setText(this.#values, firstThatFits(texts, room, valuesFont) ?? cut);
-    set(this.#values, { x: right, y });
+    setAttributes(this.#values, { x: right, y });
     setText(this.#valuesTitle, texts[0] ?? "");
   }
 
   #drawCommit({ node, commitIndex }: LogTableRow, { shape, lefts, model }: LogTableContext): void {
     const x = lefts[commitIndex + 1 - model.first];
     const isShown = node.life === "running" && commitIndex > 0 && x !== undefined;
-    set(this.#commit, { d: isShown ? `M${x} -1v${shape.cell + 2}` : "" });
+    setAttributes(this.#commit, { d: isShown ? `M${x} -1v${shape.cell + 2}` : "" });
   }
 
   #drawProgress({ nextIndex, matchIndex }: LogTableRow, context: LogTableContext): void {
@@ -113,7 +121,7 @@ export class LogRowView {
     const y = shape.cell + (shape.hasLane ? 5.5 : 0);
     const isEarlier = matchIndex !== null && matchIndex < model.first;
     const match = isEarlier ? left - 5 : middleOf(matchIndex);
-    set(this.#match, {
+    setAttributes(this.#match, {
       class: `match${isEarlier ? " is-none" : ""}`,
       cx: match,
       cy: y,
@@ -123,7 +131,7 @@ export class LogRowView {
     // same sign.
     const isLagging = matchIndex !== null && matchIndex < model.last - 2;
     const next = shape.hasLane || isLagging ? middleOf(nextIndex) : null;
-    set(this.#next, { d: next === null ? "" : `M${next} ${y - 3.5}l4 7h-8z` });
+    setAttributes(this.#next, { d: next === null ? "" : `M${next} ${y - 3.5}l4 7h-8z` });
   }
 }
 
@@ -131,7 +139,7 @@ export class LogRowView {
 export function tailWidth({ rows, isLogged }: LogTableModel, width: number, t: Translate): number {
   const widths = rows.map((row) => {
     if (isLogged) return textWidth(rowNotes(row, t).at(-1) ?? "", captionFont);
-    const [values = ""] = row.values === null ? [] : valuesTexts(row.values, t);
+    const [values = ""] = row.values === null ? [] : stateMachineValueTexts(row.values, t);
     return Math.min(width * maxValuesShare, textWidth(values, valuesFont));
   });
   return gap + Math.ceil(Math.max(minTailWidth, ...widths));

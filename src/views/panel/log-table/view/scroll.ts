@@ -1,10 +1,10 @@
 import type { LogIndex } from "../../../../raft/index.ts";
 import { maxColumns } from "../columns.ts";
-import { firstAfter, type ScrollState } from "../scrolling.ts";
+import { firstIndexAfterScroll, type ScrollState } from "../scrolling.ts";
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
-import { used } from "../../drawing/view/rove.ts";
+import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { LogTableContext } from "./context.ts";
 
@@ -115,17 +115,17 @@ export class LogTableScroll {
     const isAlong = Math.abs(event.deltaX) > Math.abs(event.deltaY);
     const turn = isAlong ? event.deltaX : isTall && !event.shiftKey ? 0 : event.deltaY;
     if (turn === 0) return;
-    used(event);
+    consumeEvent(event);
     this.#turned += turn;
     const by = Math.trunc(this.#turned / wheelStep);
     if (by === 0) return;
     this.#turned -= by * wheelStep;
-    this.#go(firstAfter(state, by));
+    this.#go(firstIndexAfterScroll(state, by));
   }
 
   #grab(event: PointerEvent): void {
     if (!beginsDrag(event)) return;
-    used(event);
+    consumeEvent(event);
     const isThumb = event.target === this.#thumb;
     const { left, width } = this.#track.getBoundingClientRect();
     const start = this.#thumb.getBoundingClientRect();
@@ -137,7 +137,7 @@ export class LogTableScroll {
       const state = this.#state();
       if (state === null) return;
       const wanted = Math.round(((moved.clientX - held - left) / width) * state.last) + 1;
-      this.#go(firstAfter({ ...state, first: wanted }, 0));
+      this.#go(firstIndexAfterScroll({ ...state, first: wanted }, 0));
     };
     drag(event);
     this.#track.addEventListener("pointermove", drag);

@@ -1,7 +1,7 @@
 import { flightCaption } from "../message-position.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
 import { findFreeLabelPosition, type Box } from "../ring-layout.ts";
-import { move, Pool, setText, svg } from "../../drawing/view/svg.ts";
+import { ElementPool, move, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 /** While time runs, nobody could read the texts of more messages than this. */
@@ -10,10 +10,10 @@ const maxInMotion = 3;
 /** The short texts beside the messages, where there is room for them. */
 export class CaptionLayer {
   readonly element = svg("g", { class: "captions" });
-  readonly #captions: Pool<number, Caption>;
+  readonly #captions: ElementPool<number, Caption>;
 
   constructor() {
-    this.#captions = new Pool(this.element, () => new Caption());
+    this.#captions = new ElementPool(this.element, () => new Caption());
   }
 
   draw(
@@ -22,10 +22,10 @@ export class CaptionLayer {
     space: { readonly width: number; readonly height: number },
     covered: () => readonly Box[],
   ): void {
-    const worth = [...messages].filter(([flight]) => needsCaption(flight, isStill));
-    if (worth.length === 0 || (!isStill && worth.length > maxInMotion)) return this.clear();
+    const captioned = [...messages].filter(([flight]) => needsCaption(flight, isStill));
+    if (captioned.length === 0 || (!isStill && captioned.length > maxInMotion)) return this.clear();
     const taken = [...covered(), ...messages.values()];
-    const placed = worth.flatMap(([flight, { left, top, width, height }]) => {
+    const placed = captioned.flatMap(([flight, { left, top, width, height }]) => {
       const at = { x: left + width / 2, y: top + height / 2 };
       const text = flightCaption(flight);
       const size = { width: textWidth(text, "10.5px mono") + 4, height: 14 };

@@ -1,11 +1,11 @@
 import { unreachable, type Millis } from "../../../../raft/index.ts";
 import { isLostFlight, messagePosition, steppedProgress } from "../message-position.ts";
-import { nameIn } from "../../cluster/node-status.ts";
-import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
-import { pointOn, type Box, type LinkLane } from "../ring-layout.ts";
+import { nodeNameLookup } from "../../cluster/node-status.ts";
+import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
+import { pointOnLane, type Box, type LinkLane } from "../ring-layout.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { circle, cross, square, tick } from "../../drawing/view/shapes.ts";
-import { move, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { checkMarkPath, circle, cross, square } from "../../drawing/view/shapes.ts";
+import { move, setAttributes, setVisible, svg, termColour } from "../../drawing/view/svg.ts";
 import { entryChip, type EntryChip } from "./entry-chip.ts";
 
 /** How to draw a message. */
@@ -22,7 +22,7 @@ export interface FlightLook {
   /** The message hops along an arrow that shows its whole way. */
   readonly isStepped: boolean;
   readonly isSelected: boolean;
-  readonly picture: Pick<Picture, "members">;
+  readonly picture: Pick<PanelPicture, "members">;
   /** How long a lost message stays visible. */
   readonly fadeMillis: Millis;
   readonly t: Translate;
@@ -40,7 +40,7 @@ export class FlightMark {
   readonly #mover = svg("g");
   #bar: SVGElement | null = null;
   #chip: EntryChip | null = null;
-  #dressed: FlightPicture | null = null;
+  #renderedFlight: FlightPicture | null = null;
   #look: FlightLook | null = null;
   /** The part of the lane from the middle of the message to its bar. */
   #reachPart = 0;
@@ -50,18 +50,19 @@ export class FlightMark {
   draw(flight: FlightPicture, look: FlightLook, time: number): Box | null {
     const { lane, cutAt, isStepped, fadeMillis } = look;
     const position = messagePosition(flight, time, fadeMillis, cutAt);
-    show(this.element, position !== null);
+    setVisible(this.element, position !== null);
     if (position === null) return null;
-    if (flight !== this.#dressed || !isSameLook(look, this.#look)) this.#dress(flight, look);
+    if (flight !== this.#renderedFlight || !isSameLook(look, this.#look))
+      this.#render(flight, look);
     // A message stops before a cut, and before a receiver that would cover its bar.
     const isStopped = isLostFlight(flight) || (cutAt !== null && flight.end === null);
     const stop = isStopped ? Math.max(0, (cutAt ?? 1) - this.#reachPart) : 1;
     // A chip begins and ends clear of the nodes, so that its text can be read all the way.
     const inset = this.#chip === null ? 0 : Math.min(0.4, 0.7 * this.#reachPart);
     const part = isStepped ? steppedProgress(position.part) : position.part;
-    const { x, y } = pointOn(lane, Math.min(stop, inset + part * (1 - 2 * inset)));
+    const { x, y } = pointOnLane(lane, Math.min(stop, inset + part * (1 - 2 * inset)));
     move(this.#mover, x, y);
-    if (this.#bar !== null) show(this.#bar, position.isLost);
+    if (this.#bar !== null) setVisible(this.#bar, position.isLost);
     const opacity = position.isLost ? String(Math.round(position.strength * 50) / 50) : "";
     if (this.#opacity !== opacity) this.element.style.opacity = this.#opacity = opacity;
     const { width = 18, height = 18 } = this.#chip ?? {};
@@ -69,12 +70,12 @@ export class FlightMark {
   }
 
   /** Draws all of the message except its position. */
-  #dress(flight: FlightPicture, look: FlightLook): void {
-    this.#dressed = flight;
+  #render(flight: FlightPicture, look: FlightLook): void {
+    this.#renderedFlight = flight;
     this.#look = look;
     const { isStepped, isSelected, lane, picture, t } = look;
     this.#drawBody(flight, look);
-    const nameOf = nameIn(picture);
+    const nameOf = nodeNameLookup(picture);
     const label = t(
       "{0} from {1} to {2}, term {3}: {4}",
       flight.kind,
@@ -83,7 +84,7 @@ export class FlightMark {
       flight.term,
       this.#chip === null ? flight.label : `${flight.label}, ${this.#chip.element.textContent}`,
     );
-    set(this.element, {
+    setAttributes(this.element, {
       class: `flight${flight.success === null ? "" : " is-reply"}${isSelected ? " is-selected" : ""}`,
       "data-flight": flight.id,
       "data-to": flight.to,
@@ -135,7 +136,7 @@ export class FlightMark {
 /** An arrow along the lane, up to this part of it. */
 function directionArrow(lane: LinkLane, part: number): SVGElement {
   const { from, along } = lane;
-  const to = pointOn(lane, part);
+  const to = pointOnLane(lane, part);
   const barb = (side: number) =>
     `${to.x - along.x * 6 - along.y * side} ${to.y - along.y * 6 + along.x * side}`;
   const head = `M${barb(3.5)}L${to.x} ${to.y}L${barb(-3.5)}`;
@@ -181,6 +182,6 @@ function flightShape({ kind, entries }: FlightPicture, size: number): string {
 
 /** A tick or a cross. There is less room for it in the triangle of a vote. */
 function replySign({ kind, success }: FlightPicture): string {
-  if (kind === "AppendEntriesReply") return success === true ? tick : cross(2.5);
+  if (kind === "AppendEntriesReply") return success === true ? checkMarkPath : cross(2.5);
   return success === true ? "M-2.4 0.2l1.6 1.7l2.7-3.2" : cross(1.7);
 }

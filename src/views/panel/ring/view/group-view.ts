@@ -1,9 +1,9 @@
 import { html as template, render } from "lit";
 import { createTranslator } from "../../../wording/index.ts";
-import { canBeParted, groupIn, toggled } from "../group-choice.ts";
+import { canBePartitioned, selectedMembers, toggleInGroup } from "../group-selection.ts";
 import type { PanelModel } from "../../model.ts";
 import { html } from "../../drawing/view/html.ts";
-import { used } from "../../drawing/view/rove.ts";
+import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
@@ -26,8 +26,8 @@ export class GroupView implements View {
       if (event.key === " " || event.key === "Enter") event.stopPropagation();
     });
     // These handlers run before those of the page's parts, where the same keys mean something else.
-    stage.addEventListener("click", (event) => this.#click(event), { capture: true });
-    stage.addEventListener("keydown", (event) => this.#key(event), { capture: true });
+    stage.addEventListener("click", (event) => this.#onClick(event), { capture: true });
+    stage.addEventListener("keydown", (event) => this.#onKeyDown(event), { capture: true });
   }
 
   draw(model: PanelModel): void {
@@ -64,7 +64,7 @@ export class GroupView implements View {
 
   #group(): readonly string[] {
     const { picture, group } = this.#model ?? { picture: null, group: [] };
-    return picture !== null && canBeParted(picture) ? groupIn(picture, group) : [];
+    return picture !== null && canBePartitioned(picture) ? selectedMembers(picture, group) : [];
   }
 
   #choose(group: readonly string[]): void {
@@ -80,25 +80,25 @@ export class GroupView implements View {
     this.#choose([]);
   }
 
-  #click(event: MouseEvent): void {
+  #onClick(event: MouseEvent): void {
     const node = this.#nodeOf(event);
     if (node === null || !(event.shiftKey || event.ctrlKey || event.metaKey)) return;
-    used(event);
-    this.#choose(toggled(this.#group(), node));
+    consumeEvent(event);
+    this.#choose(toggleInGroup(this.#group(), node));
   }
 
-  #key(event: KeyboardEvent): void {
+  #onKeyDown(event: KeyboardEvent): void {
     const node = this.#nodeOf(event);
     if (event.key === " " && event.shiftKey && node !== null) {
-      used(event);
-      return this.#choose(toggled(this.#group(), node));
+      consumeEvent(event);
+      return this.#choose(toggleInGroup(this.#group(), node));
     }
     if (this.#group().length === 0) return;
     if (event.key === "Escape") {
-      used(event);
+      consumeEvent(event);
       this.#choose([]);
-    } else if (event.key === "Enter" && !isPressed(event)) {
-      used(event);
+    } else if (event.key === "Enter" && !isOnFormControl(event)) {
+      consumeEvent(event);
       this.#cutOff();
     }
   }
@@ -106,7 +106,7 @@ export class GroupView implements View {
   /** The node on which the event happened; null if the user may not choose it. */
   #nodeOf({ target }: Event): string | null {
     const picture = this.#model?.picture;
-    if (picture == null || !canBeParted(picture) || !(target instanceof Element)) return null;
+    if (picture == null || !canBePartitioned(picture) || !(target instanceof Element)) return null;
     return target.closest("[data-node]")?.getAttribute("data-node") ?? null;
   }
 }
@@ -115,6 +115,6 @@ export class GroupView implements View {
  * True if the focus is on a button or an input field, which need the Enter key themselves. Marks in
  * the picture do not.
  */
-function isPressed({ target }: Event): boolean {
+function isOnFormControl({ target }: Event): boolean {
   return target instanceof HTMLElement && target.matches("button, input");
 }

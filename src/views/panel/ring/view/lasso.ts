@@ -1,9 +1,9 @@
 import type { NodeId } from "../../../../raft/index.ts";
-import { caughtBy } from "../group-choice.ts";
+import { nodesInLasso } from "../group-selection.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
-import { set, svg } from "../../drawing/view/svg.ts";
+import { setAttributes, svg } from "../../drawing/view/svg.ts";
 
 interface Drawing {
   readonly points: Point[];
@@ -45,8 +45,8 @@ export class Lasso {
     if (!beginsDrag(event) || !(target instanceof Element) || this.#options.layout() === null)
       return;
     if (target.closest("[data-node], [data-flight]") !== null) return;
-    const isMore = event.shiftKey || event.ctrlKey || event.metaKey;
-    const before = isMore ? this.#options.group() : [];
+    const isAdditive = event.shiftKey || event.ctrlKey || event.metaKey;
+    const before = isAdditive ? this.#options.group() : [];
     const corner = this.#picture.getBoundingClientRect();
     this.#drawing = { points: [pointOf(event, corner)], before, corner };
   }
@@ -66,8 +66,8 @@ export class Lasso {
     // clicked.
     if (!isBegun) capturePointer(this.#picture, event);
     points.push(here);
-    set(this.element, { d: `M${points.map(({ x, y }) => `${x} ${y}`).join("L")}` });
-    const caught = caughtBy(points, layout.positions, layout.radius);
+    setAttributes(this.element, { d: `M${points.map(({ x, y }) => `${x} ${y}`).join("L")}` });
+    const caught = nodesInLasso(points, layout.positions, layout.radius);
     const group = [...new Set([...before, ...caught])];
     if (group.join() !== this.#options.group().join()) this.#options.choose(group);
   }
@@ -75,7 +75,7 @@ export class Lasso {
   #end(): void {
     const isDrawn = this.#drawing !== null && this.#drawing.points.length > 1;
     this.#drawing = null;
-    set(this.element, { d: "" });
+    setAttributes(this.element, { d: "" });
     if (!isDrawn) return;
     const swallow = (event: Event) => event.stopPropagation();
     this.#picture.addEventListener("click", swallow, { capture: true, once: true });

@@ -1,7 +1,7 @@
 import { downLegendText } from "../../cluster/node-status.ts";
 import type { PanelModel } from "../../model.ts";
-import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
-import { isPlayedLog } from "../../protocol/source.ts";
+import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
+import { isLogPlayback } from "../../protocol/source-info.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { isLostFlight, messagePosition } from "../message-position.ts";
 import { FlightMark } from "./flight-mark.ts";
@@ -12,7 +12,7 @@ import { move, svg, termColour } from "../../drawing/view/svg.ts";
 import type { View } from "../../drawing/view/view.ts";
 
 /** A meaning, and a function that draws its sign. */
-type Meaning = readonly [text: string, sign: () => SVGElement];
+type LegendItem = readonly [text: string, sign: () => SVGElement];
 
 /** Explains the shapes that are on the ring. */
 export class LegendView implements View {
@@ -33,16 +33,18 @@ export class LegendView implements View {
     const key = JSON.stringify([term, rows]);
     if (key === this.#drawn) return;
     this.#drawn = key;
-    this.element.replaceChildren(...rows.map((row) => html("div", "legend-row", ...row.map(item))));
+    this.element.replaceChildren(
+      ...rows.map((row) => html("div", "legend-row", ...row.map(renderItem))),
+    );
   }
 }
 
 function messages(
-  picture: Picture,
+  picture: PanelPicture,
   term: number,
   showsDetails: boolean,
   t: Translate,
-): readonly Meaning[] {
+): readonly LegendItem[] {
   const { clock, timing } = picture;
   // While time goes on, a kind stays for a few heartbeats. Otherwise the legend would flicker.
   const since = clock.runs ? clock.time - 4 * timing.heartbeatMillis : Infinity;
@@ -74,7 +76,7 @@ function messages(
   ];
   const shown = kinds
     .filter(([, flight]) => seen.has(signOf(flight)))
-    .map(([text, flight]): Meaning => [text, () => flightSign(flight, showsDetails, t)]);
+    .map(([text, flight]): LegendItem => [text, () => flightSign(flight, showsDetails, t)]);
   return flights.some(isLostFlight) ? [...shown, [t("lost"), () => lostSign(term)]] : shown;
 }
 
@@ -115,7 +117,11 @@ function flightSign(flight: FlightPicture, showsDetails: boolean, t: Translate):
   return mark.element;
 }
 
-function nodes({ source, nodes: all }: Picture, term: number, t: Translate): readonly Meaning[] {
+function nodes(
+  { source, nodes: all }: PanelPicture,
+  term: number,
+  t: Translate,
+): readonly LegendItem[] {
   const up = all.filter(({ life }) => life === "running");
   const has = (role: NodeLook["role"]) =>
     up.some((node) => node.role === role && node.logged?.hasRole !== false);
@@ -125,7 +131,7 @@ function nodes({ source, nodes: all }: Picture, term: number, t: Translate): rea
   const down = downLegendText(source, t);
   const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
   const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
-  const meanings: readonly (readonly [isShown: boolean, ...Meaning])[] = [
+  const meanings: readonly (readonly [isShown: boolean, ...LegendItem])[] = [
     [has("follower"), t("follower"), sign({})],
     [has("candidate"), t("candidate"), sign({ role: "candidate" })],
     [has("leader"), t("leader"), sign({ role: "leader" })],
@@ -143,7 +149,7 @@ function nodeSign(look: NodeLook): SVGElement {
   return sign.element;
 }
 
-function ballots({ nodes: all, source }: Picture, t: Translate): readonly Meaning[] {
+function ballots({ nodes: all, source }: PanelPicture, t: Translate): readonly LegendItem[] {
   const sign = () => {
     const mark = new BallotMark();
     mark.draw("none", 10, 9);
@@ -152,17 +158,17 @@ function ballots({ nodes: all, source }: Picture, t: Translate): readonly Meanin
   const isWaiting = all.some(
     (node) => node.life === "running" && Object.values(node.ballots ?? {}).includes("none"),
   );
-  return isWaiting && !isPlayedLog(source) ? [[t("no vote yet"), sign]] : [];
+  return isWaiting && !isLogPlayback(source) ? [[t("no vote yet"), sign]] : [];
 }
 
-function timer({ nodes: all }: Picture, t: Translate): readonly Meaning[] {
+function timer({ nodes: all }: PanelPicture, t: Translate): readonly LegendItem[] {
   const sign = () =>
     svg("path", { class: "timer", d: arc(6.5, 0.65), transform: "translate(10 9)" });
   const hasTimers = all.some(({ electionDeadline }) => electionDeadline !== null);
   return hasTimers ? [[t("election timer"), sign]] : [];
 }
 
-function item([text, sign]: Meaning): HTMLElement {
+function renderItem([text, sign]: LegendItem): HTMLElement {
   const box = { width: 16, height: 15, viewBox: "0 0 20 18", "aria-hidden": "true" };
   const picture = svg("svg", box, sign());
   return html("span", "legend-item", picture, text);

@@ -1,13 +1,13 @@
 import type { NodeId } from "../../../../raft/index.ts";
-import { sidesOf, type Side } from "../../cluster/partition.ts";
-import type { Picture, Selection } from "../../protocol/protocol.ts";
-import { laneOf, type Box, type RingLayout } from "../ring-layout.ts";
-import { cutLines } from "../side-layout.ts";
+import { partitionSides, type PartitionSide } from "../../cluster/partition.ts";
+import type { PanelPicture, Selection } from "../../protocol/protocol.ts";
+import { linkLaneBetween, type Box, type RingLayout } from "../ring-layout.ts";
+import { cutLines } from "../partition-layout.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { linkConditionsOf, linkCssClasses, type Ends } from "../../cluster/link-status.ts";
-import { nameIn } from "../../cluster/node-status.ts";
-import { CutMark, LinkButton, LinkLineMark, tear } from "./link-mark.ts";
-import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
+import { linkConditionsOf, linkCssClasses, type LinkEnds } from "../../cluster/link-status.ts";
+import { nodeNameLookup } from "../../cluster/node-status.ts";
+import { CutMark, LinkButton, LinkLineMark, partitionTearPath } from "./link-mark.ts";
+import { ElementPool, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import { configurationOf, shownLeaderIn } from "../../cluster/voting.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
@@ -16,8 +16,8 @@ const maxInMesh = 5;
 
 /** What was drawn last. */
 interface Drawn {
-  readonly cutLinks: Picture["cutLinks"];
-  readonly disturbances: Picture["disturbances"];
+  readonly cutLinks: PanelPicture["cutLinks"];
+  readonly disturbances: PanelPicture["disturbances"];
   readonly layout: RingLayout;
   readonly leader: NodeId | null;
   /** The voters, who decide which side is a majority; empty while no link is cut. */
@@ -43,11 +43,11 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
  */
 export class LinkLayer {
   readonly element = svg("g", { class: "links" });
-  readonly #directions: Pool<string, LinkLineMark>;
+  readonly #directions: ElementPool<string, LinkLineMark>;
   readonly #tears = svg("path", { class: "tear" });
-  readonly #cuts: Pool<string, CutMark>;
-  readonly #buttons: Pool<string, LinkButton>;
-  readonly #hulls: Pool<string, HullMark>;
+  readonly #cuts: ElementPool<string, CutMark>;
+  readonly #buttons: ElementPool<string, LinkButton>;
+  readonly #hulls: ElementPool<string, HullMark>;
   #taken: readonly Box[] = [];
   #drawn: Drawn | null = null;
 
@@ -57,11 +57,11 @@ export class LinkLayer {
       this.element.append(element);
       return element;
     };
-    this.#hulls = new Pool(layer("hulls"), () => new HullMark());
-    this.#directions = new Pool(layer("lines"), () => new LinkLineMark());
+    this.#hulls = new ElementPool(layer("hulls"), () => new HullMark());
+    this.#directions = new ElementPool(layer("lines"), () => new LinkLineMark());
     layer("tears").append(this.#tears);
-    this.#cuts = new Pool(layer("cuts"), () => new CutMark());
-    this.#buttons = new Pool(layer("link-areas"), () => new LinkButton());
+    this.#cuts = new ElementPool(layer("cuts"), () => new CutMark());
+    this.#buttons = new ElementPool(layer("link-areas"), () => new LinkButton());
   }
 
   /** The positions of the texts in this layer. Other texts must not cover them. */
@@ -69,7 +69,7 @@ export class LinkLayer {
     return this.#taken;
   }
 
-  draw(picture: Picture, layout: RingLayout, selection: Selection | null, t: Translate): void {
+  draw(picture: PanelPicture, layout: RingLayout, selection: Selection | null, t: Translate): void {
     const { cutLinks, disturbances } = picture;
     const leader = shownLeaderIn(picture)?.id ?? null;
     const configuration = configurationOf(picture);
@@ -80,7 +80,7 @@ export class LinkLayer {
     this.#drawn = drawn;
     const ids = picture.members.map(({ id }) => id);
     const { fields } = layout;
-    const sides = sidesOf(picture, configuration).flatMap((side) => {
+    const sides = partitionSides(picture, configuration).flatMap((side) => {
       const box = fields.get(side.nodes[0] ?? "")?.box;
       return box === undefined ? [] : [[side.nodes.join(" "), { side, box }] as const];
     });
@@ -88,20 +88,25 @@ export class LinkLayer {
     this.#hulls.draw(sides, (mark, { side, box }) => {
       taken.push(mark.draw(side, box, ids.length, t));
     });
-    const tears = cutLines(layout).map(([from, to]) => tear(from, to));
-    set(this.#tears, { d: tears.join("") });
+    const tears = cutLines(layout).map(([from, to]) => partitionTearPath(from, to));
+    setAttributes(this.#tears, { d: tears.join("") });
 
     const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
-    const isDisturbed = (ends: Ends) =>
+    const hasLinkFault = (ends: LinkEnds) =>
       layout.kind === "full" && linkCssClasses(linkConditionsOf(picture, ends)) !== "";
-    const isShown = (ends: Ends) =>
-      ids.length <= maxInMesh || ends.from === leader || ends.to === leader || isDisturbed(ends);
-    const isAcross = ({ from, to }: Ends) => fields.get(from) !== fields.get(to);
-    const lane = ({ from, to }: Ends, aside = 0) => {
+    const isShown = (ends: LinkEnds) =>
+      ids.length <= maxInMesh || ends.from === leader || ends.to === leader || hasLinkFault(ends);
+    const isAcross = ({ from, to }: LinkEnds) => fields.get(from) !== fields.get(to);
+    const lane = ({ from, to }: LinkEnds, aside = 0) => {
       const { positions, centre, radius } = layout;
-      return laneOf(positions.get(from) ?? centre, positions.get(to) ?? centre, radius, aside);
+      return linkLaneBetween(
+        positions.get(from) ?? centre,
+        positions.get(to) ?? centre,
+        radius,
+        aside,
+      );
     };
-    const key = ({ from, to }: Ends) => `${from} ${to}`;
+    const key = ({ from, to }: LinkEnds) => `${from} ${to}`;
 
     const directions = pairs
       .filter((pair) => !isAcross(pair))
@@ -120,7 +125,7 @@ export class LinkLayer {
       (mark, direction) => taken.push(mark.draw(lane(direction, direction.aside), t("cut"))),
     );
     this.#taken = taken;
-    const context = { picture, nameOf: nameIn(picture), t };
+    const context = { picture, nameOf: nodeNameLookup(picture), t };
     this.#buttons.draw(
       (layout.kind === "full" ? pairs : []).map((pair) => [key(pair), pair] as const),
       (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, context),
@@ -128,7 +133,7 @@ export class LinkLayer {
   }
 }
 
-interface DrawnDirection extends Ends {
+interface DrawnDirection extends LinkEnds {
   readonly look: string;
   /** How far the line is from the middle of the link. */
   readonly aside: number;
@@ -136,8 +141,8 @@ interface DrawnDirection extends Ends {
 
 /** One line for the link. If the two directions differ or are cut, one line for each of them. */
 function directionsOf(
-  { from, to }: Ends,
-  picture: Picture,
+  { from, to }: LinkEnds,
+  picture: PanelPicture,
   isShown: boolean,
 ): readonly DrawnDirection[] {
   const there = {
@@ -169,7 +174,7 @@ class HullMark {
   }
 
   /** Returns the position of the side's name. */
-  draw({ nodes, isMajority }: Side, field: Box, members: number, t: Translate): Box {
+  draw({ nodes, isMajority }: PartitionSide, field: Box, members: number, t: Translate): Box {
     const long = isMajority
       ? t("majority: {0} of {1}", nodes.length, members)
       : t("minority: {0} of {1}", nodes.length, members);
@@ -178,12 +183,12 @@ class HullMark {
     const text = widthOf(long) <= field.width + 12 ? long : t("{0} of {1}", nodes.length, members);
     const kind = isMajority ? " is-majority" : "";
     const { left, top, ...size } = field;
-    set(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });
+    setAttributes(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });
     const [middle, width] = [left + size.width / 2, widthOf(text)];
     const box = { left: middle - width / 2, top: top - 10, width, height: 20 };
-    set(this.#plate, { x: box.left, y: box.top, width, class: `hull-plate${kind}` });
+    setAttributes(this.#plate, { x: box.left, y: box.top, width, class: `hull-plate${kind}` });
     setText(this.#name, text);
-    set(this.#name, { x: middle, y: top + 4 });
+    setAttributes(this.#name, { x: middle, y: top + 4 });
     return box;
   }
 }

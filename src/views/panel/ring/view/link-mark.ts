@@ -1,14 +1,14 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { linkCutFraction } from "../message-position.ts";
-import { linkLabel, linkState, type Ends } from "../../cluster/link-status.ts";
-import type { Picture } from "../../protocol/protocol.ts";
-import { pointOn, type Box, type LinkLane, type Point } from "../ring-layout.ts";
-import { move, setText, set, svg } from "../../drawing/view/svg.ts";
+import { linkLabel, linkState, type LinkEnds } from "../../cluster/link-status.ts";
+import type { PanelPicture } from "../../protocol/protocol.ts";
+import { pointOnLane, type Box, type LinkLane, type Point } from "../ring-layout.ts";
+import { move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 /** The jagged line between the sides of a partition, as an SVG path. */
-export function tear(from: Point, to: Point): string {
+export function partitionTearPath(from: Point, to: Point): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const steps = Math.max(2, Math.round(length / 9));
   const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
@@ -25,7 +25,7 @@ export class LinkLineMark {
   readonly element = svg("path");
 
   draw(lane: LinkLane, look: string): void {
-    set(this.element, { class: `link ${look}`.trim(), d: lineOf(lane, look) });
+    setAttributes(this.element, { class: `link ${look}`.trim(), d: lineOf(lane, look) });
   }
 }
 
@@ -62,12 +62,15 @@ export class CutMark {
   /** Returns the position of its text. */
   draw(lane: LinkLane, name: string): Box {
     const { from, to, along } = lane;
-    const [stop, go] = [pointOn(lane, linkCutFraction), pointOn(lane, linkCutFraction + 0.08)];
-    set(this.#line, { d: `M${from.x} ${from.y}L${stop.x} ${stop.y}` });
-    set(this.#rest, { d: `M${go.x} ${go.y}L${to.x} ${to.y}` });
+    const [stop, go] = [
+      pointOnLane(lane, linkCutFraction),
+      pointOnLane(lane, linkCutFraction + 0.08),
+    ];
+    setAttributes(this.#line, { d: `M${from.x} ${from.y}L${stop.x} ${stop.y}` });
+    setAttributes(this.#rest, { d: `M${go.x} ${go.y}L${to.x} ${to.y}` });
     const bar = { x: stop.x + along.x * 3, y: stop.y + along.y * 3 };
     const side = { x: -along.y, y: along.x };
-    set(this.#bar, {
+    setAttributes(this.#bar, {
       d: `M${bar.x - side.x * 4} ${bar.y - side.y * 4}L${bar.x + side.x * 10} ${bar.y + side.y * 10}`,
     });
     setText(this.#name, name);
@@ -80,7 +83,7 @@ export class CutMark {
 }
 
 export interface LinkDrawContext {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly nameOf: (id: NodeId) => string;
   readonly t: Translate;
 }
@@ -89,9 +92,14 @@ export interface LinkDrawContext {
 export class LinkButton {
   readonly element = svg("path", { role: "button", tabindex: -1 });
 
-  draw(ends: Ends, { from, to }: LinkLane, isSelected: boolean, context: LinkDrawContext): void {
+  draw(
+    ends: LinkEnds,
+    { from, to }: LinkLane,
+    isSelected: boolean,
+    context: LinkDrawContext,
+  ): void {
     const { picture, nameOf, t } = context;
-    set(this.element, {
+    setAttributes(this.element, {
       class: `link-area${isSelected ? " is-selected" : ""}`,
       d: `M${from.x} ${from.y}L${to.x} ${to.y}`,
       "data-link": `${ends.from} ${ends.to}`,

@@ -1,40 +1,48 @@
 import type { Ballot } from "../../../../run/history/index.ts";
 import {
   isHanging,
-  isSameButTimers,
+  isSameExceptTimers,
   isStaleLeader,
   isTermKnown,
   nodeLabel,
   nodeMenuContext,
+  nodeNameLookup,
+  remainingTimer,
+  roundedMillis,
   shortTermOf,
   shownRoleText,
-  roundedMillis,
-  nameIn,
-  timerOf,
   timerText,
 } from "../../cluster/node-status.ts";
-import { blameOf, type Blame } from "../../cluster/failure.ts";
+import { blameCertaintyOf, type BlameCertainty } from "../../cluster/shown-diagnosis.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
-import type { NodePicture, Picture } from "../../protocol/protocol.ts";
+import type { NodePicture, PanelPicture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import type { NodeLabelPosition, NodeLabelSize } from "../label-positions.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import type { Translate } from "../../../wording/index.ts";
 import {
   arc,
+  checkMarkPath,
   circle,
-  nodeClasses,
   cross,
   crown,
+  maxNameWidth,
+  nodeClasses,
   roleShape,
-  roomForName,
-  tick,
 } from "../../drawing/view/shapes.ts";
-import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
-import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
+import {
+  ElementPool,
+  move,
+  setAttributes,
+  setText,
+  setVisible,
+  svg,
+  termColour,
+} from "../../drawing/view/svg.ts";
+import { cutToFit, setTextSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface NodeDrawContext {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly layout: RingLayout;
   readonly isSelected: boolean;
   readonly isFocusable: boolean;
@@ -46,7 +54,7 @@ export interface NodeDrawContext {
 interface Drawn extends Omit<NodeDrawContext, "picture"> {
   readonly node: NodePicture;
   readonly isStale: boolean;
-  readonly blame: Blame | undefined;
+  readonly blame: BlameCertainty | undefined;
   /** The text of the node's role. It also depends on other nodes, because they know who is a member. */
   readonly role: string;
 }
@@ -54,7 +62,7 @@ interface Drawn extends Omit<NodeDrawContext, "picture"> {
 function isSame(drawn: Drawn, before: Drawn | null): boolean {
   return (
     before !== null &&
-    isSameButTimers(drawn.node, before.node) &&
+    isSameExceptTimers(drawn.node, before.node) &&
     drawn.layout === before.layout &&
     drawn.isSelected === before.isSelected &&
     drawn.isFocusable === before.isFocusable &&
@@ -91,19 +99,19 @@ export class NodeMark {
   readonly #name = svg("text", { class: "node-name", ...textAttributes });
   readonly #term = svg("text", { class: "node-term", ...textAttributes });
   readonly #title = svg("text", { class: "node-title", ...textAttributes });
-  readonly #sub = svg("text", { class: "node-sub", ...textAttributes });
+  readonly #subtitle = svg("text", { class: "node-sub", ...textAttributes });
   readonly #blame = new BlameMark(this.element, 8);
   #isShort = false;
-  readonly #ballots: Pool<string, BallotMark>;
+  readonly #ballots: ElementPool<string, BallotMark>;
   #label = "";
   #drawn: Drawn | null = null;
 
   constructor() {
     const ballots = svg("g");
-    this.#ballots = new Pool(ballots, () => new BallotMark());
+    this.#ballots = new ElementPool(ballots, () => new BallotMark());
     this.#button.append(this.#halo, this.#track, this.#timer, this.#outline, this.#inner);
     this.#button.append(this.#mark, this.#name);
-    this.element.append(this.#button, this.#term, ballots, this.#title, this.#sub);
+    this.element.append(this.#button, this.#term, ballots, this.#title, this.#subtitle);
   }
 
   focus(): void {
@@ -115,7 +123,7 @@ export class NodeMark {
     const { picture, layout, isSelected, isFocusable, showsDetails, t } = context;
     const isStale = isStaleLeader(node, picture);
     const role = shownRoleText(node, picture, t);
-    const blame = blameOf(node.id, picture);
+    const blame = blameCertaintyOf(node.id, picture);
     const drawn = {
       node,
       layout,
@@ -138,13 +146,13 @@ export class NodeMark {
       term: node.currentTerm,
       logged: node.logged,
     };
-    set(this.#button, {
+    setAttributes(this.#button, {
       "data-node": node.id,
       "aria-pressed": String(isSelected),
       tabindex: isFocusable ? 0 : -1,
     });
     const hangs = isHanging(node, picture);
-    set(this.element, {
+    setAttributes(this.element, {
       class: nodeClasses(look) + (hangs ? " is-hanging" : "") + (isSelected ? " is-selected" : ""),
       "data-vscode-context": nodeMenuContext(node),
     });
@@ -152,12 +160,14 @@ export class NodeMark {
     this.element.style.setProperty("--term", termColour(node.currentTerm));
     move(this.element, at.x, at.y);
     const { outline, inner, mark } = roleShape(look, radius);
-    set(this.#outline, { d: outline });
-    set(this.#inner, { d: inner ?? "" });
+    setAttributes(this.#outline, { d: outline });
+    setAttributes(this.#inner, { d: inner ?? "" });
     // A recorded node has no timers. If it hangs, their track marks that.
-    const hasTrack = hangs || (showsDetails && timerOf(node, picture, 0) !== null);
-    set(this.#track, { d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)) });
-    set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
+    const hasTrack = hangs || (showsDetails && remainingTimer(node, picture, 0) !== null);
+    setAttributes(this.#track, {
+      d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)),
+    });
+    setAttributes(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
     this.#blame.draw(blame, 0.8 * radius + 2, -0.8 * radius - 2);
     if (radius < minLargeRadius) this.#drawSmall(node, context, mark);
     else this.#drawLarge(node, context, mark);
@@ -166,7 +176,7 @@ export class NodeMark {
       this.#drawBallots(node, at, context);
       this.#updateTitle();
     } else {
-      for (const text of [this.#title, this.#sub]) show(text, false);
+      for (const text of [this.#title, this.#subtitle]) setVisible(text, false);
       this.#ballots.draw([], () => {});
     }
   }
@@ -174,36 +184,37 @@ export class NodeMark {
   /** Draws what depends only on the time. */
   tick(node: NodePicture, context: NodeDrawContext, time: number): void {
     const { picture, layout, showsDetails, t } = context;
-    const timer = showsDetails || node.role !== "leader" ? timerOf(node, picture, time) : null;
+    const timer =
+      showsDetails || node.role !== "leader" ? remainingTimer(node, picture, time) : null;
     // While time goes on, the time left would be wrong before a screen reader has read it. So the
     // label leaves it out.
     const isStill = !picture.clock.runs && timer !== null;
     const timed = isStill ? t("{0}, {1} left", this.#label, roundedMillis(timer.millis)) : null;
-    set(this.#button, { "aria-label": timed ?? this.#label });
+    setAttributes(this.#button, { "aria-label": timed ?? this.#label });
     const isLow = timer !== null && timer.part < 0.25 && node.role !== "leader";
-    set(this.#timer, {
+    setAttributes(this.#timer, {
       d: timer === null ? "" : arc(this.#timerRadius(node, layout.radius), timer.part),
       class: `timer${isLow ? " is-low" : ""}`,
     });
     if (showsDetails && layout.kind === "full")
-      setText(this.#sub, timerText(node, picture, time, t));
+      setText(this.#subtitle, timerText(node, picture, time, t));
   }
 
   /** Puts the text beside the node at its position. Hides the text that found no room. */
-  write(position: NodeLabelPosition | undefined, at: Point): void {
+  placeLabel(position: NodeLabelPosition | undefined, at: Point): void {
     this.#isShort = position?.isShort === true;
     this.#updateTitle();
-    show(this.#title, position !== undefined);
-    show(this.#sub, position?.lines === 2);
+    setVisible(this.#title, position !== undefined);
+    setVisible(this.#subtitle, position?.lines === 2);
     if (position === undefined) return;
     const [x, y] = [position.at.x - at.x, position.at.y - at.y];
-    set(this.#title, { x, y });
-    set(this.#sub, { x, y: y + 13 });
+    setAttributes(this.#title, { x, y });
+    setAttributes(this.#subtitle, { x, y: y + 13 });
   }
 
   #updateTitle(): void {
     const role = this.#drawn?.role ?? "";
-    setText(this.#title, this.#isShort ? shortOf(role) : role);
+    setText(this.#title, this.#isShort ? shortRoleText(role) : role);
   }
 
   #timerRadius({ role, life }: NodePicture, radius: number): number {
@@ -219,38 +230,38 @@ export class NodeMark {
     // A crown or a cross above the texts pushes them down.
     const nameLine = (mark === null ? -1 : 4) * scale;
     const transform = `translate(0 ${-radius * 0.48}) scale(${scale})`;
-    set(this.#mark, { d: mark ?? "", class: "node-mark", transform });
-    this.#write(node, context, Math.min(14, 13 * scale));
-    set(this.#name, { y: nameLine });
+    setAttributes(this.#mark, { d: mark ?? "", class: "node-mark", transform });
+    this.#drawName(node, context, Math.min(14, 13 * scale));
+    setAttributes(this.#name, { y: nameLine });
     const size = Math.min(13, Math.max(9.5, 10.5 * scale));
     const term = context.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
     setText(this.#term, textWidth(term, `${size}px`) <= 1.6 * radius ? term : shortTermOf(node));
-    set(this.#term, { y: nameLine + 1.2 * size });
-    textSize(this.#term, size);
+    setAttributes(this.#term, { y: nameLine + 1.2 * size });
+    setTextSize(this.#term, size);
   }
 
   /** A small leader wears its crown on top, because inside the crown would cover its name. */
   #drawSmall(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
     const { layout } = context;
     const hasTerm = layout.radius > 15;
-    this.#write(node, context, hasTerm ? 11 : 9.5);
-    textSize(this.#term, 9);
-    set(this.#mark, {
+    this.#drawName(node, context, hasTerm ? 11 : 9.5);
+    setTextSize(this.#term, 9);
+    setAttributes(this.#mark, {
       d: mark === crown ? crown : "",
       class: "node-mark is-on-top",
       transform: `translate(0 ${-layout.radius * 0.9 - 5})`,
     });
-    set(this.#name, { y: hasTerm ? 0 : 4 });
+    setAttributes(this.#name, { y: hasTerm ? 0 : 4 });
     setText(this.#term, hasTerm ? (node.life === "running" ? shortTermOf(node) : "✕") : "");
-    set(this.#term, { y: 10.5 });
+    setAttributes(this.#term, { y: 10.5 });
   }
 
-  #write(node: NodePicture, { picture, layout }: NodeDrawContext, wanted: number): void {
-    const name = nameIn(picture)(node.id);
+  #drawName(node: NodePicture, { picture, layout }: NodeDrawContext, wanted: number): void {
+    const name = nodeNameLookup(picture)(node.id);
     const names = picture.members.map((member) => member.name);
-    const { text, size } = fitted(name, names, roomForName(layout.radius), wanted);
+    const { text, size } = fitName(name, names, maxNameWidth(layout.radius), wanted);
     setText(this.#name, text);
-    textSize(this.#name, size);
+    setTextSize(this.#name, size);
     // The label of the button contains the whole name, but not always the short one.
     const holder = text === name ? this.#button : this.element;
     if (this.#name.parentNode !== holder) holder.append(this.#name);
@@ -284,17 +295,17 @@ export class NodeMark {
  * The name as it fits into the circle, in smaller letters if necessary. If the longest name of all nodes could
  * then not be read, all nodes get their short names.
  */
-function fitted(name: string, names: readonly string[], room: number, wanted: number) {
-  const size = sizeIn(room, names, wanted);
+function fitName(name: string, names: readonly string[], room: number, wanted: number) {
+  const size = fitFontSize(room, names, wanted);
   if (size >= minNameSize) return { text: name, size };
   const short = shortNames(names);
-  const shortSize = Math.max(minNameSize, sizeIn(room, [...short.values()], wanted));
+  const shortSize = Math.max(minNameSize, fitFontSize(room, [...short.values()], wanted));
   const text = cutToFit(short.get(name) ?? name, room, `600 ${shortSize}px`);
   return { text, size: shortSize };
 }
 
 /** The font size at which all names fit into the room, but at most `wanted`. */
-function sizeIn(room: number, names: readonly string[], wanted: number): number {
+function fitFontSize(room: number, names: readonly string[], wanted: number): number {
   const widths = names.map((name) => textWidth(name, `600 ${wanted}px`));
   return Math.min(wanted, (wanted * room) / Math.max(1, ...widths));
 }
@@ -319,7 +330,7 @@ export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): N
     id: node.id,
     ...(showsDetails && { width: Math.max(title, textWidth(sub, "10.5px")) }),
     titleWidth: title,
-    ...(isAsking && { shortWidth: textWidth(shortOf(role), "600 12px") }),
+    ...(isAsking && { shortWidth: textWidth(shortRoleText(role), "600 12px") }),
     // The inside is for messages and ballots, unless the text is important.
     isOutsideOnly: isPlain || isAsking,
     weight: isPlain ? 0 : isRunning ? 2 : 1,
@@ -328,7 +339,7 @@ export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): N
 }
 
 /** The role without its votes, which the ballots show too. */
-function shortOf(role: string): string {
+function shortRoleText(role: string): string {
   return role.split(" · ")[0] ?? role;
 }
 
@@ -346,8 +357,10 @@ export class BallotMark {
   }
 
   draw(ballot: Ballot, x: number, y: number): void {
-    set(this.element, { class: `ballot is-${ballot}` });
-    set(this.#sign, { d: ballot === "granted" ? tick : ballot === "refused" ? cross(2.2) : "" });
+    setAttributes(this.element, { class: `ballot is-${ballot}` });
+    setAttributes(this.#sign, {
+      d: ballot === "granted" ? checkMarkPath : ballot === "refused" ? cross(2.2) : "",
+    });
     move(this.element, x, y);
   }
 }

@@ -1,17 +1,23 @@
 import type { NodeId } from "../../../../raft/index.ts";
-import { canBeParted } from "../group-choice.ts";
-import { linkConditionsOf, type Ends } from "../../cluster/link-status.ts";
+import { canBePartitioned } from "../group-selection.ts";
+import { linkConditionsOf, type LinkEnds } from "../../cluster/link-status.ts";
 import type { PanelModel } from "../../model.ts";
-import { sidesOf } from "../../cluster/partition.ts";
+import { partitionSides } from "../../cluster/partition.ts";
 import {
   lostMessageFadeMillis,
   type FlightPicture,
   type NodePicture,
-  type Picture,
+  type PanelPicture,
 } from "../../protocol/protocol.ts";
-import { laneOf, overlapsAny, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
+import {
+  linkLaneBetween,
+  overlapsAny,
+  ringLayout,
+  type Box,
+  type RingLayout,
+} from "../ring-layout.ts";
 import { placeNodeLabels, type NodeLabelPosition } from "../label-positions.ts";
-import { cutOn, sideLayout } from "../side-layout.ts";
+import { cutFractionOnLane, partitionLayout } from "../partition-layout.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
 import { messagePosition } from "../message-position.ts";
@@ -21,8 +27,8 @@ import { Lasso } from "./lasso.ts";
 import { LinkLayer } from "./link-layer.ts";
 import { isMotionReduced } from "../../drawing/view/motion.ts";
 import { measureNodeLabel, NodeMark, type NodeDrawContext } from "./node-mark.ts";
-import { rove } from "../../drawing/view/rove.ts";
-import { Pool, set, svg } from "../../drawing/view/svg.ts";
+import { enableRovingTabindex } from "../../drawing/view/roving-tabindex.ts";
+import { ElementPool, setAttributes, svg } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** If there are more messages than this, only the newest ones are drawn. */
@@ -31,7 +37,7 @@ const maxFlights = 500;
 type Route = Pick<FlightLook, "lane" | "cutAt">;
 
 interface Drawn {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly selection: PanelModel["selection"];
   readonly layout: RingLayout;
   readonly showsDetails: boolean;
@@ -43,8 +49,8 @@ export class RingView implements View {
   readonly element = html("div", "ring-space");
   readonly #svg = svg("svg", { class: "ring", role: "group" });
   readonly #links = new LinkLayer();
-  readonly #nodes: Pool<NodeId, NodeMark>;
-  readonly #flights: Pool<number, FlightMark>;
+  readonly #nodes: ElementPool<NodeId, NodeMark>;
+  readonly #flights: ElementPool<number, FlightMark>;
   readonly #captions = new CaptionLayer();
   #size = { width: 0, height: 0 };
   #drawn: Drawn | null = null;
@@ -59,14 +65,14 @@ export class RingView implements View {
     const [flights, nodes] = [svg("g", { class: "flights" }), svg("g", { class: "nodes" })];
     const lasso = new Lasso(this.#svg, {
       layout: () =>
-        this.#drawn !== null && canBeParted(this.#drawn.picture) ? this.#drawn.layout : null,
+        this.#drawn !== null && canBePartitioned(this.#drawn.picture) ? this.#drawn.layout : null,
       group: () => this.#group,
       choose,
     });
     this.#svg.append(this.#links.element, flights, nodes, this.#captions.element, lasso.element);
     this.element.append(this.#svg);
-    this.#nodes = new Pool(nodes, () => new NodeMark());
-    this.#flights = new Pool(flights, () => new FlightMark());
+    this.#nodes = new ElementPool(nodes, () => new NodeMark());
+    this.#flights = new ElementPool(flights, () => new FlightMark());
     this.#listen(select, choose);
   }
 
@@ -74,7 +80,7 @@ export class RingView implements View {
   resize(width: number, height: number): void {
     if (width === this.#size.width && height === this.#size.height) return;
     this.#size = { width, height };
-    set(this.#svg, { width, height, viewBox: `0 0 ${width} ${height}` });
+    setAttributes(this.#svg, { width, height, viewBox: `0 0 ${width} ${height}` });
     this.#drawn = null;
   }
 
@@ -95,7 +101,7 @@ export class RingView implements View {
       before.selection === selection;
     const t = isSame ? before.t : createTranslator(strings);
     const context = { picture, layout, showsDetails, t, isSelected: false, isFocusable: false };
-    if (!isSame) this.#drawStill(context, selection);
+    if (!isSame) this.#drawStaticParts(context, selection);
     for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, context, time);
     this.#drawFlights(model, layout, time, t);
     this.#drawn = { picture, selection, layout, showsDetails, t };
@@ -106,7 +112,7 @@ export class RingView implements View {
     if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.t);
   }
 
-  #layoutOf(picture: Picture, showsDetails: boolean): RingLayout | null {
+  #layoutOf(picture: PanelPicture, showsDetails: boolean): RingLayout | null {
     const before = this.#drawn;
     const { members, cutLinks } = picture;
     const isSame = before?.picture.members === members && before.picture.cutLinks === cutLinks;
@@ -115,16 +121,18 @@ export class RingView implements View {
     this.#labelLayoutKey = "";
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
-    const sides = sidesOf(picture).map(({ nodes }) => nodes);
+    const sides = partitionSides(picture).map(({ nodes }) => nodes);
     // The eye must follow nodes that move to their sides. After a resize, they are there at once.
     this.#svg.classList.toggle("is-gliding", before !== null && !isMotionReduced());
-    return sideLayout(sides, width, height) ?? ringLayout(ids, width, height, showsDetails ? 2 : 1);
+    return (
+      partitionLayout(sides, width, height) ?? ringLayout(ids, width, height, showsDetails ? 2 : 1)
+    );
   }
 
   /** Draws what stands still while time goes on. */
-  #drawStill(context: NodeDrawContext, selection: PanelModel["selection"]): void {
+  #drawStaticParts(context: NodeDrawContext, selection: PanelModel["selection"]): void {
     const { picture, layout, t } = context;
-    set(this.#svg, { "aria-label": t("Cluster") });
+    setAttributes(this.#svg, { "aria-label": t("Cluster") });
     this.#links.draw(picture, layout, selection, t);
     const first = picture.nodes[0]?.id;
     const focused = this.#nodes.get(this.#focused ?? "") === undefined ? first : this.#focused;
@@ -153,7 +161,9 @@ export class RingView implements View {
       if (this.#labels.size === wanted.length) break;
     }
     for (const { id } of nodes) {
-      this.#nodes.get(id)?.write(this.#labels.get(id), layout.positions.get(id) ?? layout.centre);
+      this.#nodes
+        .get(id)
+        ?.placeLabel(this.#labels.get(id), layout.positions.get(id) ?? layout.centre);
     }
   }
 
@@ -204,16 +214,16 @@ export class RingView implements View {
   }
 
   /** The way of a message. It stays the same until the layout or the cuts change. */
-  #route(ends: Ends, picture: Picture, layout: RingLayout): Route {
+  #route(ends: LinkEnds, picture: PanelPicture, layout: RingLayout): Route {
     const key = `${ends.from} ${ends.to}`;
     let route = this.#routes.get(key);
     if (route === undefined) {
       const { positions, centre, radius, kind } = layout;
       const [from, to] = [positions.get(ends.from) ?? centre, positions.get(ends.to) ?? centre];
-      const lane = laneOf(from, to, radius, kind === "compact" ? 0 : 5);
+      const lane = linkLaneBetween(from, to, radius, kind === "compact" ? 0 : 5);
       route = {
         lane,
-        cutAt: linkConditionsOf(picture, ends).isCut ? cutOn(lane, ends, layout) : null,
+        cutAt: linkConditionsOf(picture, ends).isCut ? cutFractionOnLane(lane, ends, layout) : null,
       };
       this.#routes.set(key, route);
     }
@@ -236,7 +246,7 @@ export class RingView implements View {
       }
     });
     // The arrow keys go through the nodes first, then the links, then the messages.
-    rove(this.#svg, "[data-node], [data-link], [data-flight]", (element) => {
+    enableRovingTabindex(this.#svg, "[data-node], [data-link], [data-flight]", (element) => {
       this.#focused = element.getAttribute("data-node");
     });
   }

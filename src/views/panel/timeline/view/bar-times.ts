@@ -1,8 +1,8 @@
 import { minutesText } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
-import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
-import { isGoingOn } from "../../protocol/protocol.ts";
+import { isRunInProgress } from "../../protocol/protocol.ts";
 import type { TimelineOverviewContext } from "./context.ts";
 
 interface TimeLabel {
@@ -19,9 +19,12 @@ const gap = 10;
 /** The times below a bar without lanes. Its bands are not all to scale, so each says when it began. */
 export class BarTimes {
   readonly element = svg("g");
-  readonly #texts = new Pool<number, { readonly element: SVGTextElement }>(this.element, () => ({
-    element: svg("text"),
-  }));
+  readonly #texts = new ElementPool<number, { readonly element: SVGTextElement }>(
+    this.element,
+    () => ({
+      element: svg("text"),
+    }),
+  );
 
   draw(context: TimelineOverviewContext, time: number): void {
     const shown: TimeLabel[] = [];
@@ -33,7 +36,11 @@ export class BarTimes {
     }
     this.#texts.draw(shown.entries(), ({ element }, { text, className, left }) => {
       setText(element, text);
-      set(element, { class: `${className} mono`, x: left, y: context.shape.pictureHeight - 4 });
+      setAttributes(element, {
+        class: `${className} mono`,
+        x: left,
+        y: context.shape.pictureHeight - 4,
+      });
     });
   }
 }
@@ -52,7 +59,7 @@ function timeLabels(
     );
     return { text, className, left, right: left + width };
   };
-  const exactness = Math.max(isGoingOn(source) ? 100 : 1, (whole.to - whole.from) / 20);
+  const exactness = Math.max(isRunInProgress(source) ? 100 : 1, (whole.to - whole.from) / 20);
   // The rows of the events show the same times.
   const timeAt = (at: number) =>
     picture.episodes === null ? momentTime(source, at, exactness) : minutesText(at);
@@ -63,7 +70,7 @@ function timeLabels(
   return [
     ...(clock.position === "past" ? [label(now, scale.at(time), 0.5, "timeline-now")] : []),
     label(start, shape.left, 0),
-    label(isGoingOn(source) ? present : timeAt(timeline.end), shape.right, 1),
+    label(isRunInProgress(source) ? present : timeAt(timeline.end), shape.right, 1),
     ...bands
       .filter(({ left, right }) => right - left > 2 * gap)
       .map(({ from, left }) => label(timeAt(from), left, 0)),

@@ -1,6 +1,6 @@
 import type { TestSpan } from "../../../../run/history/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
-import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import type { TimelineOverviewContext } from "./context.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
@@ -14,7 +14,7 @@ const minName = 24;
 /** Shows the tests of a recording above the timeline, each with its name and its verdict. */
 export class TimelineChapters {
   readonly element = svg("g", { class: "timeline-chapters" });
-  readonly #chapters = new Pool<number, ChapterMark>(this.element, () => new ChapterMark());
+  readonly #chapters = new ElementPool<number, ChapterMark>(this.element, () => new ChapterMark());
 
   draw(context: TimelineOverviewContext): void {
     const { chapters = [], end } = context.picture.timeline;
@@ -41,14 +41,16 @@ class ChapterMark {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
     const outcome = end?.outcome ?? null;
-    set(this.element, { class: `timeline-chapter${outcome === null ? "" : ` is-${outcome}`}` });
-    set(this.#line, { d: `M${left} ${y + 9}V${y}H${right}` });
+    setAttributes(this.element, {
+      class: `timeline-chapter${outcome === null ? "" : ` is-${outcome}`}`,
+    });
+    setAttributes(this.#line, { d: `M${left} ${y + 9}V${y}H${right}` });
     const hasSign = outcome !== null && right - left > signWidth + 2;
     setText(this.#sign, hasSign ? (outcome === "passed" ? "✓" : "✗") : "");
-    set(this.#sign, { x: right, y: y + 11 });
+    setAttributes(this.#sign, { x: right, y: y + 11 });
     const room = right - left - edge - (hasSign ? signWidth + 2 : 0);
     setText(this.#name, fitting(name, room));
-    set(this.#name, { x: left + edge, y: y + 11 });
+    setAttributes(this.#name, { x: left + edge, y: y + 11 });
     const verdict =
       outcome === null
         ? name

@@ -1,14 +1,14 @@
 import type { Millis } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
-import type { Picture } from "../../protocol/protocol.ts";
+import type { PanelPicture } from "../../protocol/protocol.ts";
 import type { LeaderBand } from "../leader-bands.ts";
 import type { Scale, TimeSpan } from "../model.ts";
-import type { TimelineShape } from "./shape.ts";
+import type { TimelineDimensions } from "./dimensions.ts";
 
 /** All that is needed to draw the whole run. */
 export interface TimelineOverviewContext {
-  readonly picture: Picture;
-  readonly shape: TimelineShape;
+  readonly picture: PanelPicture;
+  readonly shape: TimelineDimensions;
   readonly whole: TimeSpan;
   readonly window: TimeSpan;
   readonly scale: Scale;
@@ -20,8 +20,8 @@ export interface TimelineOverviewContext {
 
 /** All that is needed to draw the part of the run within the brush. */
 export interface TimelineLanesContext {
-  readonly picture: Picture;
-  readonly shape: TimelineShape;
+  readonly picture: PanelPicture;
+  readonly shape: TimelineDimensions;
   readonly window: TimeSpan;
   readonly scale: Scale;
   /** The times to write below the lanes. If they are left out, round times are written. */

@@ -1,7 +1,7 @@
 import type { UnknownLeaderSpan } from "../../../../trace/index.ts";
-import { nameIn } from "../../cluster/node-status.ts";
+import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { firstThatFits } from "../../drawing/view/text-size.ts";
-import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import type { Scale } from "../model.ts";
 import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
 
@@ -21,7 +21,7 @@ interface Box {
 /** Marks the times of a played log in which a leadership may be missing, or may have ended. */
 export class TimelineGaps {
   readonly element = svg("g");
-  readonly #boxes = new Pool<number, GapMark>(this.element, () => new GapMark());
+  readonly #boxes = new ElementPool<number, GapMark>(this.element, () => new GapMark());
 
   draw(
     { picture, shape, scale, t }: TimelineOverviewContext,
@@ -40,7 +40,7 @@ export class TimelineGaps {
         ? []
         : placed(gap, lanes.scale).map((position) => ({ ...position, ...frame }))),
     ]);
-    const nameOf = nameIn(picture);
+    const nameOf = nodeNameLookup(picture);
     const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node, from, to }) => {
       if (from >= to) return [];
       const text = t("{0} may still lead", nameOf(node));
@@ -63,9 +63,12 @@ class GapMark {
 
   draw({ labels, text, ...position }: Box): void {
     const { x, y, width, height } = position;
-    set(this.#box, { ...position, class: `timeline-gap${labels.length === 0 ? " is-frame" : ""}` });
+    setAttributes(this.#box, {
+      ...position,
+      class: `timeline-gap${labels.length === 0 ? " is-frame" : ""}`,
+    });
     setText(this.#title, text);
     setText(this.#label, firstThatFits(labels, width - 4, "11px") ?? "");
-    set(this.#label, { x: x + width / 2, y: y + height / 2 + 3.8 });
+    setAttributes(this.#label, { x: x + width / 2, y: y + height / 2 + 3.8 });
   }
 }

@@ -1,6 +1,6 @@
-import { nameIn } from "../../cluster/node-status.ts";
+import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { shownLeaderIn } from "../../cluster/voting.ts";
-import { isGoingOn, type MarkPicture, type NodePicture } from "../../protocol/protocol.ts";
+import { isRunInProgress, type MarkPicture, type NodePicture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import { positionOnMessageLine, type TimelineMessage } from "../message-paths.ts";
 import { lanePieces, type LanePiece } from "../model.ts";
@@ -8,11 +8,19 @@ import { roundTicks } from "../ticks.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { cross } from "../../drawing/view/shapes.ts";
-import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import {
+  ElementPool,
+  move,
+  setAttributes,
+  setText,
+  setVisible,
+  svg,
+  termColour,
+} from "../../drawing/view/svg.ts";
 import { MessageLayer, timelineMessagesOf } from "./message-layer.ts";
 import type { TimelineLanesContext } from "./context.ts";
-import { laneY, type TimelineShape } from "./shape.ts";
-import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
+import { laneY, type TimelineDimensions } from "./dimensions.ts";
+import { cutToFit, setTextSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export const timelineHatch = "timeline-hatch-";
 
@@ -22,11 +30,11 @@ export const timelineHatch = "timeline-hatch-";
  */
 export class TimelineLanes {
   readonly element = svg("g");
-  readonly #lanes: Pool<string, Lane>;
-  readonly #ticks: Pool<number, Tick>;
-  readonly #rules: Pool<string, Rule>;
-  readonly #crossings: Pool<number, Crossing>;
-  readonly #labels: Pool<string, TermLabel>;
+  readonly #lanes: ElementPool<string, Lane>;
+  readonly #ticks: ElementPool<number, Tick>;
+  readonly #rules: ElementPool<string, Rule>;
+  readonly #crossings: ElementPool<number, Crossing>;
+  readonly #labels: ElementPool<string, TermLabel>;
   readonly #later = new MessageLayer("is-later");
   readonly #sent = new MessageLayer("is-sent");
   readonly #veil = svg("rect", { class: "timeline-veil" });
@@ -43,11 +51,11 @@ export class TimelineLanes {
       svg("g"),
       svg("g"),
     ];
-    this.#labels = new Pool(labels, () => new TermLabel());
-    this.#ticks = new Pool(ticks, () => new Tick());
-    this.#lanes = new Pool(lanes, () => new Lane());
-    this.#rules = new Pool(rules, () => new Rule());
-    this.#crossings = new Pool(crossings, () => new Crossing());
+    this.#labels = new ElementPool(labels, () => new TermLabel());
+    this.#ticks = new ElementPool(ticks, () => new Tick());
+    this.#lanes = new ElementPool(lanes, () => new Lane());
+    this.#rules = new ElementPool(rules, () => new Rule());
+    this.#crossings = new ElementPool(crossings, () => new Crossing());
     const inside = svg("g", { "clip-path": "url(#timeline-clip)" });
     inside.append(this.#later.element, this.#veil, this.#sent.element);
     const above = svg("g", { "clip-path": "url(#timeline-clip)" });
@@ -61,7 +69,7 @@ export class TimelineLanes {
     const { left, right } = shape;
     const { times, step } = context.ticks ?? roundTicks(picture.source, window, right - left);
     // The button that returns to live covers the end of the line below, so no time stands there.
-    const isPast = picture.clock.position === "past" && isGoingOn(picture.source);
+    const isPast = picture.clock.position === "past" && isRunInProgress(picture.source);
     const room = isPast ? { ...shape, right: right - 124 } : shape;
     this.#ticks.draw(
       times.map((time) => [time, time] as const),
@@ -93,7 +101,7 @@ export class TimelineLanes {
     const isLive = picture.clock.position === "live";
     const x = Math.max(left, Math.min(right, scale.at(time)));
     const end = isLive ? right + 1 : Math.max(x, Math.min(right, scale.at(picture.timeline.end)));
-    set(this.#veil, {
+    setAttributes(this.#veil, {
       class: `timeline-veil${isLive ? " is-unknown" : ""}`,
       x,
       y: lanes - 4,
@@ -101,15 +109,15 @@ export class TimelineLanes {
       height: lanesEnd - lanes + 6,
     });
     const isInside = time >= window.from && time <= window.to;
-    for (const part of [this.#playhead, this.#plate, this.#now]) show(part, isInside);
-    set(this.#playhead, { d: `M0 ${lanes - 8}V${height - 18}` });
+    for (const part of [this.#playhead, this.#plate, this.#now]) setVisible(part, isInside);
+    setAttributes(this.#playhead, { d: `M0 ${lanes - 8}V${height - 18}` });
     move(this.#playhead, x, 0);
     const text = momentTime(picture.source, time, picture.clock.runs ? 100 : 1);
     setText(this.#now, text);
     const wide = text.length * 6.6 + 18;
     const middle = Math.max(left + wide / 2 - 6, Math.min(right - wide / 2 + 6, x));
-    set(this.#plate, { x: middle - wide / 2, y: height - 19, width: wide });
-    set(this.#now, { x: middle, y: height - 7 });
+    setAttributes(this.#plate, { x: middle - wide / 2, y: height - 19, width: wide });
+    setAttributes(this.#now, { x: middle, y: height - 7 });
     for (const tick of this.#ticks.items()) tick.giveWay(middle, wide / 2);
     const crossing = this.#flying.flatMap((message) => {
       const position = positionOnMessageLine(message, time);
@@ -167,7 +175,7 @@ function termLabels(context: TimelineLanesContext): readonly (readonly [string, 
  * The height of a line if there are many lanes. The leader must stand out, and the other lines must
  * not touch each other.
  */
-function denseHeight(what: LanePiece["what"], { lane }: TimelineShape): number {
+function denseHeight(what: LanePiece["what"], { lane }: TimelineDimensions): number {
   return what === "follower" ? Math.max(1, Math.min(2.4, lane - 1.6)) : Math.min(4, lane - 0.6);
 }
 
@@ -175,13 +183,13 @@ function hasRule(kind: MarkPicture["kind"]): boolean {
   return kind === "cut" || kind === "heal" || kind === "finding";
 }
 
-function laneNameSize({ isDense }: TimelineShape): number {
+function laneNameSize({ isDense }: TimelineDimensions): number {
   return isDense ? 9.5 : 12;
 }
 
 /** The names of the nodes, or their short names if the longest does not fit beside the lanes. */
 function namesFor({ picture, shape }: TimelineLanesContext): (id: string) => string {
-  const nameOf = nameIn(picture);
+  const nameOf = nodeNameLookup(picture);
   const [room, font] = [shape.left - 10, `${laneNameSize(shape)}px`];
   const names = picture.members.map((member) => member.name);
   if (names.every((name) => textWidth(name, font) <= room)) return nameOf;
@@ -193,13 +201,13 @@ function namesFor({ picture, shape }: TimelineLanesContext): (id: string) => str
 class Lane {
   readonly element = svg("g");
   readonly #name = svg("text", { "text-anchor": "end" });
-  readonly #pieces: Pool<number, Piece>;
-  readonly #ends: Pool<number, EndMark>;
+  readonly #pieces: ElementPool<number, Piece>;
+  readonly #ends: ElementPool<number, EndMark>;
 
   constructor() {
     const [pieces, ends] = [svg("g"), svg("g")];
-    this.#pieces = new Pool(pieces, () => new Piece());
-    this.#ends = new Pool(ends, () => new EndMark());
+    this.#pieces = new ElementPool(pieces, () => new Piece());
+    this.#ends = new ElementPool(ends, () => new EndMark());
     this.element.append(this.#name, pieces, ends);
   }
 
@@ -213,10 +221,16 @@ class Lane {
     const { shape } = context;
     const y = laneY(shape, position);
     move(this.element, 0, y);
-    set(this.element, { class: node.logged?.isHearsay === true ? "is-without-log" : null });
+    setAttributes(this.element, {
+      class: node.logged?.isHearsay === true ? "is-without-log" : null,
+    });
     setText(this.#name, name);
-    set(this.#name, { x: shape.left - 8, y: 4, class: `lane-name${isLeader ? " is-leader" : ""}` });
-    textSize(this.#name, laneNameSize(shape));
+    setAttributes(this.#name, {
+      x: shape.left - 8,
+      y: 4,
+      class: `lane-name${isLeader ? " is-leader" : ""}`,
+    });
+    setTextSize(this.#name, laneNameSize(shape));
     const pieces = piecesOf(node.id, context);
     this.#pieces.draw(
       pieces.map((piece, at) => [at, piece] as const),
@@ -237,14 +251,17 @@ class Lane {
 class EndMark {
   readonly element = svg("rect", { class: "lane-end", rx: 1.5 });
 
-  draw({ term, x, width }: Record<"term" | "x" | "width", number>, shape: TimelineShape): void {
+  draw(
+    { term, x, width }: Record<"term" | "x" | "width", number>,
+    shape: TimelineDimensions,
+  ): void {
     const height = shape.isDense ? denseHeight("leader", shape) : barHeight("leader", shape);
     this.element.style.setProperty("--term", termColour(term));
-    set(this.element, { x, width, y: -height / 2, height });
+    setAttributes(this.element, { x, width, y: -height / 2, height });
   }
 }
 
-function barHeight(what: LanePiece["what"], { isPaper }: TimelineShape): number {
+function barHeight(what: LanePiece["what"], { isPaper }: TimelineDimensions): number {
   return (what === "leader" || what === "candidate" ? 9 : 4) * (isPaper ? 1.3 : 1);
 }
 
@@ -275,15 +292,18 @@ class Piece {
       rx: 1.5,
       fill,
     };
-    set(this.#line, { class: `lane-piece is-${what}${shape.isDense ? " is-dense" : ""}`, ...box });
+    setAttributes(this.#line, {
+      class: `lane-piece is-${what}${shape.isDense ? " is-dense" : ""}`,
+      ...box,
+    });
     const hasInner = what === "leader" && !shape.isDense && width > 5;
-    set(this.#inner, { d: hasInner ? `M${x + 2} 0H${x + width - 2}` : "" });
-    set(this.#down, {
+    setAttributes(this.#inner, { d: hasInner ? `M${x + 2} 0H${x + width - 2}` : "" });
+    setAttributes(this.#down, {
       class: what === "unknown" ? "lane-unknown" : "lane-down",
       d: isDown || what === "unknown" ? `M${x} 0h${width}` : "",
     });
     const hasCross = isDown && hasStart && !shape.isDense;
-    show(this.#cross, hasCross);
+    setVisible(this.#cross, hasCross);
     if (hasCross) move(this.#cross, x, 0);
   }
 }
@@ -302,20 +322,20 @@ class Tick {
   draw(
     x: number,
     text: string,
-    { lanes, lanesEnd, pictureHeight: height, left, right }: TimelineShape,
+    { lanes, lanesEnd, pictureHeight: height, left, right }: TimelineDimensions,
   ): void {
     this.#x = x;
     this.#half = text.length * 3.3;
     move(this.element, x, 0);
-    set(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}` });
+    setAttributes(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}` });
     const isWhole = x - this.#half >= left - 20 && x + this.#half <= right + 12;
     setText(this.#text, isWhole ? text : "");
-    set(this.#text, { y: height - 7 });
+    setAttributes(this.#text, { y: height - 7 });
   }
 
   /** Hides the time if the playhead shows its own time there. */
   giveWay(x: number, half: number): void {
-    show(this.#text, Math.abs(this.#x - x) > half + this.#half + 4);
+    setVisible(this.#text, Math.abs(this.#x - x) > half + this.#half + 4);
   }
 }
 
@@ -348,9 +368,12 @@ class Rule {
     this.element.append(this.#title, this.#line);
   }
 
-  draw({ kind, text }: MarkPicture, x: number, { lanes, lanesEnd }: TimelineShape): void {
+  draw({ kind, text }: MarkPicture, x: number, { lanes, lanesEnd }: TimelineDimensions): void {
     move(this.element, x, 0);
-    set(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}`, class: `timeline-rule is-${kind}` });
+    setAttributes(this.#line, {
+      d: `M0 ${lanes - 4}V${lanesEnd + 2}`,
+      class: `timeline-rule is-${kind}`,
+    });
     setText(this.#title, text);
   }
 }
@@ -366,7 +389,9 @@ class Crossing {
     { flight, look }: TimelineMessage,
     { x, y }: { readonly x: number; readonly y: number },
   ): void {
-    set(this.element, { class: `timeline-crossing${look === "reply" ? " is-reply" : ""}` });
+    setAttributes(this.element, {
+      class: `timeline-crossing${look === "reply" ? " is-reply" : ""}`,
+    });
     this.element.style.setProperty("--term", termColour(flight.term));
     move(this.element, x, y);
   }

@@ -1,9 +1,9 @@
 import type { LeaderSpan } from "../../../../run/history/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { shortNames } from "../../cluster/short-names.ts";
-import { Pool, set, setText, svg, termColour } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, setText, svg, termColour } from "../../drawing/view/svg.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
-import { isGoingOn } from "../../protocol/protocol.ts";
+import { isRunInProgress } from "../../protocol/protocol.ts";
 import type { LeaderBand } from "../leader-bands.ts";
 import type { TimelineOverviewContext } from "./context.ts";
 
@@ -19,7 +19,7 @@ type BarContext = Pick<TimelineOverviewContext, "picture" | "t">;
 /** Who led when: a band for each leader in the colour of its term, and a grey one for each time without. */
 export class LeaderBar {
   readonly element = svg("g");
-  readonly #bands = new Pool<number, BandMark>(this.element, () => new BandMark());
+  readonly #bands = new ElementPool<number, BandMark>(this.element, () => new BandMark());
 
   draw(context: TimelineOverviewContext): void {
     const textsOf = bandTexts(context);
@@ -75,19 +75,21 @@ class BandMark {
     if (term !== this.#term)
       this.element.style.setProperty("--term", term === 0 ? "var(--muted)" : termColour(term));
     this.#term = term;
-    set(this.element, { class: `timeline-band${leader === null ? " is-leaderless" : ""}` });
-    set(this.#box, { x, y: shape.band, width, height: shape.bandHeight });
+    setAttributes(this.element, {
+      class: `timeline-band${leader === null ? " is-leaderless" : ""}`,
+    });
+    setAttributes(this.#box, { x, y: shape.band, width, height: shape.bandHeight });
     // The text must end before a part that is covered because it is unknown.
     const { gaps = [], ends = [] } = picture.source.logSummary ?? {};
     const covered = [...gaps, ...ends].filter(
       (each) => each.to > Math.max(from, each.from) && each.from < to,
     );
     const future =
-      shape.isNarrow || !isGoingOn(picture.source) ? [] : [scale.at(picture.timeline.end)];
+      shape.isNarrow || !isRunInProgress(picture.source) ? [] : [scale.at(picture.timeline.end)];
     const end = Math.min(x + width, ...future, ...covered.map((each) => scale.at(each.from)));
     const text = firstThatFits(texts, end - x - 2 * padding + 1, fontOf(band)) ?? "";
     setText(this.#text, text);
-    set(this.#text, { x: x + padding, y: shape.band + shape.bandHeight / 2 + 4 });
+    setAttributes(this.#text, { x: x + padding, y: shape.band + shape.bandHeight / 2 + 4 });
     const [whole = ""] = texts;
     const time = (at: number) => momentTime(picture.source, at, 10);
     const title =

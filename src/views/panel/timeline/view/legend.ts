@@ -1,6 +1,6 @@
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
-import { isPlayedLog, type MarkPictureKind, type Picture } from "../../protocol/protocol.ts";
+import { isLogPlayback, type MarkPictureKind, type PanelPicture } from "../../protocol/protocol.ts";
 import { isLostFlight } from "../../ring/message-position.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -15,8 +15,8 @@ type Meaning = readonly [sign: { readonly className: string; readonly d: string 
 export class TimelineLegend implements View {
   readonly element = html("div", "timeline-legend");
   #drawn:
-    | (Pick<Picture, "runs" | "printMarks"> &
-        Pick<Picture["timeline"], "marks"> & { readonly hasLost: boolean })
+    | (Pick<PanelPicture, "runs" | "printMarks"> &
+        Pick<PanelPicture["timeline"], "marks"> & { readonly hasLost: boolean })
     | null = null;
 
   draw({ picture, strings }: PanelModel): void {
@@ -30,7 +30,7 @@ export class TimelineLegend implements View {
     this.#drawn = { marks: timeline.marks, runs, printMarks, hasLost };
     const t = createTranslator(strings);
     const kinds = new Set([...timeline.marks, ...branchMarks(runs, t)].map(({ kind }) => kind));
-    const shown = meanings(isPlayedLog(picture.source), t)
+    const shown = meanings(isLogPlayback(picture.source), t)
       .filter(([kind]) => kinds.has(kind))
       .map(([kind, text]): Meaning => [markIcon(kind), text]);
     if (picture.source.logSummary?.ends?.some(({ from, to }) => from < to) === true)

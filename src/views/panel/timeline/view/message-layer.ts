@@ -5,9 +5,9 @@ import {
   timelineMessageOf,
   type TimelineMessage,
 } from "../message-paths.ts";
-import { Pool, set, svg, termColour } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, svg, termColour } from "../../drawing/view/svg.ts";
 import type { TimelineLanesContext } from "./context.ts";
-import { laneY } from "./shape.ts";
+import { laneY } from "./dimensions.ts";
 
 /** The messages in the visible time, oldest first. */
 export function timelineMessagesOf({
@@ -31,11 +31,11 @@ export function timelineMessagesOf({
  */
 export class MessageLayer {
   readonly element: SVGGElement;
-  readonly #bundles: Pool<string, Bundle>;
+  readonly #bundles: ElementPool<string, Bundle>;
 
   constructor(className: string) {
     this.element = svg("g", { class: `messages ${className}` });
-    this.#bundles = new Pool(this.element, () => new Bundle());
+    this.#bundles = new ElementPool(this.element, () => new Bundle());
   }
 
   draw(messages: readonly TimelineMessage[]): void {
@@ -62,7 +62,7 @@ class Bundle {
   draw(messages: readonly TimelineMessage[]): void {
     const [first] = messages;
     if (first === undefined) return;
-    set(this.element, { class: `message is-${first.look}` });
+    setAttributes(this.element, { class: `message is-${first.look}` });
     this.element.style.setProperty("--term", termColour(first.flight.term));
     const lost = messages.filter(({ isLost }) => isLost);
     const others = messages.filter(({ isLost }) => !isLost);
@@ -82,18 +82,20 @@ const stripWidth = 100;
  */
 class Strips {
   readonly element = svg("g");
-  readonly #paths: Pool<number, { readonly element: SVGPathElement }>;
+  readonly #paths: ElementPool<number, { readonly element: SVGPathElement }>;
   readonly #partOf: (message: TimelineMessage) => string;
 
   constructor(className: string, partOf: (message: TimelineMessage) => string) {
-    this.#paths = new Pool(this.element, () => ({ element: svg("path", { class: className }) }));
+    this.#paths = new ElementPool(this.element, () => ({
+      element: svg("path", { class: className }),
+    }));
     this.#partOf = partOf;
   }
 
   draw(messages: readonly TimelineMessage[]): void {
     const strips = groupBy(messages, ({ start }) => Math.floor(start.x / stripWidth));
     this.#paths.draw(strips, ({ element }, inside) => {
-      set(element, { d: inside.map(this.#partOf).join("") });
+      setAttributes(element, { d: inside.map(this.#partOf).join("") });
     });
   }
 }

@@ -1,14 +1,21 @@
-import { isGoingOn, type MarkPicture, type Picture } from "../../protocol/protocol.ts";
-import { branchMarks, thinned, type PlacedMark } from "../marks.ts";
+import { isRunInProgress, type MarkPicture, type PanelPicture } from "../../protocol/protocol.ts";
+import { branchMarks, thinOutMarks, type PlacedMark } from "../marks.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { markIcon } from "./mark-icon.ts";
-import { move, Pool, setText, set, show, svg } from "../../drawing/view/svg.ts";
+import {
+  ElementPool,
+  move,
+  setAttributes,
+  setText,
+  setVisible,
+  svg,
+} from "../../drawing/view/svg.ts";
 import { BarTimes } from "./bar-times.ts";
 import { LeaderBar } from "./leader-bar.ts";
 import { TimelineChapters } from "./chapters.ts";
 import type { TimelineOverviewContext } from "./context.ts";
-import type { TimelineShape } from "./shape.ts";
-import { textSize } from "../../drawing/view/text-size.ts";
+import type { TimelineDimensions } from "./dimensions.ts";
+import { setTextSize } from "../../drawing/view/text-size.ts";
 
 /** The minimum distance between two marks, in pixels. */
 const markGap = 13;
@@ -26,7 +33,7 @@ export class TimelineOverview {
   readonly #times = new BarTimes();
   readonly #beginning = svg("g", {}, this.#forgotten, this.#start, this.#times.element);
   readonly #bar = new LeaderBar();
-  readonly #marks: Pool<string, MarkSign>;
+  readonly #marks: ElementPool<string, MarkSign>;
   readonly #chapters = new TimelineChapters();
   readonly #veil = svg("rect", { class: "timeline-veil is-unknown" });
   readonly #brush = svg("rect", { class: "timeline-brush", rx: 2 });
@@ -39,7 +46,7 @@ export class TimelineOverview {
   });
   #thinned: readonly PlacedMark[] = [];
   #shown: readonly PlacedMark[] = [];
-  #thinnedFrom: Pick<Picture, "runs"> & {
+  #thinnedFrom: Pick<PanelPicture, "runs"> & {
     readonly marks: readonly MarkPicture[];
     readonly key: string;
   } = {
@@ -51,7 +58,7 @@ export class TimelineOverview {
   /** `gaps` covers the bar, and lies below the playhead. */
   constructor(gaps: SVGElement) {
     const marks = svg("g");
-    this.#marks = new Pool(marks, () => new MarkSign());
+    this.#marks = new ElementPool(marks, () => new MarkSign());
     this.element.append(
       this.#chapters.element,
       this.#caption,
@@ -79,7 +86,7 @@ export class TimelineOverview {
     const { shape, window, scale, showsAllMarks, t } = context;
     const { left, right, band, bandHeight, isNarrow } = shape;
     setText(this.#caption, isNarrow ? "" : t("leader"));
-    set(this.#caption, { x: left - 8, y: band + 13 });
+    setAttributes(this.#caption, { x: left - 8, y: band + 13 });
     this.#drawForgotten(context);
     this.#chapters.draw(context);
     this.#bar.draw(context);
@@ -91,29 +98,29 @@ export class TimelineOverview {
       (placed) => [`${placed.mark.seq} ${placed.mark.kind}`, placed] as const,
     );
     this.#marks.draw(signs, (sign, { mark, x }) => sign.draw(mark, x, context));
-    show(this.#brush, !isNarrow);
-    show(this.#funnel, !isNarrow);
+    setVisible(this.#brush, !isNarrow);
+    setVisible(this.#funnel, !isNarrow);
     if (isNarrow) return;
     const [from, to] = [clamp(scale.at(window.from), shape), clamp(scale.at(window.to), shape)];
-    set(this.#brush, {
+    setAttributes(this.#brush, {
       x: from,
       y: band - 2,
       width: Math.max(to - from, 4),
       height: bandHeight + 4,
     });
     const foot = band + bandHeight + 2;
-    set(this.#funnel, {
+    setAttributes(this.#funnel, {
       d: `M${from} ${foot}L${left} ${foot + 9}M${to} ${foot}L${right} ${foot + 9}`,
     });
   }
 
   #drawForgotten({ picture, shape, t }: TimelineOverviewContext): void {
     const { start, forgotten } = picture.timeline;
-    show(this.#start, forgotten > 0 && !shape.isNarrow);
+    setVisible(this.#start, forgotten > 0 && !shape.isNarrow);
     if (forgotten === 0) return;
     setText(this.#start, `…${momentTime(picture.source, start, 1000)}`);
-    set(this.#start, { x: shape.left - 8, y: shape.marks, "text-anchor": "end" });
-    textSize(this.#start, 10);
+    setAttributes(this.#start, { x: shape.left - 8, y: shape.marks, "text-anchor": "end" });
+    setTextSize(this.#start, 10);
     setText(this.#forgotten, t("The first {0} events are no longer kept.", forgotten));
   }
 
@@ -131,7 +138,7 @@ export class TimelineOverview {
     if (marks === before.marks && runs === before.runs && key === before.key) return;
     this.#thinnedFrom = { marks, runs, key };
     const all = [...marks, ...branchMarks(runs, t)];
-    this.#thinned = thinned(all, scale.at, { left, right, apart: markGap, bookmarks });
+    this.#thinned = thinOutMarks(all, scale.at, { left, right, apart: markGap, bookmarks });
   }
 
   /** Draws what moves with the time. */
@@ -141,20 +148,25 @@ export class TimelineOverview {
     const isLive = picture.clock.position === "live";
     this.#times.draw(context, time);
     // Above the lanes, the bar reaches into the future, which the veil hides.
-    const hasFuture = !isNarrow && isGoingOn(picture.source);
-    show(this.#veil, hasFuture);
+    const hasFuture = !isNarrow && isRunInProgress(picture.source);
+    setVisible(this.#veil, hasFuture);
     // Otherwise the present is the end of the bar, and needs no playhead.
-    show(this.#playhead, hasFuture || !isLive);
+    setVisible(this.#playhead, hasFuture || !isLive);
     if (isLive && !hasFuture) return;
     const x = clamp(scale.at(time), shape);
     const end = isLive ? x : clamp(scale.at(picture.timeline.end), shape);
-    set(this.#veil, { x: end, y: band - 1, width: right + 1 - end, height: bandHeight + 2 });
-    set(this.#playhead, { y: band - 4, height: bandHeight + 8 });
+    setAttributes(this.#veil, {
+      x: end,
+      y: band - 1,
+      width: right + 1 - end,
+      height: bandHeight + 2,
+    });
+    setAttributes(this.#playhead, { y: band - 4, height: bandHeight + 8 });
     move(this.#playhead, x, 0);
   }
 }
 
-function clamp(x: number, { left, right }: TimelineShape): number {
+function clamp(x: number, { left, right }: TimelineDimensions): number {
   return Math.max(left, Math.min(right, x));
 }
 
@@ -175,8 +187,8 @@ class MarkSign {
     if (mark === this.#drawn) return;
     this.#drawn = mark;
     const { className, d } = markIcon(mark.kind);
-    set(this.element, { class: className });
-    set(this.#shape, { d });
+    setAttributes(this.element, { class: className });
+    setAttributes(this.#shape, { d });
     setText(this.#title, `${momentTime(picture.source, mark.time, 1)}: ${mark.text}`);
   }
 }

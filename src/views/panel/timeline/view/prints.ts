@@ -1,8 +1,8 @@
 import { timeText, type Translate } from "../../../wording/index.ts";
 import type { PrintMark, PrintMarks } from "../../protocol/protocol.ts";
-import { move, Pool, setText, set, svg } from "../../drawing/view/svg.ts";
+import { ElementPool, move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
-import { laneY } from "./shape.ts";
+import { laneY } from "./dimensions.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 /** The sign of a print. Its tip points at the print's time. */
@@ -21,7 +21,7 @@ interface Placed {
 export class TimelinePrints {
   readonly element = svg("g");
   readonly #inRun = svg("path", { class: "timeline-print" });
-  readonly #signs: Pool<number, Sign>;
+  readonly #signs: ElementPool<number, Sign>;
   readonly #send: Send;
   #placed: readonly Placed[] = [];
   #drawn: { readonly marks: PrintMarks | null; readonly key: string } | null = null;
@@ -30,7 +30,7 @@ export class TimelinePrints {
   constructor(send: Send) {
     const signs = svg("g");
     this.#send = send;
-    this.#signs = new Pool(signs, () => new Sign());
+    this.#signs = new ElementPool(signs, () => new Sign());
     this.element.append(this.#inRun, signs);
   }
 
@@ -52,7 +52,7 @@ export class TimelinePrints {
     this.#drawn = { marks, key };
     const top = shape.band + shape.bandHeight + 3;
     const strokes = marks?.times.map((time) => `M${Math.round(scale.at(time))} ${top}h1v3h-1z`);
-    set(this.#inRun, { d: strokes?.join("") ?? "" });
+    setAttributes(this.#inRun, { d: strokes?.join("") ?? "" });
     this.#placed = marks === null || lanes === null || shape.isDense ? [] : placed(marks, lanes);
     this.#signs.draw(
       this.#placed.map((each) => [each.mark.seq, each] as const),

@@ -1,38 +1,38 @@
 import type { PanelModel } from "../../model.ts";
 import {
-  isGoingOn,
-  isPlayedLog,
+  isLogPlayback,
+  isRunInProgress,
   type ClockPicture,
-  type Picture,
+  type PanelPicture,
 } from "../../protocol/protocol.ts";
 import { bandScale, leaderBands } from "../leader-bands.ts";
 import { momentText } from "../marks.ts";
 import {
   elapsedSpan,
   initialZoom,
+  resumeFollowingPlayhead,
   scaleOf,
-  spanOf,
+  visibleSpan,
+  wholeRunZoom,
   wholeSpan,
-  wholeZoom,
   zoomFollowingPlayhead,
-  zoomReleased,
   type TimeSpan,
   type Zoom,
 } from "../model.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { hatchPatterns } from "../../drawing/view/hatch.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
-import { set, show, svg } from "../../drawing/view/svg.ts";
-import { TimelineFlags } from "./flags.ts";
+import { setAttributes, setVisible, svg } from "../../drawing/view/svg.ts";
+import { TimelineBookmarks } from "./bookmarks.ts";
 import { TimelineGaps } from "./gaps.ts";
-import { TimelineHandling } from "./handling.ts";
+import { TimelineInputHandler } from "./input-handler.ts";
 import { timelineHatch, TimelineLanes } from "./lanes.ts";
 import { bandWidths } from "./leader-bar.ts";
 import { TimelineLegend } from "./legend.ts";
 import { TimelinePrints } from "./prints.ts";
 import { TimelineOverview } from "./overview.ts";
 import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
-import { loadOf, timelineShape, type TimelineShape } from "./shape.ts";
+import { timelineContentSize, timelineDimensions, type TimelineDimensions } from "./dimensions.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
@@ -44,7 +44,7 @@ const redrawMillis = 100;
 const growMillis = 1000;
 
 interface Drawn {
-  readonly picture: Picture;
+  readonly picture: PanelPicture;
   readonly width: number;
   readonly isNarrow: boolean;
   readonly showsDetails: boolean;
@@ -65,8 +65,8 @@ export class TimelineView implements View {
   readonly #legend = new TimelineLegend();
   readonly #live = html("button", "timeline-live");
   readonly #prints: TimelinePrints;
-  readonly #flags: TimelineFlags;
-  readonly #handling: TimelineHandling;
+  readonly #flags: TimelineBookmarks;
+  readonly #handling: TimelineInputHandler;
   #width = 0;
   #isNarrow = false;
   #zoom: Zoom | null = null;
@@ -80,10 +80,10 @@ export class TimelineView implements View {
     this.#svg.append(hatchPatterns(timelineHatch, 2.4), svg("defs", {}, clip));
     this.#prints = new TimelinePrints(send);
     this.#svg.append(this.#run.element, this.#prints.element, this.#lanes.element);
-    this.#flags = new TimelineFlags({ send });
+    this.#flags = new TimelineBookmarks({ send });
     this.element.append(this.#svg, this.#flags.element, this.#live, this.#legend.element);
     this.#live.addEventListener("click", () => send({ kind: "run", command: "goLive" }));
-    this.#handling = new TimelineHandling(this.#svg, send, {
+    this.#handling = new TimelineInputHandler(this.#svg, send, {
       context: () => this.#drawn?.run ?? null,
       lanes: () => this.#drawn?.lanes ?? null,
       marks: () => this.#run.marks,
@@ -115,13 +115,13 @@ export class TimelineView implements View {
     this.#last = { model, time };
     const shown = this.#handling.timeAt(picture) ?? time;
     const whole = wholeSpan(picture.timeline, picture);
-    const isLog = isPlayedLog(picture.source);
+    const isLog = isLogPlayback(picture.source);
     if (model.run !== this.#shownRun && (isLog || this.#zoom?.isUnlimited === true))
       this.#zoom = null;
     this.#shownRun = model.run;
-    const old = this.#zoom ?? (isLog ? wholeZoom : initialZoom(picture.timing.heartbeatMillis));
+    const old = this.#zoom ?? (isLog ? wholeRunZoom : initialZoom(picture.timing.heartbeatMillis));
     const clock = { position: picture.clock.position, time: shown };
-    const before = this.#clock === null ? old : zoomReleased(old, this.#clock, clock);
+    const before = this.#clock === null ? old : resumeFollowingPlayhead(old, this.#clock, clock);
     this.#clock = clock;
     const zoom = this.#handling.isDragging
       ? before
@@ -129,7 +129,7 @@ export class TimelineView implements View {
           before,
           shown,
           picture.clock.position,
-          isGoingOn(picture.source) ? { ...whole, to: Number.POSITIVE_INFINITY } : whole,
+          isRunInProgress(picture.source) ? { ...whole, to: Number.POSITIVE_INFINITY } : whole,
         );
     this.#zoom = zoom;
     const isDue = this.#isDue(model, picture, zoom);
@@ -148,7 +148,7 @@ export class TimelineView implements View {
     if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
   }
 
-  #isDue({ showsDetails }: PanelModel, picture: Picture, zoom: Zoom): boolean {
+  #isDue({ showsDetails }: PanelModel, picture: PanelPicture, zoom: Zoom): boolean {
     const drawn = this.#drawn;
     if (drawn?.showsDetails !== showsDetails) return true;
     if (drawn.lanes !== null && drawn.zoom !== zoom) return true;
@@ -174,8 +174,8 @@ export class TimelineView implements View {
 
   /** Without lanes the bar ends at the present. Above lanes it reaches into the future, as they do. */
   #barOf(
-    picture: Picture,
-    shape: TimelineShape,
+    picture: PanelPicture,
+    shape: TimelineDimensions,
     t: Translate,
   ): Pick<TimelineOverviewContext, "whole" | "bands" | "scale"> {
     // The bar must not move under the pointer.
@@ -188,13 +188,13 @@ export class TimelineView implements View {
     return { whole, bands, scale: bandScale(bands) };
   }
 
-  #drawAll(model: PanelModel, picture: Picture, zoom: Zoom): void {
+  #drawAll(model: PanelModel, picture: PanelPicture, zoom: Zoom): void {
     const { showsDetails } = model;
     const t = createTranslator(model.strings);
     const [width, isNarrow] = [this.#width, this.#isNarrow];
-    const shape = timelineShape(loadOf(picture), width, isNarrow);
+    const shape = timelineDimensions(timelineContentSize(picture), width, isNarrow);
     const { left, right, pictureHeight: height } = shape;
-    const window = spanOf(zoom);
+    const window = visibleSpan(zoom);
     const run: TimelineOverviewContext = {
       ...this.#barOf(picture, shape, t),
       picture,
@@ -216,17 +216,17 @@ export class TimelineView implements View {
       run,
       lanes,
     };
-    set(this.#svg, {
+    setAttributes(this.#svg, {
       width,
       height,
       "aria-label": t("Timeline"),
       "aria-orientation": "horizontal",
     });
-    set(this.#clip, { x: left, width: Math.max(0, right - left), height });
+    setAttributes(this.#clip, { x: left, width: Math.max(0, right - left), height });
     this.#run.draw(run);
     this.#flags.draw(run);
-    show(this.#lanes.element, lanes !== null);
-    show(this.#legend.element, lanes !== null);
+    setVisible(this.#lanes.element, lanes !== null);
+    setVisible(this.#legend.element, lanes !== null);
     if (lanes !== null) {
       this.#lanes.draw(lanes);
       this.#legend.draw(model);
@@ -238,22 +238,22 @@ export class TimelineView implements View {
     this.#drawLive(picture, shape, t);
   }
 
-  #drawLive({ clock, source }: Picture, { isNarrow }: TimelineShape, t: Translate): void {
+  #drawLive({ clock, source }: PanelPicture, { isNarrow }: TimelineDimensions, t: Translate): void {
     // On a narrow page, the sentence above has the same button.
-    show(this.#live, clock.position === "past" && !isNarrow && isGoingOn(source));
+    setVisible(this.#live, clock.position === "past" && !isNarrow && isRunInProgress(source));
     if (this.#live.childElementCount > 0) return;
     this.#live.append(codicon("debug-continue"), t("Return to live"));
   }
 
   /** Tells screen readers where the playhead is. While time goes on, it does so once a second. */
-  #announce(picture: Picture, time: number): void {
+  #announce(picture: PanelPicture, time: number): void {
     const { timeline, clock } = picture;
     const shown = Math.round(clock.runs ? Math.floor(time / 1000) * 1000 : time);
     const key = `${shown} ${clock.seq && !clock.runs ? clock.seq : 0} ${clock.position}`;
     if (key === this.#announced) return;
     this.#announced = key;
     const [min, max] = [Math.round(timeline.start), Math.round(Math.max(timeline.end, clock.end))];
-    set(this.#svg, {
+    setAttributes(this.#svg, {
       "aria-valuemin": min,
       "aria-valuemax": max,
       "aria-valuenow": Math.max(min, Math.min(max, shown)),

@@ -1,7 +1,7 @@
 import type { TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
 import { formatNetworkFaults } from "../../cluster/link-status.ts";
-import { isLive, type Picture } from "../../protocol/protocol.ts";
+import { isLive, type PanelPicture } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { actionChip } from "./status-chip.ts";
 
@@ -9,7 +9,7 @@ const heal = { command: "healEverything", key: "Shift+H" } as const;
 
 /** A button that says what is broken in the network now. A click heals all of it. */
 export function faultsChip(
-  picture: Picture,
+  picture: PanelPicture,
   t: Translate,
   { send }: ViewContext,
 ): readonly TemplateResult[] {

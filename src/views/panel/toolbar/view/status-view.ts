@@ -3,34 +3,34 @@ import { seedOf } from "../../../../trace/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { formatNetworkFaults } from "../../cluster/link-status.ts";
 import {
-  isGoingOn,
+  isLogPlayback,
   isOfOwnNodes,
-  isPlayedLog,
+  isRunInProgress,
   type FindingLine,
-  type Picture,
+  type PanelPicture,
 } from "../../protocol/protocol.ts";
 import {
-  happenedNow,
-  sentenceOf,
-  sentenceText,
+  createHeadline,
+  currentEventText,
+  headlineText,
   type ClusterHeadline,
-} from "../../cluster/sentence.ts";
-import { shownDiagnosis } from "../../cluster/failure.ts";
+} from "../../cluster/headline.ts";
+import { shownDiagnosis } from "../../cluster/shown-diagnosis.ts";
 import { diagnosisHeader } from "../../headers/view/diagnosis-header.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
 import {
   createTranslator,
-  headlineOf,
+  diagnosisHeadline,
   withFullStop,
   type Translate,
 } from "../../../wording/index.ts";
-import { isWithFiles } from "../../inspector/model.ts";
+import { hasNodeFiles } from "../../inspector/model.ts";
 import { faultsChip } from "./faults-chip.ts";
 import { fitHeadline } from "./fit-headline.ts";
 import { actionChip, chipContent } from "./status-chip.ts";
 import { html } from "../../drawing/view/html.ts";
 import { ownNodesHeader } from "../../headers/view/own-nodes-header.ts";
-import { isolateButtonKeys } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
 import { runSwitcher } from "../../headers/view/run-switcher.ts";
 import { recordingHeader, savedRunHeader } from "../../headers/view/run-header.ts";
 import { scenarioHeader } from "../../headers/view/scenario-header.ts";
@@ -101,13 +101,13 @@ export class StatusView implements View {
   /** A sentence about the cluster would name other nodes than the diagnosis, and seem to blame them. */
   #drawDiagnosis(
     diagnosis: Diagnosis,
-    picture: Picture,
+    picture: PanelPicture,
     refusal: string | null,
     t: Translate,
   ): void {
     const { source, runs, members, findings, clock, event } = picture;
     const isThere = clock.seq === diagnosis.seq || event === null;
-    this.#speak(isThere ? headlineOf(diagnosis, t) : withFullStop(event.text));
+    this.#speak(isThere ? diagnosisHeadline(diagnosis, t) : withFullStop(event.text));
     const parts = [source, runs, members, findings.length, refusal];
     const key = JSON.stringify([diagnosis.test, this.#openFold, ...parts]);
     if (key === this.#drawn) return;
@@ -124,14 +124,14 @@ export class StatusView implements View {
     );
   }
 
-  #drawStatus(picture: Picture, refusal: string | null, t: Translate): void {
+  #drawStatus(picture: PanelPicture, refusal: string | null, t: Translate): void {
     const { source, clock, findings, reason, runs, beat } = picture;
     // The sentence about the cluster may answer a lesson's question.
     const isAsking = beat !== null && beat.choices.length > 0 && source.lesson !== undefined;
     const headline: ClusterHeadline = isAsking
       ? { title: t("The run waits for your guess."), notes: [] }
-      : sentenceOf(picture, t);
-    const event = isAsking ? null : happenedNow(picture, headline);
+      : createHeadline(picture, t);
+    const event = isAsking ? null : currentEventText(picture, headline);
     const why = reason?.why.map(({ text }) => text) ?? [];
     const faults = formatNetworkFaults(picture, t);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
@@ -149,11 +149,11 @@ export class StatusView implements View {
       this.#shown,
     );
     const happened = event ? [`${event}.`] : [];
-    this.#speak([...happened, sentenceText(headline, t), ...why].join(" "));
+    this.#speak([...happened, headlineText(headline, t), ...why].join(" "));
   }
 
   /** Describes the run, unless it is the user's own cluster. */
-  #head(picture: Picture, t: Translate): TemplateResult | null {
+  #head(picture: PanelPicture, t: Translate): TemplateResult | null {
     const { source, runs } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
     if (file !== undefined) return savedRunHeader(source, file, t, this.#context);
@@ -175,7 +175,7 @@ export class StatusView implements View {
     }, announceMillis);
   }
 
-  #chips(picture: Picture, t: Translate): readonly TemplateResult[] {
+  #chips(picture: PanelPicture, t: Translate): readonly TemplateResult[] {
     const { source, clock, findings } = picture;
     const certain = findings.filter(({ isHint }) => isHint !== true);
     const isLikely = certain.length === 0;
@@ -202,11 +202,11 @@ export class StatusView implements View {
     ];
   }
 
-  #editedChip(source: Picture["source"], t: Translate): TemplateResult | undefined {
+  #editedChip(source: PanelPicture["source"], t: Translate): TemplateResult | undefined {
     const count = source.edited?.length ?? 0;
     if (count === 0) return undefined;
     const text = count === 1 ? t("1 file differs") : t("{0} files differ", count);
-    if (!isGoingOn(source)) return chip("warning", text, "chip has-findings");
+    if (!isRunInProgress(source)) return chip("warning", text, "chip has-findings");
     return template`<button class="chip has-findings" title=${t("Check {0}", source.edited?.join(", ") ?? "")}
       @click=${() => this.#context.send({ kind: "run", command: "checkCluster" })}
     >${chipContent("warning", text)}</button>`;
@@ -216,11 +216,11 @@ export class StatusView implements View {
    * Says that the panel shows the past, and leads back to live. A simulation has no present, so it
    * is called simulated.
    */
-  #pastChip(source: Picture["source"], t: Translate): TemplateResult {
+  #pastChip(source: PanelPicture["source"], t: Translate): TemplateResult {
     const isSimulated = source.lesson !== undefined || source.isGuided;
     const icon = isSimulated ? "beaker" : "history";
     const state = isSimulated ? t("Simulated") : t("Past");
-    const action = isGoingOn(source) ? t("Return to live") : t("Go to the end");
+    const action = isRunInProgress(source) ? t("Return to live") : t("Go to the end");
     return actionChip({ look: "past", icon, state, action, command: "goLive" }, this.#context.send);
   }
 
@@ -239,28 +239,28 @@ function chip(icon: string, text: string, look = "chip"): TemplateResult {
 }
 
 /** Says that there is no finding. That is no good news while no node is known to have a term. */
-function quietChip({ source, nodes }: Picture, t: Translate): TemplateResult {
+function quietChip({ source, nodes }: PanelPicture, t: Translate): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
     return chip("question", t("nothing to check yet"));
   }
   // A guessed reading that fails its test shows no node.
-  if (isPlayedLog(source) && nodes.length === 0) return chip("question", t("nothing known"));
+  if (isLogPlayback(source) && nodes.length === 0) return chip("question", t("nothing known"));
   // The run says nothing about the files, which another program may have changed.
-  if (isWithFiles(source)) return chip("check", t("no rule broken"), "chip is-quiet");
+  if (hasNodeFiles(source)) return chip("check", t("no rule broken"), "chip is-quiet");
   // The result above may warn of something that breaks no rule.
   return chip(
     "check",
-    isPlayedLog(source) ? t("no broken rule seen") : t("no findings"),
+    isLogPlayback(source) ? t("no broken rule seen") : t("no findings"),
     "chip is-quiet",
   );
 }
 
 function sourceChip(
-  source: Picture["source"],
+  source: PanelPicture["source"],
   t: Translate,
   { send }: ViewContext,
 ): TemplateResult {
-  if (isPlayedLog(source)) return chip("output", t("End of the logs"));
+  if (isLogPlayback(source)) return chip("output", t("End of the logs"));
   if (source.file !== undefined) return chip("archive", t("Saved run"));
   if (source.hasControl) {
     if (source.state === "running") return chip("broadcast", t("Live"), "chip is-quiet");
@@ -278,7 +278,7 @@ function sourceChip(
       : chip("debug-stop", t("Stopped"), "chip strong");
   }
   if (!source.isObserved) return chip("beaker", t("Simulated"));
-  return isGoingOn(source) ? chip("record", t("Recording")) : chip("archive", t("Recorded"));
+  return isRunInProgress(source) ? chip("record", t("Recording")) : chip("archive", t("Recorded"));
 }
 
 function titleLine({ title, term }: ClusterHeadline, t: Translate): TemplateResult {
@@ -302,7 +302,7 @@ function notesLine(
 }
 
 /** All that the header shows depends on these values. Heartbeats change none of them. */
-function inputsOf(model: PanelModel, picture: Picture): readonly unknown[] {
+function inputsOf(model: PanelModel, picture: PanelPicture): readonly unknown[] {
   const {
     source,
     clock,

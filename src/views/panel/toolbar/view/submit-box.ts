@@ -2,10 +2,10 @@ import { commandOf, commandOfObject } from "../../../../cluster/index.ts";
 import { isolateTextBoxKeys } from "../../../frame/view/index.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
-import { set } from "../../drawing/view/svg.ts";
+import { setAttributes } from "../../drawing/view/svg.ts";
 import type { Send } from "../../drawing/view/view.ts";
-import type { Picture } from "../../protocol/protocol.ts";
-import { nextEntry } from "../next-entry.ts";
+import type { PanelPicture } from "../../protocol/protocol.ts";
+import { suggestNextEntry } from "../suggest-next-entry.ts";
 
 /** The text box beside Submit. It proposes the next entry until the user types another. */
 export class SubmitBox {
@@ -18,7 +18,11 @@ export class SubmitBox {
 
   constructor(send: Send) {
     this.#send = send;
-    set(this.element, { spellcheck: "false", autocapitalize: "off", autocomplete: "off" });
+    setAttributes(this.element, {
+      spellcheck: "false",
+      autocapitalize: "off",
+      autocomplete: "off",
+    });
     this.element.addEventListener("input", () => (this.#isEdited = true));
     this.element.addEventListener("keydown", (event) => {
       isolateTextBoxKeys(event);
@@ -32,9 +36,9 @@ export class SubmitBox {
   }
 
   /** The proposal follows the end of the logs, also while the user looks at earlier entries. */
-  draw({ logTable: { first, last, commands }, clock }: Picture, t: Translate): void {
+  draw({ logTable: { first, last, commands }, clock }: PanelPicture, t: Translate): void {
     if (clock.position === "live" && first + commands.length > last) this.#commands = commands;
-    set(this.element, { "aria-label": t("Entry to submit") });
+    setAttributes(this.element, { "aria-label": t("Entry to submit") });
     this.#propose();
   }
 
@@ -50,8 +54,8 @@ export class SubmitBox {
   }
 
   #propose(): void {
-    const proposal = nextEntry([...this.#commands, this.#submitted]);
-    set(this.element, { placeholder: proposal });
+    const proposal = suggestNextEntry([...this.#commands, this.#submitted]);
+    setAttributes(this.element, { placeholder: proposal });
     if (!this.#isEdited && this.element.value !== proposal) this.element.value = proposal;
   }
 }

@@ -1,14 +1,14 @@
 import { html as template, nothing, render, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { PanelModel } from "../../model.ts";
-import type { Picture } from "../../protocol/protocol.ts";
-import { isMomentKept, nodeAtFault, shownDiagnosis } from "../../cluster/failure.ts";
+import type { PanelPicture } from "../../protocol/protocol.ts";
+import { isMomentKept, nodeAtFault, shownDiagnosis } from "../../cluster/shown-diagnosis.ts";
 import { isPrimaryTool, toolbarLayout, type ToolButton } from "../toolbar-layout.ts";
 import { toolsOf, type Tool } from "../toolbar-tools.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
-import { used } from "../../drawing/view/rove.ts";
+import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
 import { setText } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
@@ -110,7 +110,7 @@ export class ToolbarView implements View {
   }
 
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
-  #drawClock({ source, clock }: Picture, time: number, t: Translate): void {
+  #drawClock({ source, clock }: PanelPicture, time: number, t: Translate): void {
     setText(this.#now, momentTime(source, time, clock.runs ? 100 : 1));
     setText(this.#position, t(" · event {0} of {1}", clock.seq, clock.count));
   }
@@ -205,11 +205,11 @@ export class ToolbarView implements View {
     if (target === this.#submitBox.element) return;
     if (key === " " || key === "Enter") return event.stopPropagation();
     if (key === "Escape" && this.#isMenuOpen) {
-      used(event);
+      consumeEvent(event);
       return this.#leaveMenu();
     }
     if (key === "ArrowDown" && !this.#isMenuOpen && target === this.#enabled(".more")[0]) {
-      used(event);
+      consumeEvent(event);
       return this.#toggleMenu();
     }
     const [before, after] = this.#isMenuOpen
@@ -219,7 +219,7 @@ export class ToolbarView implements View {
     const at = all.findIndex((each) => each === target);
     const next = { [before]: at - 1, [after]: (at + 1) % all.length, Home: 0, End: -1 }[key];
     if (next === undefined) return;
-    used(event);
+    consumeEvent(event);
     all.at(next)?.focus();
   }
 }
@@ -232,7 +232,7 @@ interface BackAction {
   readonly isThere: boolean;
 }
 
-function backAction(picture: Picture, t: Translate): BackAction | undefined {
+function backAction(picture: PanelPicture, t: Translate): BackAction | undefined {
   const diagnosis = shownDiagnosis(picture);
   if (diagnosis === undefined || !isMomentKept(diagnosis.seq, picture)) return undefined;
   const { seq, cause } = diagnosis;

@@ -1,12 +1,12 @@
 import { lastIndex, progressOf, termAt } from "../../../../raft/index.ts";
 import {
-  byRule,
-  bySection,
+  explainStaleMessage,
   indexesText,
+  knownLeaderText,
   majorityText,
-  shareText,
-  tooLate,
-  whoLeads,
+  ruleExplanation,
+  sectionExplanation,
+  voterCountText,
   type Explanation,
 } from "./explanation.ts";
 import {
@@ -33,26 +33,26 @@ export function explainCommit(step: NodeStep): readonly Explanation[] {
   const share = holdersText(reason.copies);
   if (reason.kind === "heldBack") {
     const text = `${id} does not commit entry ${index} yet, although it is stored on ${share}: it is from term ${term}, and ${id} is the leader of term ${currentTerm}.`;
-    return [byRule("own-term-commits", text)];
+    return [ruleExplanation("own-term-commits", text)];
   }
   const { first, hasEarlierTerms } = reason;
   const which = index === first ? "it" : `entry ${index}`;
   const own = term === currentTerm ? `its own term ${term}` : `term ${term}`;
   const text = `${id} commits ${indexesText(first, index)}: ${which} is from ${own} and is stored on ${share}.`;
-  if (!hasEarlierTerms) return [byRule("majority-commits", text)];
+  if (!hasEarlierTerms) return [ruleExplanation("majority-commits", text)];
   const earlier = `This also commits the entries from earlier terms, starting at entry ${first}. Counting their copies would not have been enough.`;
-  return [byRule("majority-commits", text), byRule("own-term-commits", earlier)];
+  return [ruleExplanation("majority-commits", text), ruleExplanation("own-term-commits", earlier)];
 }
 
 function holdersText({ configuration, holders }: KnownReplicas): string {
-  return shareText(configuration, (node) => holders.has(node));
+  return voterCountText(configuration, (node) => holders.has(node));
 }
 
 export function explainAppendReply(
   step: NodeStep,
   reply: MessageOfKind<"AppendEntriesReply">,
 ): readonly Explanation[] {
-  const stray = strayReply(step, reply);
+  const stray = explainIgnoredReply(step, reply);
   if (stray !== undefined) return stray;
   return reply.outcome.success
     ? explainConfirmation(step)
@@ -60,20 +60,20 @@ export function explainAppendReply(
 }
 
 /** Explains why a reply changes nothing. Undefined if the leader uses the reply. */
-export function strayReply(
+export function explainIgnoredReply(
   step: NodeStep,
   reply: MessageOfKind<"AppendEntriesReply" | "InstallSnapshotReply">,
 ): readonly Explanation[] | undefined {
   const { id, currentTerm, role } = step.before;
   const { kind, from, term } = reply;
-  if (term < currentTerm) return [tooLate(step, reply)];
+  if (term < currentTerm) return [explainStaleMessage(step, reply)];
   if (term > currentTerm) return [];
   const nothing = `${id} ignores the ${kind} from ${from}`;
   if (role.kind !== "leader") {
-    return [bySection("§5.3", `${nothing}: ${id} is no longer the leader.`)];
+    return [sectionExplanation("§5.3", `${nothing}: ${id} is no longer the leader.`)];
   }
   if (progressOf(role, from) !== undefined) return undefined;
-  return [bySection("§6", `${nothing}: ${from} is no longer a member.`)];
+  return [sectionExplanation("§6", `${nothing}: ${from} is no longer a member.`)];
 }
 
 /** Explains a reply in which a peer confirms that a part of the log is on its disk. */
@@ -85,10 +85,11 @@ export function explainConfirmation(step: NodeStep): readonly Explanation[] {
   const { id, commitIndex } = step.before;
   const { from, index } = confirmation;
   const holds = `${from}'s log now matches ${id}'s up to entry ${index}`;
-  if (index <= commitIndex) return [bySection("§5.3", `${holds}, which is already committed.`)];
+  if (index <= commitIndex)
+    return [sectionExplanation("§5.3", `${holds}, which is already committed.`)];
   const copies = knownReplicas(step, index);
   const text = `${holds}. That entry is stored on ${holdersText(copies)}; committing it takes ${majorityText(copies.configuration)}.`;
-  return [byRule("majority-commits", text)];
+  return [ruleExplanation("majority-commits", text)];
 }
 
 type Refusal = Extract<MessageOfKind<"AppendEntriesReply">["outcome"], { readonly success: false }>;
@@ -106,7 +107,7 @@ function explainRefusal(
   const next = loweredNextIndex(step, from);
   if (next === undefined) {
     const text = `${id} ignores the rejection from ${from}: it answers an outdated request.`;
-    return [bySection("§5.3", text)];
+    return [sectionExplanation("§5.3", text)];
   }
   // If the entry was removed from the log, its term may be unknown, too.
   const term = termAt(log, prevLogIndex);
@@ -120,7 +121,7 @@ function explainRefusal(
       ? "retries from there"
       : "sends its snapshot, because that entry is no longer in its log";
   const text = `${why}, so ${id} goes back to entry ${next} and ${then}.`;
-  return [byRule("previous-entry-matches", text)];
+  return [ruleExplanation("previous-entry-matches", text)];
 }
 
 /** Explains what the node does with the commands of clients. */
@@ -129,16 +130,16 @@ export function explainProposal({ before, after }: NodeStep): readonly Explanati
   if (after.log !== log) {
     const entries = indexesText(lastIndex(log) + 1, lastIndex(after.log));
     const text = `${id} appends ${entries} to its log. The client gets its reply only after the commit.`;
-    return [bySection("§5.3", text)];
+    return [sectionExplanation("§5.3", text)];
   }
   if (role.kind !== "leader") {
-    return [bySection("§8", `${id} accepts no commands: ${whoLeads(before)}.`)];
+    return [sectionExplanation("§8", `${id} accepts no commands: ${knownLeaderText(before)}.`)];
   }
   if (role.transfer !== null) {
     const text = `${id} accepts no commands while it transfers leadership to ${role.transfer.to}: its log must stop growing.`;
-    return [bySection("dissertation §3.10", text)];
+    return [sectionExplanation("dissertation §3.10", text)];
   }
   const { uncommittedCharacters } = before.limits;
   const text = `${id} accepts no more commands for now: ${role.uncommitted} characters are waiting to be committed, and more would exceed the limit of ${uncommittedCharacters}.`;
-  return [bySection("", text)];
+  return [sectionExplanation("", text)];
 }

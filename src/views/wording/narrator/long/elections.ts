@@ -10,12 +10,12 @@ import {
   type RaftState,
 } from "../../../../raft/index.ts";
 import {
-  byRule,
-  bySection,
+  explainStaleMessage,
   majorityText,
   millisText,
-  shareText,
-  tooLate,
+  ruleExplanation,
+  sectionExplanation,
+  voterCountText,
   type Explanation,
 } from "./explanation.ts";
 import {
@@ -31,7 +31,7 @@ import {
 export function explainElection(step: NodeStep): readonly Explanation[] {
   const { before, after } = step;
   const hasStood = after.role.kind === "candidate" && after.currentTerm > before.currentTerm;
-  if (hasStood) return [bySection("§5.2", candidacyText(step)), ...nextTimeout(step)];
+  if (hasStood) return [sectionExplanation("§5.2", candidacyText(step)), ...nextTimeout(step)];
   const hasWon = before.role.kind === "candidate" && after.role.kind === "leader";
   return hasWon ? victory(step) : [];
 }
@@ -44,7 +44,10 @@ function candidacyText({ before, input, after, now }: NodeStep): string {
   }
   if (input.kind === "timeOut") return `${stands}: the user forced it to time out.`;
   if (input.kind === "receive") {
-    const replies = shareText(newestConfiguration(before), preVoters(before, input.message.from));
+    const replies = voterCountText(
+      newestConfiguration(before),
+      preVoters(before, input.message.from),
+    );
     return `${stands}: ${replies} would vote for it.`;
   }
   if (before.role.kind === "candidate") {
@@ -66,7 +69,7 @@ function nextTimeout({ before, after, now }: NodeStep): readonly Explanation[] {
   const text = ignores(before, "random-timeouts")
     ? `It waits ${timeout}, like every other node, so the vote may be split again.`
     : `It picks a new random election timeout, ${timeout}, so that another split vote is unlikely.`;
-  return [byRule("random-timeouts", text)];
+  return [ruleExplanation("random-timeouts", text)];
 }
 
 function victory(step: NodeStep): readonly Explanation[] {
@@ -75,9 +78,9 @@ function victory(step: NodeStep): readonly Explanation[] {
   const share = votesText(step);
   const won = `${id} wins the election for term ${after.currentTerm}: it has votes from ${share}.`;
   const first = lastIndex(before.log) + 1;
-  if (entryAt(after.log, first)?.kind !== "noOp") return [byRule("majority-elects", won)];
+  if (entryAt(after.log, first)?.kind !== "noOp") return [ruleExplanation("majority-elects", won)];
   const text = `It starts its term with an empty entry (a no-op) at index ${first}. Committing that entry also commits all earlier ones.`;
-  return [byRule("majority-elects", won), byRule("no-op-first", text)];
+  return [ruleExplanation("majority-elects", won), ruleExplanation("no-op-first", text)];
 }
 
 /** Explains what a follower or a candidate does after its election timeout has ended. */
@@ -90,17 +93,17 @@ export function explainTimeout(step: NodeStep): readonly Explanation[] {
   const hasDrawnTimeout = before.random !== after.random;
   if (isByUser && !hasDrawnTimeout) {
     const text = `${id} does not start an election: it has promised not to vote for anyone else while its leader's lease lasts.`;
-    return [bySection("dissertation §6.4.1", text)];
+    return [sectionExplanation("dissertation §6.4.1", text)];
   }
   if (!mayStand(before)) {
     const text = `${id} does not start an election, although it has not heard from a leader: it has no vote in this cluster.`;
-    return [bySection("§6", text)];
+    return [sectionExplanation("§6", text)];
   }
   const why = isByUser
     ? `The user forced ${id} to time out.`
     : `${id} timed out without hearing from a leader.`;
   const text = `${why} Before it starts an election, it asks who would vote for it.`;
-  return [bySection("dissertation §9.6", text)];
+  return [sectionExplanation("dissertation §9.6", text)];
 }
 
 /** Explains why a follower that has lost its leader does not wait for its whole election timeout. */
@@ -111,7 +114,7 @@ export function explainDisconnect(
   if (after.electionDeadline === before.electionDeadline) return [];
   const left = millisText(after.electionDeadline - now);
   const text = `${before.id} knows that ${from} is down, so it waits only for the random part of its election timeout: ${left}. That makes a split vote unlikely.`;
-  return [byRule("random-timeouts", text)];
+  return [ruleExplanation("random-timeouts", text)];
 }
 
 /**
@@ -124,7 +127,7 @@ export function explainOwnVote(step: NodeStep): readonly Explanation[] {
   if (role.kind !== "candidate" || role.votes.has(id)) return [];
   if (after.role.kind === "candidate" && !after.role.votes.has(id)) return [];
   const text = `${id} counts its own vote in term ${before.currentTerm}, now that the vote is on disk.`;
-  return [byRule("save-before-answering", text), ...tally(step, `${id} has`)];
+  return [ruleExplanation("save-before-answering", text), ...tally(step, `${id} has`)];
 }
 
 export function explainVoteReply(
@@ -133,16 +136,18 @@ export function explainVoteReply(
 ): readonly Explanation[] {
   const { id, currentTerm, role } = step.before;
   const { from, term, voteGranted } = reply;
-  if (term < currentTerm) return [tooLate(step, reply)];
+  if (term < currentTerm) return [explainStaleMessage(step, reply)];
   if (term > currentTerm) return [];
   const what = voteGranted ? `The vote from ${from}` : `The refusal from ${from}`;
   if (role.kind !== "candidate") {
     const why =
       role.kind === "leader" ? `has already won term ${term}` : "is no longer a candidate";
-    return [bySection("§5.2", `${what} changes nothing: ${id} ${why}.`)];
+    return [sectionExplanation("§5.2", `${what} changes nothing: ${id} ${why}.`)];
   }
   if (role.votes.has(from)) {
-    return [bySection("§5.2", `${what} changes nothing: ${id} has already counted its vote.`)];
+    return [
+      sectionExplanation("§5.2", `${what} changes nothing: ${id} has already counted its vote.`),
+    ];
   }
   const whose = voteGranted ? "With" : "Without";
   return tally(step, `${whose} ${from}'s vote, ${id} has`);
@@ -155,19 +160,22 @@ export function explainPreVoteReply(
   const { before, after } = step;
   const { id, currentTerm, role } = before;
   const { from, term, voteGranted } = reply;
-  if (term < currentTerm) return [tooLate(step, reply)];
+  if (term < currentTerm) return [explainStaleMessage(step, reply)];
   if (term > currentTerm || after.currentTerm > currentTerm) return [];
   const section = "dissertation §9.6";
   if (role.kind !== "follower" || role.preVotes === undefined) {
     return [
-      bySection(section, `The reply from ${from} changes nothing: ${id}'s pre-vote is over.`),
+      sectionExplanation(
+        section,
+        `The reply from ${from} changes nothing: ${id}'s pre-vote is over.`,
+      ),
     ];
   }
   const configuration = newestConfiguration(before);
-  const share = shareText(configuration, preVoters(before, voteGranted ? from : id));
+  const share = voterCountText(configuration, preVoters(before, voteGranted ? from : id));
   const would = voteGranted ? `${from} would vote` : `${from} would not vote`;
   const text = `${would} for ${id}. So far ${share} would; ${id} needs ${majorityText(configuration)} to start an election.`;
-  return [bySection(section, text)];
+  return [sectionExplanation(section, text)];
 }
 
 /**
@@ -179,13 +187,13 @@ export function explainTimeoutNow(
   request: MessageOfKind<"TimeoutNow">,
 ): readonly Explanation[] {
   const { before, after } = step;
-  if (request.term < before.currentTerm) return [tooLate(step, request)];
+  if (request.term < before.currentTerm) return [explainStaleMessage(step, request)];
   const { id, role, currentTerm } = stateAfterTermUpdate(step, request);
   if (after.currentTerm > currentTerm) return [];
   const stands = `it is already a candidate in term ${currentTerm}`;
   const why = role.kind === "follower" ? "it has no vote in this cluster" : stands;
   const text = `${id} does not start an election, although ${request.from} asked it to: ${why}.`;
-  return [bySection("dissertation §3.10", text)];
+  return [sectionExplanation("dissertation §3.10", text)];
 }
 
 /** Tells how many votes a candidate has and how many it needs. Empty if the election is over. */
@@ -193,13 +201,16 @@ function tally(step: NodeStep, has: string): readonly Explanation[] {
   if (step.after.role.kind !== "candidate") return [];
   const needed = majorityText(newestConfiguration(step.before));
   return [
-    byRule("majority-elects", `${has} votes from ${votesText(step)}. It needs ${needed} to win.`),
+    ruleExplanation(
+      "majority-elects",
+      `${has} votes from ${votesText(step)}. It needs ${needed} to win.`,
+    ),
   ];
 }
 
 function votesText(step: NodeStep): string {
   const votes = votesAfter(step);
-  return shareText(newestConfiguration(step.before), (node) => votes.has(node));
+  return voterCountText(newestConfiguration(step.before), (node) => votes.has(node));
 }
 
 function preVoters({ role }: RaftState, more: NodeId): (node: NodeId) => boolean {

@@ -1,5 +1,11 @@
 import { lastIndex, lastTerm, termAt, unreachable, type LogIndex } from "../../../../raft/index.ts";
-import { byRule, bySection, indexesText, logEndPhrase, type Explanation } from "./explanation.ts";
+import {
+  indexesText,
+  logEndPhrase,
+  ruleExplanation,
+  sectionExplanation,
+  type Explanation,
+} from "./explanation.ts";
 import {
   appendReasonOf,
   logRewriteOf,
@@ -39,18 +45,20 @@ export function explainSender(
       return [];
     case "refusedAsOld": {
       const text = `${id} rejects the ${kind} from ${from}: it is from term ${term} and ${id} is in term ${currentTerm}, so ${from} is a stale leader.`;
-      return [byRule("old-terms-are-refused", text)];
+      return [ruleExplanation("old-terms-are-refused", text)];
     }
     case "rival": {
       const text = `${id} ignores the ${kind} from ${from}: both are leaders of term ${term}, and a leader steps down only for a newer term.`;
-      return [bySection("§5.2", text)];
+      return [sectionExplanation("§5.2", text)];
     }
     case "followed":
       if (reason.was === "candidate") {
-        return [bySection("§5.2", `${id} gives up its election: ${from} has won term ${term}.`)];
+        return [
+          sectionExplanation("§5.2", `${id} gives up its election: ${from} has won term ${term}.`),
+        ];
       }
       if (reason.was !== "follower") return [];
-      return [bySection("§5.2", `${id} follows ${from}, the leader of term ${term}.`)];
+      return [sectionExplanation("§5.2", `${id} follows ${from}, the leader of term ${term}.`)];
     default:
       return unreachable(reason);
   }
@@ -70,7 +78,7 @@ function rejection(
     reason.kind === "lacksPrevious"
       ? `${refusal}: it lacks the preceding entry, ${prevLogIndex}. Its log ${logEndPhrase(lastIndex(log), lastTerm(log))}.`
       : `${refusal}: the preceding entry, ${prevLogIndex}, is from term ${reason.ownTerm} in its log but from term ${prevLogTerm} in ${from}'s.`;
-  return byRule("previous-entry-matches", text);
+  return ruleExplanation("previous-entry-matches", text);
 }
 
 function acceptance(
@@ -100,7 +108,7 @@ function heldAlready(
     last < lastIndex(log)
       ? `${held}, and keeps the rest of its log, up to entry ${lastIndex(log)}: nothing conflicts.`
       : `${held}: the request changes nothing.`;
-  return [byRule("only-conflicts-truncate", text)];
+  return [ruleExplanation("only-conflicts-truncate", text)];
 }
 
 function deletion(
@@ -117,7 +125,7 @@ function deletion(
     firstNew?.index === first
       ? `${deleted}: ${which} is from term ${firstNew.ownTerm} in its log but from term ${firstNew.term} in ${from}'s.`
       : `${deleted}.`;
-  return byRule("conflicts-are-replaced", text);
+  return ruleExplanation("conflicts-are-replaced", text);
 }
 
 function addition(
@@ -130,7 +138,7 @@ function addition(
     first === 1
       ? `${added} at the start of its log.`
       : `${added}: the preceding entry, ${first - 1}, is from term ${termAt(log, first - 1) ?? 0} both in its log and in ${from}'s.`;
-  return byRule("previous-entry-matches", text);
+  return ruleExplanation("previous-entry-matches", text);
 }
 
 /**
@@ -148,5 +156,5 @@ function explainFollowersCommit(
     commitIndex < leaderCommit
       ? `${committed}: ${from} has committed up to entry ${leaderCommit}, but this request shows only that their logs match up to entry ${commitIndex}.`
       : `${committed}: ${from} has committed that far.`;
-  return [bySection("§5.3", text)];
+  return [sectionExplanation("§5.3", text)];
 }

@@ -17,14 +17,14 @@ import {
   explainTransfer,
 } from "./leadership.ts";
 import { explainMembership, explainMembershipRequest } from "./membership.ts";
-import { explainNeglect } from "./neglect.ts";
+import { explainIgnoredRules } from "./ignored-rules.ts";
 import { explainReadReply, explainReadRequest, explainReads } from "./reads.ts";
 import { explainCompaction, explainInstallReply, explainInstallSnapshot } from "./snapshots.ts";
 import { explainPreVote, explainRequestVote } from "./votes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
 import type { CitedSentence } from "../../index.ts";
-import { inNames, type FormatContext } from "../../sentences/index.ts";
+import { replaceIdsWithNames, type FormatContext } from "../../sentences/index.ts";
 
 /**
  * Explains what a node did with an input: which rules decided it, and why, in the order in which they
@@ -44,7 +44,7 @@ export function explainStep(step: NodeStep): readonly Explanation[] {
     ...explainHandOver(step),
     ...explainMembership(step),
     ...explainReads(step),
-    ...explainNeglect(step),
+    ...explainIgnoredRules(step),
   ];
 }
 
@@ -54,7 +54,10 @@ export function stepTexts(
   format: FormatContext,
 ): readonly CitedSentence[] {
   if (step === undefined) return [];
-  return explainStep(step).map(({ text, section }) => ({ text: inNames(text, format), section }));
+  return explainStep(step).map(({ text, section }) => ({
+    text: replaceIdsWithNames(text, format),
+    section,
+  }));
 }
 
 function explainInput(step: NodeStep): readonly Explanation[] {

@@ -28,24 +28,27 @@ export interface Explanation {
   readonly text: string;
 }
 
-export function byRule(id: RuleId, text: string): Explanation {
+export function ruleExplanation(id: RuleId, text: string): Explanation {
   return { section: sectionOfRule(id), rule: id, text };
 }
 
 /** An explanation without a rule from `rules`, the list of rules that a simulation can ignore. */
-export function bySection(section: string, text: string): Explanation {
+export function sectionExplanation(section: string, text: string): Explanation {
   return { section, rule: null, text };
 }
 
 /** Explains a message that came too late: the node is in a newer term already. */
-export function tooLate({ before }: NodeStep, { kind, from, term }: Message): Explanation {
+export function explainStaleMessage(
+  { before }: NodeStep,
+  { kind, from, term }: Message,
+): Explanation {
   const { id, currentTerm } = before;
   const text = `${id} ignores the ${kind} from ${from}: it is from term ${term}, and ${id} is in term ${currentTerm}.`;
-  return bySection("§5.1", text);
+  return sectionExplanation("§5.1", text);
 }
 
 /** For a node that does not lead: tells which node does, if it knows. */
-export function whoLeads(state: RaftState): string {
+export function knownLeaderText(state: RaftState): string {
   const leader = leaderOf(state);
   return leader === null ? "it is not the leader and knows of none" : `${leader} is the leader`;
 }
@@ -67,7 +70,7 @@ export function millisText(millis: Millis): string {
  * For example `3 of 5 nodes`. During a change of the members (§6), it counts the old and the new members
  * apart.
  */
-export function shareText(
+export function voterCountText(
   configuration: Configuration,
   isCounted: (node: NodeId) => boolean,
 ): string {

@@ -8,13 +8,13 @@ import {
   type RaftState,
 } from "../../../../raft/index.ts";
 import {
-  byRule,
-  bySection,
   indexesText,
+  knownLeaderText,
   majorityText,
   millisText,
-  shareText,
-  whoLeads,
+  ruleExplanation,
+  sectionExplanation,
+  voterCountText,
   type Explanation,
 } from "./explanation.ts";
 import { termReasonOf, type NodeStep } from "../../../../trace/index.ts";
@@ -31,16 +31,16 @@ export function explainNewerTerm(step: NodeStep): readonly Explanation[] {
   const because = `${from}'s ${kind} carries term ${term}`;
   if (role.kind === "follower") {
     const text = `${id} moves from term ${currentTerm} to term ${term}: ${because}.`;
-    return [byRule("newer-terms-are-adopted", text)];
+    return [ruleExplanation("newer-terms-are-adopted", text)];
   }
   const text =
     role.kind === "leader"
       ? `${id} steps down: ${because}, and ${id} was the leader of term ${currentTerm}.`
       : `${id} gives up its election for term ${currentTerm}: ${because}.`;
-  const ended = byRule("newer-terms-are-adopted", text);
+  const ended = ruleExplanation("newer-terms-are-adopted", text);
   if (role.kind !== "leader" || role.transfer === null) return [ended];
   const wanted = `That ends the transfer to ${role.transfer.to}: the election decides who leads next.`;
-  return [ended, bySection("dissertation §3.10", wanted)];
+  return [ended, sectionExplanation("dissertation §3.10", wanted)];
 }
 
 /** Explains a leader's deadlines: it must hear from a majority in time, and a transfer must end in time. */
@@ -53,24 +53,25 @@ export function explainLeadersDeadline(step: NodeStep): readonly Explanation[] {
   const isHeard = (node: NodeId) =>
     node === id || (progressOf(role, node)?.heard ?? -Infinity) >= now - timeout;
   if (extensions.checkQuorum && !isQuorum(configuration, isHeard)) {
-    const share = shareText(configuration, isHeard);
+    const share = voterCountText(configuration, isHeard);
     const text = `${id} steps down: in the last ${millisText(timeout)} it has heard from only ${share}, counting itself, and it needs ${majorityText(configuration)}.`;
-    return [bySection("dissertation §6.2", text)];
+    return [sectionExplanation("dissertation §6.2", text)];
   }
   const isGivenUp = after.role.kind === "leader" && after.role.transfer === null;
   if (role.transfer === null || !isGivenUp) return [];
   const text = `${id} gives up the transfer and stays leader: ${role.transfer.to} did not start an election within ${millisText(timeout)}.`;
-  return [bySection("dissertation §3.10", text)];
+  return [sectionExplanation("dissertation §3.10", text)];
 }
 
 /** Explains what a node does when a user wants another node to lead. */
 export function explainTransfer(step: NodeStep, to: NodeId): readonly Explanation[] {
-  return [bySection("dissertation §3.10", transferText(step, to))];
+  return [sectionExplanation("dissertation §3.10", transferText(step, to))];
 }
 
 function transferText({ before, after }: NodeStep, to: NodeId): string {
   const { id, role } = before;
-  if (role.kind !== "leader") return `${id} cannot transfer leadership: ${whoLeads(before)}.`;
+  if (role.kind !== "leader")
+    return `${id} cannot transfer leadership: ${knownLeaderText(before)}.`;
   if (to === id) return `${id} is already the leader.`;
   if (!isVoter(newestConfiguration(before), to)) {
     return `${id} does not transfer leadership to ${to}, which has no vote in this cluster.`;
@@ -88,7 +89,7 @@ export function explainHandOver({ input, after }: NodeStep): readonly Explanatio
   const isReply = kind === "AppendEntriesReply" || kind === "InstallSnapshotReply";
   if (!isReply || after.role.transfer?.to !== from || missingFrom(after, from) !== null) return [];
   const text = `${after.id} tells ${from} to start an election at once: ${from}'s log is now up to date.`;
-  return [bySection("dissertation §3.10", text)];
+  return [sectionExplanation("dissertation §3.10", text)];
 }
 
 /** The leader's entries that the peer has not confirmed yet, as text. Null if it has confirmed all. */

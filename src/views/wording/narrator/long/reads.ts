@@ -6,11 +6,11 @@ import {
   type RaftState,
 } from "../../../../raft/index.ts";
 import {
-  byRule,
-  bySection,
+  explainStaleMessage,
+  knownLeaderText,
   millisText,
-  tooLate,
-  whoLeads,
+  ruleExplanation,
+  sectionExplanation,
   type Explanation,
 } from "./explanation.ts";
 import type { NodeStep, MessageOfKind } from "../../../../trace/index.ts";
@@ -33,22 +33,23 @@ export function explainReadRequest(
   const leader = leaderOf(after);
   const text =
     from !== after.id || leader === null
-      ? `${after.id} cannot serve the read: ${whoLeads(after)}.`
+      ? `${after.id} cannot serve the read: ${knownLeaderText(after)}.`
       : `${after.id} asks its leader, ${leader}, which entries it must apply before it answers.`;
-  return [bySection(section, text)];
+  return [sectionExplanation(section, text)];
 }
 
 /** Explains why a leader answers a read at once, or why it waits. */
 function leadersResponse({ after }: NodeStep, ids: readonly string[]): Explanation {
   const { id, currentTerm } = after;
   const read = pendingOf(after).find((each) => ids.includes(each.id));
-  if (read === undefined) return bySection(section, `${id} answers at once: ${whyAtOnce(after)}.`);
+  if (read === undefined)
+    return sectionExplanation(section, `${id} answers at once: ${whyAtOnce(after)}.`);
   if (read.index === null) {
     const text = `${id} delays the read until an entry from term ${currentTerm} is committed: until then, it does not know which entries earlier leaders committed.`;
-    return byRule("reads-wait-for-own-term", text);
+    return ruleExplanation("reads-wait-for-own-term", text);
   }
   const text = `${id} delays the read until a majority has answered its next heartbeats: there may be a newer leader by now.`;
-  return byRule("reads-confirm-the-leader", text);
+  return ruleExplanation("reads-confirm-the-leader", text);
 }
 
 function whyAtOnce(state: RaftState): string {
@@ -70,7 +71,7 @@ export function explainReads(step: NodeStep): readonly Explanation[] {
   if (lost) {
     if (open.length === 0) return [];
     const text = `${id} gives up on ${readsText(open.length)}: the client must ask the current leader.`;
-    return [bySection(section, text)];
+    return [sectionExplanation(section, text)];
   }
   const replied = readRepliedTo(step.input);
   const late = [...pending, ...forwarded].filter((read) => {
@@ -79,7 +80,7 @@ export function explainReads(step: NodeStep): readonly Explanation[] {
   if (late.length > 0) {
     const timeout = millisText(before.timing.electionTimeoutMillis.max);
     const text = `${id} gives up on ${readsText(late.length)}: no leader was confirmed within ${timeout}.`;
-    return [bySection(section, text)];
+    return [sectionExplanation(section, text)];
   }
   return [...indexFound(step, pending), ...answered(step, pending)];
 }
@@ -90,7 +91,7 @@ function indexFound({ after }: NodeStep, pending: Pending): readonly Explanation
   const isKnown = pendingOf(after).every(({ index }) => index !== null);
   if (waited === 0 || !isKnown) return [];
   const text = `An entry from term ${after.currentTerm} is committed, so ${after.id} knows that ${readsText(waited)} must see everything up to entry ${after.commitIndex}.`;
-  return [byRule("reads-wait-for-own-term", text)];
+  return [ruleExplanation("reads-wait-for-own-term", text)];
 }
 
 function answered({ after }: NodeStep, pending: Pending): readonly Explanation[] {
@@ -98,7 +99,7 @@ function answered({ after }: NodeStep, pending: Pending): readonly Explanation[]
   const { length } = pending.filter(({ id }) => !left.has(id));
   if (length === 0) return [];
   const text = `${after.id} answers ${readsText(length)}: a majority has answered its new heartbeats, so it is still the leader.`;
-  return [byRule("reads-confirm-the-leader", text)];
+  return [ruleExplanation("reads-confirm-the-leader", text)];
 }
 
 /** Explains the leader's reply about a read that this node had forwarded to it. */
@@ -108,18 +109,21 @@ export function explainReadReply(
 ): readonly Explanation[] {
   const { id, currentTerm, forwarded } = step.before;
   const { from, term, index } = reply;
-  if (term < currentTerm) return [tooLate(step, reply)];
+  if (term < currentTerm) return [explainStaleMessage(step, reply)];
   if (term > currentTerm) return [];
   if (!forwarded.some((read) => read.id === reply.id)) {
     return [
-      bySection(section, `The reply from ${from} comes too late: ${id} has given up on the read.`),
+      sectionExplanation(
+        section,
+        `The reply from ${from} comes too late: ${id} has given up on the read.`,
+      ),
     ];
   }
   const text =
     index === null
       ? `${id} cannot answer the read: ${from} is not the leader.`
       : `${id} answers the read once it has applied entry ${index}, which was ${from}'s commit index.`;
-  return [bySection(section, text)];
+  return [sectionExplanation(section, text)];
 }
 
 /**

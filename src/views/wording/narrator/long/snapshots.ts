@@ -1,6 +1,11 @@
 import { entryAt, lastIndex, type Compaction, type RaftState } from "../../../../raft/index.ts";
-import { strayReply, explainConfirmation } from "./commits.ts";
-import { byRule, bySection, indexesText, type Explanation } from "./explanation.ts";
+import { explainConfirmation, explainIgnoredReply } from "./commits.ts";
+import {
+  indexesText,
+  ruleExplanation,
+  sectionExplanation,
+  type Explanation,
+} from "./explanation.ts";
 import { senderReasonOf, type NodeStep, type MessageOfKind } from "../../../../trace/index.ts";
 import { explainSender } from "./entries.ts";
 
@@ -16,7 +21,7 @@ export function explainCompaction(
   const { id, snapshot, log } = before;
   if (after.snapshot === snapshot) {
     const text = `${id} keeps its snapshot up to entry ${snapshot?.index ?? 0}: the new one, up to entry ${index}, adds nothing.`;
-    return [bySection("§7", text)];
+    return [sectionExplanation("§7", text)];
   }
   const kept = `${id} now has a snapshot of its state up to entry ${index}`;
   const { start } = after.log;
@@ -24,7 +29,7 @@ export function explainCompaction(
     start === log.start
       ? `${kept}. It keeps its log for followers that lag behind.`
       : `${kept}, and its log starts at entry ${start + 1}.`;
-  return [bySection("§7", text)];
+  return [sectionExplanation("§7", text)];
 }
 
 export function explainInstallSnapshot(step: NodeStep, request: Request): readonly Explanation[] {
@@ -37,14 +42,14 @@ export function explainInstallSnapshot(step: NodeStep, request: Request): readon
   if (after.snapshot !== snapshot) return [...ofSender, installed(step, request)];
   if (index <= commitIndex) {
     const text = `${id} ignores the snapshot up to entry ${index}: its commit index is already ${commitIndex}, and the snapshot would set it back.`;
-    return [...ofSender, byRule("old-snapshots-are-ignored", text)];
+    return [...ofSender, ruleExplanation("old-snapshots-are-ignored", text)];
   }
   const has = charactersOf(after, request);
   const part =
     has === request.offset + request.data.length
       ? `${id} has ${has} characters of the snapshot up to entry ${index}, and waits for the rest.`
       : `${id} needs the snapshot up to entry ${index} from character ${has} on, but this chunk starts at ${request.offset}.`;
-  return [...ofSender, bySection("§7", part)];
+  return [...ofSender, sectionExplanation("§7", part)];
 }
 
 /** How many characters of the same snapshot the node has received. */
@@ -65,13 +70,13 @@ function installed({ before }: NodeStep, request: Request): Explanation {
       lastIndex(log) === index
         ? `${taken} in place of its log, which ends with the same entry.`
         : `${taken} and keeps ${indexesText(index + 1, lastIndex(log))}: its own entry ${index} is also from term ${term}.`;
-    return bySection("§7", text);
+    return sectionExplanation("§7", text);
   }
   const why =
     own === undefined
       ? `its log ended with entry ${lastIndex(log)}`
       : `entry ${index} is from term ${own} in its log but from term ${term} in the snapshot`;
-  return bySection("§7", `${taken} and discards its whole log: ${why}.`);
+  return sectionExplanation("§7", `${taken} and discards its whole log: ${why}.`);
 }
 
 /** Explains a follower's reply that says how much of a snapshot it has. */
@@ -79,5 +84,5 @@ export function explainInstallReply(
   step: NodeStep,
   reply: MessageOfKind<"InstallSnapshotReply">,
 ): readonly Explanation[] {
-  return strayReply(step, reply) ?? explainConfirmation(step);
+  return explainIgnoredReply(step, reply) ?? explainConfirmation(step);
 }

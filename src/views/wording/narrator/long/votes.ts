@@ -10,7 +10,13 @@ import {
   type NodeId,
   type RaftState,
 } from "../../../../raft/index.ts";
-import { byRule, bySection, logEndPhrase, millisText, type Explanation } from "./explanation.ts";
+import {
+  logEndPhrase,
+  millisText,
+  ruleExplanation,
+  sectionExplanation,
+  type Explanation,
+} from "./explanation.ts";
 import {
   compareVoterLog,
   isAhead,
@@ -37,7 +43,7 @@ export function explainRequestVote(step: NodeStep, request: VoteRequest): readon
   if (reason.kind === "granted") return grantReasons(reason, met, request);
   const refusal = `${met.id} refuses to vote for ${request.from}`;
   return reason.objections.map((each) =>
-    byRule(each.kind, `${refusal}: ${objectionText(each, met, request)}`),
+    ruleExplanation(each.kind, `${refusal}: ${objectionText(each, met, request)}`),
   );
 }
 
@@ -50,18 +56,19 @@ export function explainPreVote(step: NodeStep, request: PreVoteRequest): readonl
   const { from, term } = request;
   const refusal = `${id} would not vote for ${from}`;
   const faith = faithInLeader(step);
-  if (faith !== undefined) return [bySection("dissertation §9.6", `${refusal}: ${faith}.`)];
+  if (faith !== undefined)
+    return [sectionExplanation("dissertation §9.6", `${refusal}: ${faith}.`)];
   const met = stateAfterTermUpdate(step, request);
   if (term > met.currentTerm) return [];
   if (term < met.currentTerm) {
     const text = `${refusal}: ${from} is still in term ${term}, and ${id} is in term ${met.currentTerm}.`;
-    return [byRule("old-terms-are-refused", text)];
+    return [ruleExplanation("old-terms-are-refused", text)];
   }
   if (isAhead(compareVoterLog(met, request))) {
-    return [byRule("up-to-date-log", `${refusal}: ${behindText(request, met)}.`)];
+    return [ruleExplanation("up-to-date-log", `${refusal}: ${behindText(request, met)}.`)];
   }
   const text = `${id} would vote for ${from} in term ${term + 1}: it has not heard from a leader, and ${from}'s log, which ${endOfTheirs(request)}, is at least as up to date as its own.`;
-  return [bySection("dissertation §9.6", text)];
+  return [sectionExplanation("dissertation §9.6", text)];
 }
 
 /** Why the node is sure that there is a leader, as text. Undefined if it is not sure. */
@@ -91,9 +98,12 @@ function disregarded(step: NodeStep, request: VoteRequest): Explanation | undefi
   const text = `${before.id} ignores ${from}'s request for a vote in term ${term}: ${faith}`;
   const isMember = openConfigurations(before).some((each) => isVoter(each, from));
   if (!isMember && !ignores(before, "who-has-left-is-ignored")) {
-    return byRule("who-has-left-is-ignored", `${text}, and ${from} has no vote in this cluster.`);
+    return ruleExplanation(
+      "who-has-left-is-ignored",
+      `${text}, and ${from} has no vote in this cluster.`,
+    );
   }
-  return before.extensions.checkQuorum ? bySection("§6", `${text}.`) : undefined;
+  return before.extensions.checkQuorum ? sectionExplanation("§6", `${text}.`) : undefined;
 }
 
 function grantReasons(
@@ -111,7 +121,7 @@ function grantReasons(
       : isRepeated
         ? `${given} again: it only repeats its earlier vote.`
         : `${given}: it has not voted in this term yet.`;
-  const vote = byRule("one-vote-per-term", first);
+  const vote = ruleExplanation("one-vote-per-term", first);
   const ownLog = compareVoterLog(voter, request);
   if (isAhead(ownLog)) return [vote];
   const theirs = `${from}'s log ${endOfTheirs(request)}`;
@@ -119,7 +129,7 @@ function grantReasons(
     ownLog === "same"
       ? `${theirs}, just like ${id}'s.`
       : `${theirs}, so it is more up to date than ${id}'s, which ${endOfOwn(voter)}.`;
-  return [vote, byRule("up-to-date-log", text)];
+  return [vote, ruleExplanation("up-to-date-log", text)];
 }
 
 function objectionText(objection: VoteObjection, voter: RaftState, request: VoteRequest): string {

@@ -23,7 +23,14 @@ import {
   formatUnambiguousRange,
   nodeName,
 } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
+import {
+  ignoredRuleRemark,
+  keyRemark,
+  minorRemark,
+  remark,
+  type BoardStep,
+  type Remark,
+} from "./remark.ts";
 
 type AppendRequest = MessageOfKind<"AppendEntries">;
 
@@ -61,7 +68,7 @@ export function followerRemarks(
       term,
       before.currentTerm,
     );
-    return [neglect(text, "old-terms-are-refused", t), ...rest];
+    return [ignoredRuleRemark(text, "old-terms-are-refused", t), ...rest];
   }
   if (sender.was === "candidate") {
     return [
@@ -74,7 +81,7 @@ export function followerRemarks(
     sender.was === "sendersFollower"
       ? t("{0} acknowledges the heartbeat.", node)
       : t("{0} follows {1}, the leader of term {2}.", node, leader, term);
-  return [aside(text, "§5.2")];
+  return [minorRemark(text, "§5.2")];
 }
 
 function logRemarks(step: BoardStep, request: AppendRequest, t: Translate): readonly Remark[] {
@@ -104,7 +111,7 @@ function logRemarks(step: BoardStep, request: AppendRequest, t: Translate): read
         node,
         difference(reason.despiteTerm),
       );
-      return [neglect(text, "previous-entry-matches", t), ...changes];
+      return [ignoredRuleRemark(text, "previous-entry-matches", t), ...changes];
     }
     default:
       return unreachable(reason);
@@ -137,7 +144,10 @@ function changeRemarks(
       leader,
       term,
     );
-    return [neglect(text, "conflicts-are-replaced", t), ...appended(lastIndex(before.log) + 1)];
+    return [
+      ignoredRuleRemark(text, "conflicts-are-replaced", t),
+      ...appended(lastIndex(before.log) + 1),
+    ];
   }
   const deleted = formatRangeWithTerms(index, slice(before.log, index), t);
   const text = t(
@@ -148,11 +158,7 @@ function changeRemarks(
     index,
     term,
   );
-  return [
-    turningPoint(text, "§5.3"),
-    ...appended(index),
-    ...inheritedCommitRemarks(step, index, t),
-  ];
+  return [keyRemark(text, "§5.3"), ...appended(index), ...inheritedCommitRemarks(step, index, t)];
 }
 
 /** The log has all entries of the request already. */
@@ -166,12 +172,12 @@ function heldRemarks(step: BoardStep, request: AppendRequest, t: Translate): rea
       node,
       formatEntryIndexRange(last + 1, end, t),
     );
-    return [neglect(text, "only-conflicts-truncate", t)];
+    return [ignoredRuleRemark(text, "only-conflicts-truncate", t)];
   }
   const mistaken = mistakenRemarks(step, request, t);
   if (mistaken.length > 0) return mistaken;
   const held = formatSentEntries(step, request, request.prevLogIndex + 1, t);
-  if (last === end) return [aside(t("{0} already has {1}.", node, held), "§5.3")];
+  if (last === end) return [minorRemark(t("{0} already has {1}.", node, held), "§5.3")];
   const text = t(
     "{0} already has {1}. Nothing conflicts, so it keeps the rest of its log.",
     node,
@@ -213,7 +219,7 @@ function mistakenRemarks(
         index,
         formatShortEntry(entry, index),
       );
-      return [turningPoint(text, "§5.3")];
+      return [keyRemark(text, "§5.3")];
     })
     .slice(-1);
 }
@@ -231,12 +237,12 @@ function inheritedCommitRemarks(
     nodeName(after.id),
     formatEntryWithIndex({ index, entry }, t),
   );
-  return [turningPoint(text, "")];
+  return [keyRemark(text, "")];
 }
 
 function commitRemarks({ before, after }: BoardStep, t: Translate): readonly Remark[] {
   if (after.commitIndex <= before.commitIndex) return [];
   return [
-    aside(t("{0}'s commit index is now {1}.", nodeName(after.id), after.commitIndex), "§5.3"),
+    minorRemark(t("{0}'s commit index is now {1}.", nodeName(after.id), after.commitIndex), "§5.3"),
   ];
 }

@@ -10,7 +10,7 @@ import {
   type LogIndex,
   type RaftState,
 } from "../../../../raft/index.ts";
-import { joined, type Translate } from "../../index.ts";
+import { joinWithAnd, type Translate } from "../../index.ts";
 import {
   commitReasonOf,
   findNewAcknowledgement,
@@ -24,7 +24,14 @@ import {
   formatUnambiguousRange,
   nodeName,
 } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
+import {
+  ignoredRuleRemark,
+  keyRemark,
+  minorRemark,
+  remark,
+  type BoardStep,
+  type Remark,
+} from "./remark.ts";
 
 // Says how a leader spreads its entries and commits them (§5.3, §5.4.2), and how it treats reads (§8).
 
@@ -37,20 +44,27 @@ export function appendReplyRemarks(
   const { before, after } = step;
   const [node, peer] = [nodeName(before.id), nodeName(from)];
   if (before.role.kind !== "leader") {
-    return [aside(t("Nothing changes: {0} is not the leader.", node), "§5.3")];
+    return [minorRemark(t("Nothing changes: {0} is not the leader.", node), "§5.3")];
   }
   const [sent] = entriesSent(step);
   const range = sent && formatOwnRange(step, sent.first, sent.last, t);
   if (!outcome.success) {
     return range === undefined
-      ? [aside(t("{0} treats the rejection as outdated, and sends nothing new.", node), "§5.3")]
+      ? [
+          minorRemark(
+            t("{0} treats the rejection as outdated, and sends nothing new.", node),
+            "§5.3",
+          ),
+        ]
       : [remark(t("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
   }
   const more =
-    range === undefined ? [] : [aside(t("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
+    range === undefined ? [] : [minorRemark(t("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
   if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, t), ...more];
   if (findNewAcknowledgement(step)) return [countRemark(step, outcome.matchIndex, t), ...more];
-  return more.length > 0 ? more : [aside(t("{0} hears that {1} follows it.", node, peer), "§5.2")];
+  return more.length > 0
+    ? more
+    : [minorRemark(t("{0} hears that {1} follows it.", node, peer), "§5.2")];
 }
 
 /** Why the leader commits nothing, although it has learnt of another copy of this entry. */
@@ -60,7 +74,7 @@ function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
   const copies = knownReplicas(step, index);
   const { count, all } = countsOf(copies);
   if (index <= leader.commitIndex) {
-    return aside(
+    return minorRemark(
       t("{0} counts {1} copies of {2}, which is already committed.", node, count, entry),
       "§5.3",
     );
@@ -74,7 +88,7 @@ function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
       all,
       majorityOf(all),
     );
-    return aside(text, "§5.3");
+    return minorRemark(text, "§5.3");
   }
   const text = t(
     "Entry {0} is on {1} of {2} nodes, but {3} does not commit it: it is from term {4}, and {3} leads term {5}.",
@@ -85,7 +99,7 @@ function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
     copies.term,
     leader.currentTerm,
   );
-  return turningPoint(text, "§5.4.2");
+  return keyRemark(text, "§5.4.2");
 }
 
 function formatOwnRange({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, t: Translate) {
@@ -109,7 +123,7 @@ export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Rem
       count,
       all,
     );
-    return [neglect(text, "majority-commits", t)];
+    return [ignoredRuleRemark(text, "majority-commits", t)];
   }
   if (term !== currentTerm) {
     const text = t(
@@ -119,7 +133,7 @@ export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Rem
       term,
       currentTerm,
     );
-    return [neglect(text, "own-term-commits", t)];
+    return [ignoredRuleRemark(text, "own-term-commits", t)];
   }
   const entry = entryAt(log, index);
   const holders = logs
@@ -134,13 +148,13 @@ export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Rem
       all,
       holders,
     );
-    return [turningPoint(text, "§5.3")];
+    return [keyRemark(text, "§5.3")];
   }
   const newest = formatOwnRange(step, index, index, t);
   const text = t("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
-  if (index === first) return [turningPoint(text, "§5.3")];
+  if (index === first) return [keyRemark(text, "§5.3")];
   const withEarlier = t("{0} That commits all entries before it, too.", text);
-  return [turningPoint(withEarlier, hasEarlierTerms ? "§5.4.2" : "§5.3")];
+  return [keyRemark(withEarlier, hasEarlierTerms ? "§5.4.2" : "§5.3")];
 }
 
 function countsOf({ holders, configuration }: KnownReplicas) {
@@ -159,7 +173,7 @@ function entriesSent({ effects }: BoardStep) {
 
 export function heartbeatRemarks(step: BoardStep, t: Translate): readonly Remark[] {
   const { id, currentTerm } = step.before;
-  const announced = aside(
+  const announced = minorRemark(
     t("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
     "§5.2",
   );
@@ -167,8 +181,8 @@ export function heartbeatRemarks(step: BoardStep, t: Translate): readonly Remark
   if (names.length === 0) return [announced];
   return [
     announced,
-    aside(
-      t("{0} also sends the entries that {1} may lack.", nodeName(id), joined(names, t)),
+    minorRemark(
+      t("{0} also sends the entries that {1} may lack.", nodeName(id), joinWithAnd(names, t)),
       "§5.3",
     ),
   ];
@@ -184,7 +198,7 @@ export function proposalRemarks(
     return [remark(t("{0} refuses: it is not the leader.", node), "§8")];
   const range = formatEntryIndexRange(lastIndex(before.log) + 1, lastIndex(after.log), t);
   const appended = commands.some((command) => isInLog(command, before))
-    ? neglect(
+    ? ignoredRuleRemark(
         t("{0} appends the retry as {1}, although its log has the command already.", node, range),
         "repeated-once",
         t,
@@ -197,9 +211,9 @@ export function proposalRemarks(
   const text = t(
     "{0} has not sent it to {1} yet: it waits for a reply, or for its next heartbeat. This is a choice of our implementation, not a rule of Raft.",
     node,
-    joined(names, t),
+    joinWithAnd(names, t),
   );
-  return [appended, aside(text, "")];
+  return [appended, minorRemark(text, "")];
 }
 
 function isInLog({ session }: Command, { log }: RaftState): boolean {
@@ -224,9 +238,9 @@ export function readRemarks(
     const confirmed = t("A majority has confirmed that {0} is still the leader.", node);
     return [
       ignores(after, "reads-confirm-the-leader")
-        ? neglect(unasked, "reads-confirm-the-leader", t)
+        ? ignoredRuleRemark(unasked, "reads-confirm-the-leader", t)
         : remark(confirmed, "§8"),
-      ...(isInformed ? [] : [neglect(early, "reads-wait-for-own-term", t)]),
+      ...(isInformed ? [] : [ignoredRuleRemark(early, "reads-wait-for-own-term", t)]),
     ];
   }
   const isUnplaced = ({ role }: RaftState): boolean =>

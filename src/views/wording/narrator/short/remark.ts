@@ -18,7 +18,7 @@ export interface Remark extends CitedSentence {
 }
 
 /** Something that a reader can see on the board, or can do without. */
-export function aside(text: string, section: string): Remark {
+export function minorRemark(text: string, section: string): Remark {
   return { text, section, weight: 0 };
 }
 
@@ -27,12 +27,12 @@ export function remark(text: string, section: string): Remark {
 }
 
 /** A change of leader, a commit, a deletion or a response: a summary of many moves must have it. */
-export function turningPoint(text: string, section: string): Remark {
+export function keyRemark(text: string, section: string): Remark {
   return { text, section, weight: 2 };
 }
 
 /** Something that happened only because the nodes leave out this rule. */
-export function neglect(text: string, rule: RuleId, t: Translate): Remark {
+export function ignoredRuleRemark(text: string, rule: RuleId, t: Translate): Remark {
   return {
     text: t("{0} Raft forbids this, but the rule is left out.", text),
     section: sectionOfRule(rule),

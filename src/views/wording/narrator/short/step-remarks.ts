@@ -10,7 +10,14 @@ import {
   readRemarks,
 } from "./leader.ts";
 import { nodeName } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type BoardStep, type Remark } from "./remark.ts";
+import {
+  ignoredRuleRemark,
+  keyRemark,
+  minorRemark,
+  remark,
+  type BoardStep,
+  type Remark,
+} from "./remark.ts";
 import { tallyRemarks, voteReplyRemarks, voteRequestRemarks } from "./votes.ts";
 
 /** Says in short sentences what a node did in a step. A game has no snapshots and no changes of its members. */
@@ -56,11 +63,11 @@ function messageRemarks(step: BoardStep, message: Message, t: Translate): readon
       term,
       currentTerm,
     );
-    return [neglect(text, "newer-terms-are-adopted", t)];
+    return [ignoredRuleRemark(text, "newer-terms-are-adopted", t)];
   }
   const changed: Remark[] = [];
   if (reason === "adopted" && role.kind === "leader") {
-    changed.push(turningPoint(t("{0} learns of term {1} and steps down.", node, term), "§5.1"));
+    changed.push(keyRemark(t("{0} learns of term {1} and steps down.", node, term), "§5.1"));
   } else if (reason === "adopted" && role.kind === "candidate") {
     changed.push(
       remark(t("{0} learns of term {1} and gives up its election.", node, term), "§5.1"),
@@ -71,11 +78,11 @@ function messageRemarks(step: BoardStep, message: Message, t: Translate): readon
   if (reason === "adopted") {
     return changed.length > 0
       ? changed
-      : [aside(t("{0} moves on to term {1}.", node, term), "§5.1")];
+      : [minorRemark(t("{0} moves on to term {1}.", node, term), "§5.1")];
   }
   if (reason === "older") {
     return [
-      aside(
+      minorRemark(
         t(
           "{0} ignores the message: it is from term {1}, and {0} is already in term {2}.",
           node,

@@ -17,7 +17,14 @@ import {
 } from "../../../../trace/index.ts";
 import { sectionOfRule } from "../section-of-rule.ts";
 import { nodeName } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
+import {
+  ignoredRuleRemark,
+  keyRemark,
+  minorRemark,
+  remark,
+  type BoardStep,
+  type Remark,
+} from "./remark.ts";
 
 // Says how a node answers a request for its vote, and how a candidate counts the votes (§5.2, §5.4.1).
 
@@ -38,7 +45,7 @@ export function voteRequestRemarks(
   if (reason.despite.length > 0) {
     return reason.despite.map((each) => {
       const text = t("{0} votes for {1}, although {2}.", node, candidate, describe(each));
-      return neglect(text, each.kind, t);
+      return ignoredRuleRemark(text, each.kind, t);
     });
   }
   const text = reason.isRepeated
@@ -98,13 +105,15 @@ export function voteReplyRemarks(
   const { id, role, currentTerm } = step.before;
   const node = nodeName(id);
   if (role.kind === "leader") {
-    return [aside(t("Nothing changes: {0} has already won term {1}.", node, currentTerm), "§5.2")];
+    return [
+      minorRemark(t("Nothing changes: {0} has already won term {1}.", node, currentTerm), "§5.2"),
+    ];
   }
   if (role.kind === "follower") {
-    return [aside(t("Nothing changes: {0} is not a candidate.", node), "§5.2")];
+    return [minorRemark(t("Nothing changes: {0} is not a candidate.", node), "§5.2")];
   }
   if (voteGranted && role.votes.has(from)) {
-    return [aside(t("Nothing changes: {0} has already counted this vote.", node), "§5.2")];
+    return [minorRemark(t("Nothing changes: {0} has already counted this vote.", node), "§5.2")];
   }
   return tallyRemarks(step, t);
 }
@@ -116,7 +125,9 @@ export function tallyRemarks(step: BoardStep, t: Translate): readonly Remark[] {
   const [node, term] = [nodeName(after.id), after.currentTerm];
   const needed = majorityOf(newestConfiguration(after).voters.length);
   if (after.role.kind !== "leader") {
-    return [aside(t("{0} has {1} of the {2} votes that it needs.", node, count, needed), "§5.2")];
+    return [
+      minorRemark(t("{0} has {1} of the {2} votes that it needs.", node, count, needed), "§5.2"),
+    ];
   }
   const elected =
     needed === 1
@@ -134,12 +145,13 @@ export function tallyRemarks(step: BoardStep, t: Translate): readonly Remark[] {
     count,
     needed,
   );
-  const won = count < needed ? neglect(early, "majority-elects", t) : turningPoint(elected, "§5.2");
+  const won =
+    count < needed ? ignoredRuleRemark(early, "majority-elects", t) : keyRemark(elected, "§5.2");
   if (ignores(after, "no-op-first")) return [won];
   const noOp = t(
     "{0} begins its term with an empty entry (a no-op) at index {1}.",
     node,
     lastIndex(after.log),
   );
-  return [won, aside(noOp, "§8")];
+  return [won, minorRemark(noOp, "§8")];
 }

@@ -12,9 +12,10 @@ standInForVscode();
 const { changedNodes, clusterSpeedText, nodeRow } =
   await import("../../../../../src/hosts/vscode/window/node-row.ts");
 const { statusBarContent } = await import("../../../../../src/hosts/vscode/window/status.ts");
-const { inEnglish, namesOf } = await import("../../../../../src/views/wording/sentences/index.ts");
+const { inEnglish, createNameLookup } =
+  await import("../../../../../src/views/wording/sentences/index.ts");
 
-const format = { t: inEnglish, nameOf: namesOf(members) };
+const format = { t: inEnglish, nameOf: createNameLookup(members) };
 
 function rowOf(id: NodeId, view: ClusterView) {
   const member = members.find((each) => each.id === id);
@@ -113,7 +114,7 @@ test("§6: a learner is told as one, and a node that nobody has taken in as no m
 
 test("a node that came later has its name, whether it is still there or not", () => {
   const later = { id: "n4", name: "node4", address: "127.0.0.1:8003" };
-  const named = namesOf(members, { newcomer: (id) => (id === "n4" ? later : undefined) });
+  const named = createNameLookup(members, { newcomer: (id) => (id === "n4" ? later : undefined) });
   assert.deepEqual(["n1", "n4", "n5"].map(named), ["node1", "node4", "n5"]);
 });
 

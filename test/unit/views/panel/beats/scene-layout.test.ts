@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  partitionLineBetween,
   sceneLayout,
   sceneSizes,
-  wallBetween,
   type ScenePosition,
 } from "../../../../../src/views/panel/beats/scene-layout.ts";
 
@@ -49,7 +49,7 @@ test("in any room, a line can cut off the first of three nodes, and the first tw
       [5, 2],
     ] as const) {
       const { nodes } = sceneLayout(size, 1, ratio);
-      assert.notEqual(wallBetween(nodes.slice(0, apart), nodes.slice(apart)), undefined);
+      assert.notEqual(partitionLineBetween(nodes.slice(0, apart), nodes.slice(apart)), undefined);
     }
   }
 });
@@ -57,5 +57,5 @@ test("in any room, a line can cut off the first of three nodes, and the first tw
 test("no line is drawn between groups that are mixed", () => {
   const { nodes } = sceneLayout(5, 2, 2);
   const [even, odd] = [0, 1].map((rest) => nodes.filter((_, at) => at % 2 === rest));
-  assert.equal(wallBetween(even ?? [], odd ?? []), undefined);
+  assert.equal(partitionLineBetween(even ?? [], odd ?? []), undefined);
 });

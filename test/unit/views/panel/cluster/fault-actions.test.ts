@@ -1,8 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { linkFaults, messageFaults } from "../../../../../src/views/panel/cluster/fault-actions.ts";
+import {
+  linkFaultActions,
+  messageFaultActions,
+} from "../../../../../src/views/panel/cluster/fault-actions.ts";
 import type { PanelAction } from "../../../../../src/views/panel/cluster/panel-action.ts";
-import type { Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import type { PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { stoppedSource } from "../../../../support/sources.ts";
 import { flight, node, picture } from "../pictures.ts";
@@ -13,16 +16,16 @@ const possible = (actions: readonly PanelAction[]) =>
   actions.filter(({ isEnabled }) => isEnabled).map(({ text }) => text);
 
 test("a message can be dropped, doubled and held back while it is on its way, and only live", () => {
-  const at = (time: number, more: Partial<Picture> = {}) =>
-    possible(messageFaults(flight(7), { ...shown, ...more }, time, t));
+  const at = (time: number, more: Partial<PanelPicture> = {}) =>
+    possible(messageFaultActions(flight(7), { ...shown, ...more }, time, t));
   assert.deepEqual(at(50), ["Drop", "Duplicate", "Hold Back"]);
   assert.deepEqual(at(100), []);
   assert.deepEqual(at(50, { clock: { ...shown.clock, position: "past" } }), []);
   assert.deepEqual(at(50, { source: stoppedSource }), []);
-  const [drop] = messageFaults(flight(7), shown, 50, t);
+  const [drop] = messageFaultActions(flight(7), shown, 50, t);
   assert.deepEqual(drop?.target, { message: 7 });
   const end = { time: 40, how: "lost" } as const;
-  assert.deepEqual(possible(messageFaults(flight(7, { end }), shown, 50, t)), []);
+  assert.deepEqual(possible(messageFaultActions(flight(7, { end }), shown, 50, t)), []);
 });
 
 test("a link can be cut both ways or one, and healed where it is cut", () => {
@@ -30,12 +33,12 @@ test("a link can be cut both ways or one, and healed where it is cut", () => {
     { from: "n1", to: "n2" },
     { from: "n2", to: "n1" },
   ];
-  const at = (cutLinks: Picture["cutLinks"]) =>
-    possible(linkFaults(there, { ...shown, cutLinks }, (id) => id, t));
+  const at = (cutLinks: PanelPicture["cutLinks"]) =>
+    possible(linkFaultActions(there, { ...shown, cutLinks }, (id) => id, t));
   const linkFault = "Delay or Lose Messages…";
   assert.deepEqual(at([]), ["Cut", "Cut n1 → n2", "Cut n2 → n1", linkFault]);
   assert.deepEqual(at([there]), ["Cut", "Heal", linkFault]);
   assert.deepEqual(at([there, back]), ["Heal", linkFault]);
-  const [, oneWay] = linkFaults(back, shown, (id) => id, t);
+  const [, oneWay] = linkFaultActions(back, shown, (id) => id, t);
   assert.deepEqual(oneWay?.target, { ...back, isOneWay: true });
 });

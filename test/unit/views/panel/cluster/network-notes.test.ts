@@ -5,12 +5,15 @@ import {
   linkLabel,
   linkState,
 } from "../../../../../src/views/panel/cluster/link-status.ts";
-import type { NodePicture, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import type {
+  NodePicture,
+  PanelPicture,
+} from "../../../../../src/views/panel/protocol/protocol.ts";
+import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
-import { holding, picture } from "../pictures.ts";
+import { nodeWithEntries, picture } from "../pictures.ts";
 
-// Tests the sentence at the top for a network that a user has cut or disturbed.
+// Tests the sentence at the top for a network with cut or faulty links.
 
 const t = createTranslator({});
 const leading = { role: "leader", currentTerm: 4 } as const;
@@ -18,11 +21,11 @@ const ids = ["n1", "n2", "n3", "n4", "n5"];
 
 /** Five nodes that hold three entries. */
 function nodes(more: Readonly<Record<string, Partial<NodePicture>>> = { n1: leading }) {
-  return ids.map((id) => holding(id, 3, 3, { currentTerm: 4, ...more[id] }));
+  return ids.map((id) => nodeWithEntries(id, 3, 3, { currentTerm: 4, ...more[id] }));
 }
 
 /** Cut links: `n1-n2` is cut both ways, `n1>n2` only from n1 to n2. */
-function cuts(...links: readonly string[]): Picture["cutLinks"] {
+function cuts(...links: readonly string[]): PanelPicture["cutLinks"] {
   return links.flatMap((link) => {
     const [from = "", to = ""] = link.split(/[->]/);
     return link.includes(">")
@@ -35,7 +38,7 @@ function cuts(...links: readonly string[]): Picture["cutLinks"] {
 }
 
 /** Cuts all links between these groups. */
-function apart(...groups: readonly (readonly string[])[]): Picture["cutLinks"] {
+function apart(...groups: readonly (readonly string[])[]): PanelPicture["cutLinks"] {
   return groups.flatMap((group, at) =>
     groups.slice(at + 1).flatMap((other) => {
       return cuts(...group.flatMap((one) => other.map((another) => `${one}-${another}`)));
@@ -43,7 +46,7 @@ function apart(...groups: readonly (readonly string[])[]): Picture["cutLinks"] {
   );
 }
 
-const sentence = (shown: Picture) => sentenceText(sentenceOf(shown, t), t);
+const sentence = (shown: PanelPicture) => headlineText(createHeadline(shown, t), t);
 
 test("a leader that is cut off with one other commits nothing, and the others can elect another", () => {
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
@@ -102,7 +105,7 @@ test("a link that is cut one way is told by who hears whom", () => {
 test("late and lost messages are told by where they are", () => {
   const noDelay = { min: 0, max: 0 };
   const late = { delay: { min: 300, max: 900 }, loss: 0 };
-  const notesWith = (...disturbances: Picture["disturbances"]) =>
+  const notesWith = (...disturbances: PanelPicture["disturbances"]) =>
     sentence(picture(nodes(), { disturbances })).replace(/^.*crashes\. ?/, "");
   assert.equal(
     notesWith({ from: null, to: null, ...late }),
@@ -143,7 +146,7 @@ test("a link says how it is, each way where the two differ", () => {
 });
 
 test("a few words say what there is to heal", () => {
-  const faultsOf = (more: Partial<Picture>) => formatNetworkFaults(picture(nodes(), more), t);
+  const faultsOf = (more: Partial<PanelPicture>) => formatNetworkFaults(picture(nodes(), more), t);
   assert.equal(faultsOf({}), "");
   assert.equal(faultsOf({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
   assert.equal(faultsOf({ cutLinks: cuts("n1-n2") }), "1 link cut");

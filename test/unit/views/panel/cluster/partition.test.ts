@@ -1,21 +1,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sidesOf, spareNodes } from "../../../../../src/views/panel/cluster/partition.ts";
-import type { Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import {
+  partitionSides,
+  tolerableFailures,
+} from "../../../../../src/views/panel/cluster/partition.ts";
+import type { PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { simpleConfiguration } from "../../../../../src/raft/index.ts";
 import {
-  laneOf,
+  linkLaneBetween,
   overlaps,
-  pointOn,
+  pointOnLane,
   type Box,
 } from "../../../../../src/views/panel/ring/ring-layout.ts";
-import { cutLines, cutOn, sideLayout } from "../../../../../src/views/panel/ring/side-layout.ts";
+import {
+  cutFractionOnLane,
+  cutLines,
+  partitionLayout,
+} from "../../../../../src/views/panel/ring/partition-layout.ts";
 import { node, picture } from "../pictures.ts";
 
 const ids = ["n1", "n2", "n3", "n4", "n5"];
 
 /** A picture with cut links: `n1-n2` is cut both ways, `n1>n2` only from n1 to n2. */
-function cuts(...links: readonly string[]): Picture {
+function cuts(...links: readonly string[]): PanelPicture {
   const cutLinks = links.flatMap((link) => {
     const [one = "", other = ""] = link.split(/[->]/);
     const there = { from: one, to: other };
@@ -28,19 +35,19 @@ function cuts(...links: readonly string[]): Picture {
 }
 
 /** Cuts all links between these nodes and the others. */
-function apart(...minority: readonly string[]): Picture {
+function apart(...minority: readonly string[]): PanelPicture {
   const others = ids.filter((id) => !minority.includes(id));
   return cuts(...minority.flatMap((one) => others.map((other) => `${one}-${other}`)));
 }
 
 test("a cluster has come apart only when no way leads from one side to the other", () => {
-  assert.deepEqual(sidesOf(cuts()), []);
-  assert.deepEqual(sidesOf(cuts("n1-n2", "n1-n3", "n1-n4", "n1>n5")), []);
-  assert.deepEqual(sidesOf(cuts("n1-n2", "n3-n4")), []);
+  assert.deepEqual(partitionSides(cuts()), []);
+  assert.deepEqual(partitionSides(cuts("n1-n2", "n1-n3", "n1-n4", "n1>n5")), []);
+  assert.deepEqual(partitionSides(cuts("n1-n2", "n3-n4")), []);
 });
 
 test("of the sides, the one with a quorum is the majority", () => {
-  assert.deepEqual(sidesOf(apart("n4", "n1")), [
+  assert.deepEqual(partitionSides(apart("n4", "n1")), [
     { nodes: ["n1", "n4"], isMajority: false },
     { nodes: ["n2", "n3", "n5"], isMajority: true },
   ]);
@@ -48,38 +55,38 @@ test("of the sides, the one with a quorum is the majority", () => {
 
 test("when all are cut off, none is the majority", () => {
   const all = ids.flatMap((one) => ids.map((other) => `${one}-${other}`));
-  const sides = sidesOf(cuts(...all));
+  const sides = partitionSides(cuts(...all));
   assert.equal(sides.length, 5);
   assert(sides.every(({ isMajority }) => !isMajority));
 });
 
 test("what a voter can reach tells how many may still be lost", () => {
   const all = simpleConfiguration(ids);
-  assert.equal(spareNodes(cuts(), all), 2);
-  assert.equal(spareNodes(apart("n1", "n2"), all), 0);
+  assert.equal(tolerableFailures(cuts(), all), 2);
+  assert.equal(tolerableFailures(apart("n1", "n2"), all), 0);
   // n1 hears n2 but cannot answer it. The other nodes still reach all.
-  assert.equal(spareNodes(cuts("n1>n2"), all), 2);
+  assert.equal(tolerableFailures(cuts("n1>n2"), all), 2);
   // No node hears n1, so n1 cannot help a leader: its replies never arrive.
-  assert.equal(spareNodes(cuts("n1>n2", "n1>n3", "n1>n4", "n1>n5"), all), 1);
+  assert.equal(tolerableFailures(cuts("n1>n2", "n1>n3", "n1>n4", "n1>n5"), all), 1);
   const down = ids.map((id) => node(id, { life: id === "n5" ? "crashed" : "running" }));
-  assert.equal(spareNodes(picture(down), all), 1);
+  assert.equal(tolerableFailures(picture(down), all), 1);
 });
 
 test("§6: while two configurations are joint the scarcer majority counts, and learners never do", () => {
   const joint = { voters: ["n1", "n2", "n3"], outgoing: ["n3", "n4", "n5"], learners: [] };
-  assert.equal(spareNodes(cuts(), joint), 1);
-  assert.equal(spareNodes(apart("n4", "n5"), joint), -1);
+  assert.equal(tolerableFailures(cuts(), joint), 1);
+  assert.equal(tolerableFailures(apart("n4", "n5"), joint), -1);
   assert.deepEqual(
-    sidesOf(apart("n4", "n5"), joint).map(({ isMajority }) => isMajority),
+    partitionSides(apart("n4", "n5"), joint).map(({ isMajority }) => isMajority),
     [false, false],
   );
   const learning = { voters: ["n1", "n2", "n3"], outgoing: [], learners: ["n4", "n5"] };
-  assert.equal(spareNodes(cuts(), learning), 1);
+  assert.equal(tolerableFailures(cuts(), learning), 1);
   assert.deepEqual(
-    sidesOf(apart("n1", "n2"), learning).map(({ isMajority }) => isMajority),
+    partitionSides(apart("n1", "n2"), learning).map(({ isMajority }) => isMajority),
     [true, false],
   );
-  assert.equal(spareNodes(apart("n4", "n5"), learning), 1);
+  assert.equal(tolerableFailures(apart("n4", "n5"), learning), 1);
 });
 
 /** Every way to divide these nodes into sides. */
@@ -94,7 +101,7 @@ function divisions([first, ...rest]: readonly string[]): readonly (readonly stri
 /** Asserts that each node stands in the field of its side, clear of its name, and that nothing touches. */
 function assertApart(sides: readonly (readonly string[])[], width: number, height: number): void {
   const where = `${sides.join(" | ")} in ${width} × ${height}`;
-  const layout = sideLayout(sides, width, height);
+  const layout = partitionLayout(sides, width, height);
   assert(layout !== null, where);
   const { positions, fields, radius } = layout;
   const boxes = sides.map((side) => {
@@ -134,7 +141,7 @@ test("however five nodes are divided, each side has a field of its own", () => {
 });
 
 test("in a space of any size the fields keep apart, and their names cover no node", () => {
-  const sides = sidesOf(apart("n1", "n3")).map(({ nodes }) => nodes);
+  const sides = partitionSides(apart("n1", "n3")).map(({ nodes }) => nodes);
   for (let width = 260; width <= 900; width += 20) {
     for (let height = 160; height <= 700; height += 20) assertApart(sides, width, height);
   }
@@ -144,19 +151,19 @@ test("the sides of a large cluster move apart too, unless there is no room", () 
   const many = Array.from({ length: 25 }, (_, at) => `n${at + 1}`);
   const sides = [many.slice(0, 3), many.slice(3)];
   assertApart(sides, 430, 500);
-  assert.equal(sideLayout(sides, 200, 120), null);
+  assert.equal(partitionLayout(sides, 200, 120), null);
 });
 
 test("every link between two sides is cut on the line between them", () => {
-  const sides = sidesOf(apart("n1", "n3")).map(({ nodes }) => nodes);
-  const layout = sideLayout(sides, 430, 500);
+  const sides = partitionSides(apart("n1", "n3")).map(({ nodes }) => nodes);
+  const layout = partitionLayout(sides, 430, 500);
   assert(layout !== null);
   const [line, ...more] = cutLines(layout);
   assert(line !== undefined && more.length === 0);
   for (const ends of apart("n1", "n3").cutLinks) {
     const [from, to] = [layout.positions.get(ends.from), layout.positions.get(ends.to)];
     assert(from !== undefined && to !== undefined);
-    const lane = laneOf(from, to, layout.radius, 5);
-    assert(Math.abs(pointOn(lane, cutOn(lane, ends, layout)).x - line[0].x) < 0.01);
+    const lane = linkLaneBetween(from, to, layout.radius, 5);
+    assert(Math.abs(pointOnLane(lane, cutFractionOnLane(lane, ends, layout)).x - line[0].x) < 0.01);
   }
 });

@@ -4,14 +4,14 @@ import { filteredEvents, iconOf } from "../../../../../src/views/panel/events/ev
 import {
   formatMessageStatus,
   nodeActions,
-  tabAfter,
+  tabAfterKey,
   tabOf,
 } from "../../../../../src/views/panel/inspector/model.ts";
-import type { EventLine, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import type { EventLine, PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import type { Member } from "../../../../../src/cluster/index.ts";
 import { liveSource, stoppedSource } from "../../../../support/sources.ts";
-import { flight, holding, picture } from "../pictures.ts";
+import { flight, nodeWithEntries, picture } from "../pictures.ts";
 
 const sent = flight(1, { sent: 100, arrival: 200 });
 
@@ -64,12 +64,12 @@ test("each kind of selection has its tab", () => {
 });
 
 test("arrows go round the tabs, Home and End to the first and the last", () => {
-  assert.equal(tabAfter("node", "ArrowRight"), "entry");
-  assert.equal(tabAfter("node", "ArrowLeft"), "rules");
-  assert.equal(tabAfter("rules", "ArrowRight"), "node");
-  assert.equal(tabAfter("entry", "End"), "rules");
-  assert.equal(tabAfter("message", "Home"), "node");
-  assert.equal(tabAfter("node", "x"), undefined);
+  assert.equal(tabAfterKey("node", "ArrowRight"), "entry");
+  assert.equal(tabAfterKey("node", "ArrowLeft"), "rules");
+  assert.equal(tabAfterKey("rules", "ArrowRight"), "node");
+  assert.equal(tabAfterKey("entry", "End"), "rules");
+  assert.equal(tabAfterKey("message", "Home"), "node");
+  assert.equal(tabAfterKey("node", "x"), undefined);
 });
 
 test("a message says how long it still takes, and how it ended once that time has come", () => {
@@ -92,11 +92,11 @@ function texts(lines: readonly EventLine[]): readonly string[] {
 
 test("a node has three buttons, which are enabled as far as they can act", () => {
   const nodes = [
-    holding("n1", 3, 3, { role: "leader", peers: {} }),
-    holding("n2", 3, 3),
-    holding("n3", 3, 3, { life: "crashed" }),
+    nodeWithEntries("n1", 3, 3, { role: "leader", peers: {} }),
+    nodeWithEntries("n2", 3, 3),
+    nodeWithEntries("n3", 3, 3, { life: "crashed" }),
   ];
-  const offered = (id: string, source: Picture["source"]) => {
+  const offered = (id: string, source: PanelPicture["source"]) => {
     const node = nodes.find((each) => each.id === id) ?? assert.fail();
     return nodeActions(node, picture(nodes, { source }), createTranslator({}))
       .filter(({ isEnabled }) => isEnabled)

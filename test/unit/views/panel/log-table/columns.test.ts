@@ -2,9 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { layOutColumns, maxColumns } from "../../../../../src/views/panel/log-table/columns.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
-import { logTableHeight, logTableShape } from "../../../../../src/views/panel/log-table/shape.ts";
-import type { OtherCommand } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { holding, picture } from "../pictures.ts";
+import {
+  logTableDimensions,
+  logTableHeight,
+} from "../../../../../src/views/panel/log-table/dimensions.ts";
+import type { DivergentCommand } from "../../../../../src/views/panel/protocol/protocol.ts";
+import { nodeWithEntries, picture } from "../pictures.ts";
 
 const measure = (text: string) => text.length * 7;
 
@@ -13,11 +16,11 @@ function placed(
   room: number,
   commands: readonly string[],
   first: number | null = null,
-  others: readonly OtherCommand[] = [],
+  others: readonly DivergentCommand[] = [],
 ) {
   const [last, terms] = [commands.length, commands.map(() => 1)];
   const logTable = { first: 1, last, rows: { n1: terms, n2: terms }, commands, others };
-  const nodes = ["n1", "n2"].map((id) => holding(id, last, last));
+  const nodes = ["n1", "n2"].map((id) => nodeWithEntries(id, last, last));
   const options = { left: 0, right: room, first, measure };
   const { model, lefts, widths } = layOutColumns(
     logTableModel(picture(nodes, { logTable })),
@@ -78,5 +81,5 @@ test("a long command is cut only where there is no room for it", () => {
 });
 
 test("nine low rows need at most 240 pixels in all", () => {
-  assert(logTableHeight(logTableShape(9, { isNarrow: true, isLow: true }), 9) <= 240);
+  assert(logTableHeight(logTableDimensions(9, { isNarrow: true, isLow: true }), 9) <= 240);
 });

@@ -1,14 +1,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  isReplaced,
+  isCompacted,
   logTableModel,
-  referenceIn,
+  referenceNodeIn,
   type LogTableModel,
 } from "../../../../../src/views/panel/log-table/model.ts";
 import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { commitBrackets, termBrackets } from "../../../../../src/views/panel/log-table/brackets.ts";
-import { rowNotes, valuesTexts } from "../../../../../src/views/panel/log-table/labels.ts";
+import {
+  rowNotes,
+  stateMachineValueTexts,
+} from "../../../../../src/views/panel/log-table/labels.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { node as pictured, picture } from "../pictures.ts";
 
@@ -75,7 +78,7 @@ test("an entry that only snapshots hold is committed, and on every node that has
   const [first] = model.columns;
   assert.deepEqual([first?.term, first?.copies, first?.isCommitted], [null, 2, true]);
   const window = { ...logTable, commands: [], others: [] };
-  assert.deepEqual([isReplaced(window, 1), isReplaced(window, 2)], [true, false]);
+  assert.deepEqual([isCompacted(window, 1), isCompacted(window, 2)], [true, false]);
 });
 
 test("on a node that is down committed entries are on disk, and nothing is applied", () => {
@@ -126,7 +129,7 @@ test("a leader that others have outlived counts for nothing, so its log breaks n
     node("n2", { ...follows("113", 3), currentTerm: 3, life: "crashed" }),
     node("n3", { ...follows("113", 3), currentTerm: 3, life: "crashed" }),
   ];
-  assert.equal(referenceIn({ nodes })?.id, "n2");
+  assert.equal(referenceNodeIn({ nodes })?.id, "n2");
 });
 
 test("without a leader the most up-to-date log counts: newest term first, then length", () => {
@@ -135,7 +138,7 @@ test("without a leader the most up-to-date log counts: newest term first, then l
     node("n2", follows("112", 0)),
     node("n3", follows("1122", 0)),
   ];
-  assert.equal(referenceIn({ nodes })?.id, "n3");
+  assert.equal(referenceNodeIn({ nodes })?.id, "n3");
 });
 
 test("a follower's row has the leader's nextIndex and matchIndex for it", () => {
@@ -202,7 +205,7 @@ test("a row says that its node is down, and that it is behind if it lacks a comm
 
 test("values keep their order, and with little room the newest stays", () => {
   const texts = (isComplete: boolean, ...all: readonly string[]) =>
-    valuesTexts({ texts: all, isComplete }, inEnglish);
+    stateMachineValueTexts({ texts: all, isComplete }, inEnglish);
   assert.deepEqual(texts(true, "y: 2", "x: 1"), ["x: 1, y: 2", "y: 2 …"]);
   assert.deepEqual(
     [texts(true), texts(false), texts(false, "x: 1")],

@@ -1,28 +1,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  firstAfter,
+  firstIndexAfterScroll,
   positionAfterKey,
 } from "../../../../../src/views/panel/log-table/scrolling.ts";
 import { cellLabel } from "../../../../../src/views/panel/log-table/labels.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
-import { holding, picture } from "../pictures.ts";
+import { nodeWithEntries, picture } from "../pictures.ts";
 
 const state = { first: null, last: 100, fit: 20 };
 const size = { rows: 5, first: 81, last: 100, columns: 20 };
 
 test("scrolling back from the end leaves it, and scrolling on again follows it", () => {
-  assert.equal(firstAfter(state, -1), 80);
-  assert.equal(firstAfter({ ...state, first: 80 }, 1), null);
+  assert.equal(firstIndexAfterScroll(state, -1), 80);
+  assert.equal(firstIndexAfterScroll({ ...state, first: 80 }, 1), null);
 });
 
 test("scrolling stops at the first entry", () => {
-  assert.equal(firstAfter({ ...state, first: 3 }, -10), 1);
+  assert.equal(firstIndexAfterScroll({ ...state, first: 3 }, -10), 1);
 });
 
 test("logs that fit are always followed", () => {
-  assert.equal(firstAfter({ first: null, last: 5, fit: 20 }, -3), null);
+  assert.equal(firstIndexAfterScroll({ first: null, last: 5, fit: 20 }, -3), null);
 });
 
 test("arrows go from cell to cell and from row to row, and up to the heads", () => {
@@ -82,7 +82,7 @@ test("with empty logs the keys reach the labels only", () => {
 });
 
 test("a cell is named by index, term, node and status", () => {
-  const nodes = [holding("n1", 14, 12, { savedIndex: 12 }), holding("n2", 13, 12)];
+  const nodes = [nodeWithEntries("n1", 14, 12, { savedIndex: 12 }), nodeWithEntries("n2", 13, 12)];
   const logTable = {
     first: 13,
     last: 14,

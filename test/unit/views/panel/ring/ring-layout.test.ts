@@ -8,9 +8,9 @@ import {
 } from "../../../../../src/views/panel/ring/message-position.ts";
 import {
   findFreeLabelPosition,
-  laneOf,
+  linkLaneBetween,
   overlaps,
-  pointOn,
+  pointOnLane,
   ringLayout,
 } from "../../../../../src/views/panel/ring/ring-layout.ts";
 import { flight } from "../pictures.ts";
@@ -78,11 +78,11 @@ test("the two directions of a link run beside each other", () => {
     { x: 0, y: 0 },
     { x: 100, y: 0 },
   ];
-  const [there, back] = [laneOf(a, b, 10, 5), laneOf(b, a, 10, 5)];
+  const [there, back] = [linkLaneBetween(a, b, 10, 5), linkLaneBetween(b, a, 10, 5)];
   assert.equal(there.from.y, 5);
   assert.equal(Math.round(back.from.y), -5);
   assert.equal(there.degrees, 0);
-  assert.deepEqual(pointOn(there, 0.5), { x: 50, y: 5 });
+  assert.deepEqual(pointOnLane(there, 0.5), { x: 50, y: 5 });
 });
 
 test("words beside a message cover neither nodes nor other words, or are left out", () => {

@@ -9,22 +9,22 @@ import {
   timelineMessageOf,
 } from "../../../../../src/views/panel/timeline/message-paths.ts";
 import {
-  markBeside,
+  adjacentMark,
   markPriority,
-  thinned,
+  thinOutMarks,
 } from "../../../../../src/views/panel/timeline/marks.ts";
 import {
   initialZoom,
   lanePieces,
+  pannedTo,
+  resumeFollowingPlayhead,
   roundStep,
   scaleOf,
-  spanOf,
   ticksIn,
+  visibleSpan,
   wholeSpan,
   zoomedBy,
-  zoomedTo,
   zoomFollowingPlayhead,
-  zoomReleased,
 } from "../../../../../src/views/panel/timeline/model.ts";
 import { liveSource, stoppedSource } from "../../../../support/sources.ts";
 import { flight } from "../pictures.ts";
@@ -39,14 +39,14 @@ test("the lanes follow the moment in leaps and stand still in between", () => {
     const next = zoomFollowingPlayhead(zoom, time, "live", whole);
     if (next !== zoom) leaps++;
     zoom = next;
-    const { from, to } = spanOf(zoom);
+    const { from, to } = visibleSpan(zoom);
     assert(from <= time && time <= to, `${time} is outside of ${from} to ${to}`);
   }
   assert(leaps > 5 && leaps < 60, `${leaps} leaps in a minute`);
 });
 
 test("at the start of a run the lanes begin with it", () => {
-  assert.equal(spanOf(zoomFollowingPlayhead(initialZoom(600), 10, "live", whole)).from, 0);
+  assert.equal(visibleSpan(zoomFollowingPlayhead(initialZoom(600), 10, "live", whole)).from, 0);
 });
 
 test("what the user has put somewhere stays there", () => {
@@ -58,31 +58,31 @@ test("it is let go of on the way back to live, and by a journey to a moment outs
     { position: "live", time: 50_000 },
     { position: "past", time: 15_000 },
   ] as const;
-  assert.equal(zoomReleased(held, past, live).isHeld, false);
-  assert.equal(zoomReleased(held, past, { ...past, time: 40_000 }).isHeld, false);
-  assert.equal(zoomReleased(held, past, { ...past, time: 16_000 }).isHeld, true);
-  assert.equal(zoomReleased(held, past, past).isHeld, true);
+  assert.equal(resumeFollowingPlayhead(held, past, live).isHeld, false);
+  assert.equal(resumeFollowingPlayhead(held, past, { ...past, time: 40_000 }).isHeld, false);
+  assert.equal(resumeFollowingPlayhead(held, past, { ...past, time: 16_000 }).isHeld, true);
+  assert.equal(resumeFollowingPlayhead(held, past, past).isHeld, true);
 });
 
 test("a run of a few milliseconds fills the lanes, and stays so when one zooms in", () => {
   const short = { from: 0, to: 6 };
   const zoom = zoomFollowingPlayhead(initialZoom(600), 3, "past", short);
-  assert.deepEqual(spanOf(zoom), short);
+  assert.deepEqual(visibleSpan(zoom), short);
   const nearer = { ...zoomedBy(zoom, 0.5, 3), isHeld: true };
-  assert.deepEqual(spanOf(zoomFollowingPlayhead(nearer, 3, "past", short)), short);
+  assert.deepEqual(visibleSpan(zoomFollowingPlayhead(nearer, 3, "past", short)), short);
 });
 
 test("zooming keeps the time below the pointer in its place", () => {
   const zoom = { length: 10_000, to: 30_000, isHeld: false };
   const near = zoomedBy(zoom, 0.5, 22_000);
-  const part = (z: typeof zoom) => (22_000 - spanOf(z).from) / z.length;
+  const part = (z: typeof zoom) => (22_000 - visibleSpan(z).from) / z.length;
   assert.equal(near.length, 5000);
   assert(Math.abs(part(near) - part(zoom)) < 1e-9);
 });
 
 test("the lanes cannot be dragged out of the run", () => {
-  assert.equal(spanOf(zoomedTo(held, -5000, whole)).from, 0);
-  assert.equal(spanOf(zoomedTo(held, 99_000, whole)).to, 60_000);
+  assert.equal(visibleSpan(pannedTo(held, -5000, whole)).from, 0);
+  assert.equal(visibleSpan(pannedTo(held, 99_000, whole)).to, 60_000);
 });
 
 test("while a run goes on its end is a round time ahead, which it seldom leaves", () => {
@@ -158,7 +158,7 @@ test("only the first stretch of a term is said to be of a new one", () => {
 
 test("a leader's mark is never dropped for a lesser one", () => {
   const kept = (...marks: readonly MarkPicture[]) =>
-    thinned(marks, (time) => time, { left: 0, right: 1000, apart: 12 }).map(
+    thinOutMarks(marks, (time) => time, { left: 0, right: 1000, apart: 12 }).map(
       (each) => each.mark.kind,
     );
   assert.deepEqual(kept(mark("crash", 100), mark("leader", 110), mark("commit", 114)), ["leader"]);
@@ -169,7 +169,7 @@ test("a leader's mark is never dropped for a lesser one", () => {
 
 test("where marks are dense, a finding is kept before a crash, and a crash before a commit", () => {
   const marks = [mark("commit", 100), mark("crash", 101), mark("finding", 102)];
-  const kept = thinned(marks, (time) => time, { left: 0, right: 1000, apart: 12 });
+  const kept = thinOutMarks(marks, (time) => time, { left: 0, right: 1000, apart: 12 });
   assert.deepEqual(
     kept.map((each) => each.mark.kind),
     ["finding"],
@@ -181,7 +181,7 @@ test("marks that are kept stand apart, in order, and every kind has its place in
   const marks = Array.from({ length: 3000 }, (_, at) =>
     mark(kinds[at % kinds.length] ?? "commit", at * 0.7),
   );
-  const kept = thinned(marks, (time) => time, { left: 0, right: 2100, apart: 12 });
+  const kept = thinOutMarks(marks, (time) => time, { left: 0, right: 2100, apart: 12 });
   for (let at = 1; at < kept.length; at++) {
     assert((kept[at]?.x ?? 0) - (kept[at - 1]?.x ?? 0) >= 11, `mark ${at} is too near`);
   }
@@ -204,9 +204,9 @@ test("marks that are kept stand apart, in order, and every kind has its place in
 
 test("from mark to mark one goes past the moment one is at", () => {
   const marks = [mark("election", 1, 10), mark("leader", 2, 20), mark("crash", 3, 30)];
-  assert.equal(markBeside(marks, 20, 1)?.seq, 30);
-  assert.equal(markBeside(marks, 20, -1)?.seq, 10);
-  assert.equal(markBeside(marks, 30, 1), undefined);
+  assert.equal(adjacentMark(marks, 20, 1)?.seq, 30);
+  assert.equal(adjacentMark(marks, 20, -1)?.seq, 10);
+  assert.equal(adjacentMark(marks, 30, 1), undefined);
 });
 
 test("a message begins at the sender's lane when it is sent and ends at the receiver's on arrival", () => {
@@ -269,8 +269,8 @@ function clock(end: number) {
 
 test("after a run is over, the lanes show nothing beyond its end", () => {
   const short = { from: 100, to: 400 };
-  assert.deepEqual(spanOf(zoomFollowingPlayhead(initialZoom(50), 390, "past", short)), short);
+  assert.deepEqual(visibleSpan(zoomFollowingPlayhead(initialZoom(50), 390, "past", short)), short);
   const end = zoomFollowingPlayhead(initialZoom(50), 59_990, "past", whole);
-  assert.equal(spanOf(end).to, whole.to);
+  assert.equal(visibleSpan(end).to, whole.to);
   assert.equal(zoomFollowingPlayhead(end, 59_995, "past", whole), end);
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import type { PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { toolbarLayout } from "../../../../../src/views/panel/toolbar/toolbar-layout.ts";
 import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
@@ -9,7 +9,7 @@ import { node, picture } from "../pictures.ts";
 const live = picture([node("n1"), node("n2")]);
 const widths = [230, 300, 420, 600, 900, 1300];
 
-function layoutOf(shown: Picture, width: number, showsDetails = false) {
+function layoutOf(shown: PanelPicture, width: number, showsDetails = false) {
   const space = { width, showsDetails, textWidth: (text: string) => 7 * text.length };
   return toolbarLayout(toolsOf(shown, undefined, createTranslator({})), space);
 }
@@ -24,14 +24,14 @@ test("by default, the toolbar has the buttons of the lab, and the menu has the r
 });
 
 test("no crash, pause, speed, stop or visit to the past moves a button", () => {
-  const changes: readonly Partial<Picture>[] = [
+  const changes: readonly Partial<PanelPicture>[] = [
     { nodes: [node("n1"), node("n2", { life: "crashed" })] },
     { nodes: [node("n1", { life: "crashed" }), node("n2", { life: "crashed" })] },
     { source: { ...live.source, state: "paused" } },
     { source: { ...live.source, state: "ended" } },
     { clock: { ...live.clock, position: "past", speed: 0.02 } },
   ];
-  const slots = (shown: Picture) =>
+  const slots = (shown: PanelPicture) =>
     widths.flatMap((space) =>
       [false, true].map((showsDetails) => {
         const { left, right } = layoutOf(shown, space, showsDetails);

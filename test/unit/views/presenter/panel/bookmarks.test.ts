@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
 import { Bookmarks } from "../../../../../src/views/presenter/panel/bookmarks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { pausedSource } from "../../../../support/sources.ts";
@@ -35,9 +35,9 @@ test("from the last bookmark one comes to the first, and back", () => {
     [4, -1, 9],
   ] as const;
   for (const [seq, direction, found] of ways) {
-    assert.equal(bookmarks.beside(seq, direction)?.seq, found, `${seq}, ${direction}`);
+    assert.equal(bookmarks.adjacent(seq, direction)?.seq, found, `${seq}, ${direction}`);
   }
-  assert.equal(new Bookmarks().beside(3, 1), undefined);
+  assert.equal(new Bookmarks().adjacent(3, 1), undefined);
 });
 
 test("what is removed is answered, and only what was there", () => {
@@ -65,7 +65,7 @@ test("the panel is told of the bookmarks, and of each change", () => {
   const second = session.nextUpdate();
   assert(second?.kind === "changed");
   assert.deepEqual(Object.keys(second.change), ["bookmarks"]);
-  const model = applyPanelUpdate({ ...loading, picture: first.picture }, second);
+  const model = applyPanelUpdate({ ...loadingPanelModel, picture: first.picture }, second);
   assert.deepEqual(
     model.picture?.bookmarks.map(({ seq }) => seq),
     [40, 50],

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { emptyLog, lastIndex, majorityOf, slice, termAt } from "../../../../../src/raft/index.ts";
 import { linkName } from "../../../../../src/trace/index.ts";
-import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import type { EpisodeRow, Picture } from "../../../../../src/views/panel/index.ts";
+import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
+import type { EpisodeRow, PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { runsFewerCases } from "../../../../support/case-count.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
@@ -51,7 +51,7 @@ function check(text: string, claim: RegExp, isTrue: (...numbers: number[]) => bo
 function reachesMajority(
   node: string,
   up: readonly string[],
-  picture: Picture,
+  picture: PanelPicture,
   { majority }: Truth,
 ): boolean {
   const dead = new Set(
@@ -64,7 +64,7 @@ function reachesMajority(
 
 function checkRow(
   row: EpisodeRow,
-  picture: Picture,
+  picture: PanelPicture,
   { seq, states }: Checkpoint,
   truth: Truth,
 ): void {
@@ -120,8 +120,8 @@ function checkRow(
   check(text, /is stuck/, () => !holders.some(canCommit));
 }
 
-function checkHeadline(picture: Picture, { seq, states }: Checkpoint, truth: Truth): void {
-  const text = sentenceText(sentenceOf(picture, inEnglish), inEnglish);
+function checkHeadline(picture: PanelPicture, { seq, states }: Checkpoint, truth: Truth): void {
+  const text = headlineText(createHeadline(picture, inEnglish), inEnglish);
   const survives = (crashes: number, up = [...states.keys()]): boolean =>
     up.some((id) => reachesMajority(id, up, picture, truth)) &&
     (crashes === 0 ||

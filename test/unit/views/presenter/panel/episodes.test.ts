@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sentenceOf } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { createHeadline } from "../../../../../src/views/panel/cluster/headline.ts";
 import { episodeItems } from "../../../../../src/views/panel/events/list-items.ts";
-import type { Picture } from "../../../../../src/views/panel/index.ts";
+import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster, samples, type SampleRun } from "../../../../support/sample-pictures.ts";
 
-function pictureOf(run: SampleRun): Picture {
+function pictureOf(run: SampleRun): PanelPicture {
   const update = run.update();
   assert(update.kind === "opened");
   return update.picture;
@@ -20,7 +20,7 @@ function rowsOf(run: SampleRun): readonly string[] {
   });
 }
 
-const notesOf = (run: SampleRun) => sentenceOf(pictureOf(run), inEnglish).notes;
+const notesOf = (run: SampleRun) => createHeadline(pictureOf(run), inEnglish).notes;
 
 /** Three nodes, of which node1 leads. */
 function elected(): SampleCluster {

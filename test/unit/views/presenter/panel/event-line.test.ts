@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { lookOf } from "../../../../../src/views/presenter/panel/event-line.ts";
+import { eventLookOf } from "../../../../../src/views/presenter/panel/event-line.ts";
 
 test("a refused vote names both rules that may be its reason: the vote of the term, and the log", () => {
   const message = { kind: "RequestVoteReply", term: 2, voteGranted: false } as const;
@@ -14,5 +14,5 @@ test("a refused vote names both rules that may be its reason: the vote of the te
     ...sent,
     message: { ...message, ...route },
   };
-  assert.equal(lookOf(event, () => undefined)?.section, "§5.2, §5.4");
+  assert.equal(eventLookOf(event, () => undefined)?.section, "§5.2, §5.4");
 });

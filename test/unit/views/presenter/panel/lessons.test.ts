@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { messagePosition } from "../../../../../src/views/panel/ring/message-position.ts";
-import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
-import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import { lostMessageFadeMillis } from "../../../../../src/views/panel/protocol/source.ts";
+import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
+import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
+import { lostMessageFadeMillis } from "../../../../../src/views/panel/protocol/source-info.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -13,7 +13,7 @@ const scenario = (lines: string) => `title A test\nshows It works.\nnodes 3\n${l
 /** What the page knows at each moment of a scenario, from the first to the last. */
 async function picturesOf(text: string) {
   const { run, session } = await lessonRun(text);
-  let model = loading;
+  let model = loadingPanelModel;
   return Array.from({ length: run.history.count + 1 }, (_, seq) => {
     session.seek(seq);
     const update = session.nextUpdate();
@@ -43,7 +43,7 @@ answer "Nobody" because "It has crashed."`;
   const { session, arrive } = await lessonRun(scenario(steps));
   arrive();
   session.reset();
-  const { picture } = applyPanelUpdate(loading, session.nextUpdate() ?? assert.fail());
+  const { picture } = applyPanelUpdate(loadingPanelModel, session.nextUpdate() ?? assert.fail());
   assert.equal(picture?.timeline.leaders.at(-1)?.leader, "node1");
 });
 
@@ -93,7 +93,7 @@ longTest("by hand, the panel shows no timer, and says nothing that rests on one"
       nodes.some(({ heartbeatDeadline }) => heartbeatDeadline !== null),
       pictures.some(({ forecast }) => forecast.lines.some(({ at }) => at !== null)),
       pictures.some((each) =>
-        /time out/.test(sentenceText(sentenceOf(each, inEnglish), inEnglish)),
+        /time out/.test(headlineText(createHeadline(each, inEnglish), inEnglish)),
       ),
     ];
   };

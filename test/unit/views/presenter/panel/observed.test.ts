@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, importedFinding } from "../../../../../src/rules/index.ts";
 import { firstMomentToShow } from "../../../../../src/run/history/index.ts";
-import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
+import type { PanelPicture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { shownRoleText } from "../../../../../src/views/panel/cluster/node-status.ts";
@@ -24,7 +24,7 @@ function sessionOf(outcome: VerdictPicture["outcome"], count = events.length) {
   return { history, session };
 }
 
-function pictureOf(session: PanelSession): Picture {
+function pictureOf(session: PanelSession): PanelPicture {
   session.reset();
   const update = session.nextUpdate();
   assert(update?.kind === "opened");

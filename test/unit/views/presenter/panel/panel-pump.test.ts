@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { mock, test, type TestContext } from "node:test";
 import type { PanelUpdate } from "../../../../../src/views/panel/index.ts";
-import { PanelPump, type Pumped } from "../../../../../src/views/presenter/panel/panel-pump.ts";
+import {
+  PanelPump,
+  type PumpedSession,
+} from "../../../../../src/views/presenter/panel/panel-pump.ts";
 
 /** A page that takes updates, a session that has some, and a clock that the test moves. */
 function pumped(t: TestContext) {
@@ -23,7 +26,7 @@ function pumped(t: TestContext) {
     isSlow: false,
     release: () => {},
   };
-  const session: Pumped = {
+  const session: PumpedSession = {
     get runs() {
       return state.isPlaying || state.isLive;
     },

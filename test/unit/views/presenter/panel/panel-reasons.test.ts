@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { History, MessageJourney } from "../../../../../src/run/history/index.ts";
-import type { MomentPicture, PanelUpdate, Picture } from "../../../../../src/views/panel/index.ts";
+import type {
+  MomentPicture,
+  PanelPicture,
+  PanelUpdate,
+} from "../../../../../src/views/panel/index.ts";
 import type { Simulator } from "../../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { historyOf, simulateRun } from "../../../run/history/runs.ts";
@@ -23,7 +27,7 @@ function sessionOf(): Session {
   return new PanelSession({ history, members, source: () => stoppedSource });
 }
 
-function pictureAt(session: Session, seq: number): MomentPicture | Picture {
+function pictureAt(session: Session, seq: number): MomentPicture | PanelPicture {
   session.seek(seq);
   session.reset();
   const update: PanelUpdate | undefined = session.nextUpdate();

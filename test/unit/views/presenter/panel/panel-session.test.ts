@@ -4,13 +4,13 @@ import { Checker, checks } from "../../../../../src/rules/checks/index.ts";
 import type { Member } from "../../../../../src/cluster/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
 import type {
-  MomentPicture,
-  PanelUpdate,
-  Picture,
-  Source,
   BeatPicture,
+  MomentPicture,
+  PanelPicture,
+  PanelUpdate,
+  SourceInfo,
 } from "../../../../../src/views/panel/index.ts";
-import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
 import { entryAt, paperTiming } from "../../../../../src/raft/index.ts";
 import {
   fairWeather,
@@ -42,23 +42,23 @@ import { assertWellFormed } from "../../../../support/well-formed.ts";
 
 type Session = InstanceType<typeof PanelSession>;
 
-const live: Source = liveSource;
+const live: SourceInfo = liveSource;
 
 function sessionOf(
   history: History,
   members: readonly Member[],
-  source: () => Source = () => live,
+  source: () => SourceInfo = () => live,
   guided: () => BeatPicture | null = () => null,
 ): Session {
   return new PanelSession({ history, members, source, guided });
 }
 
 /** A session on a whole run. */
-function sessionAfter({ events, simulator }: Run, source: Source = live): Session {
+function sessionAfter({ events, simulator }: Run, source: SourceInfo = live): Session {
   return sessionOf(historyOf(events), simulator.members, () => source);
 }
 
-function opened(update: PanelUpdate | undefined): Picture {
+function opened(update: PanelUpdate | undefined): PanelPicture {
   assert.equal(update?.kind, "opened");
   assert(update?.kind === "opened");
   return update.picture;
@@ -71,16 +71,18 @@ function movedTo(update: PanelUpdate | undefined): MomentPicture {
 }
 
 /** The picture after the next update, which may be a whole picture or only its changes. */
-function updated(before: Picture | undefined, session: Session): Picture {
+function updated(before: PanelPicture | undefined, session: Session): PanelPicture {
   const update = session.nextUpdate();
   if (update?.kind === "opened") return update.picture;
   assert(before);
   if (update === undefined) return before;
-  return applyPanelUpdate({ ...loading, picture: before }, update).picture ?? assert.fail();
+  return (
+    applyPanelUpdate({ ...loadingPanelModel, picture: before }, update).picture ?? assert.fail()
+  );
 }
 
 /** The parts of a picture that do not depend on the way to its moment. */
-function essence(picture: Picture, lines: number): unknown {
+function essence(picture: PanelPicture, lines: number): unknown {
   const { messages: _, flights, events, clock, ...rest } = picture;
   const known = flights.filter(
     ({ end }) => end === null || (end.how !== "received" && end.time >= clock.time - 700),
@@ -89,7 +91,7 @@ function essence(picture: Picture, lines: number): unknown {
   return { ...rest, clock, flights: sorted, events: events.slice(events.length - lines) };
 }
 
-function assertSame(found: Picture, expected: Picture, where: string): void {
+function assertSame(found: PanelPicture, expected: PanelPicture, where: string): void {
   const lines = expected.events.length;
   for (const { end } of expected.flights) {
     assert(end === null || end.time >= expected.clock.time - 700, `${where}: lost long ago`);
@@ -200,7 +202,7 @@ longTest("§6: members that come and go are told as they do, live", () => {
     const update = session.nextUpdate();
     if (update === undefined) continue;
     assertWellFormed(update);
-    const after = applyPanelUpdate({ ...loading, picture }, update).picture;
+    const after = applyPanelUpdate({ ...loadingPanelModel, picture }, update).picture;
     picture = after ?? assert.fail();
     const ids = picture.members.map(({ id }) => id);
     told.add(ids.join(" "));
@@ -355,7 +357,7 @@ test("while one stands in the past the clock stands, and what is new makes the t
 
 test("a live clock runs unless the cluster is paused; one that has stopped does not", () => {
   const run = simulateRun(1);
-  const runs = (source: Source) => opened(sessionAfter(run, source).nextUpdate()).clock.runs;
+  const runs = (source: SourceInfo) => opened(sessionAfter(run, source).nextUpdate()).clock.runs;
   assert.equal(runs(live), true);
   assert.equal(runs(pausedSource), false);
   assert.equal(runs(stoppedSource), false);
@@ -448,7 +450,7 @@ test("from a calm cluster that is paused, a step back goes back by a heartbeat a
   const history = new History();
   calm.subscribe((event) => history.take(event));
   calm.runUntil(10_000);
-  const paused: Source = pausedSource;
+  const paused: SourceInfo = pausedSource;
   const session = sessionOf(history, calm.members, () => paused);
   const { clock, events } = opened(session.nextUpdate());
   assert(clock.seq - (events.at(-1)?.seq ?? 0) > 2000, "the list leaves heartbeats out");
@@ -599,7 +601,7 @@ test("the command of an entry is there to be copied, whole and as it stood at th
 test("the stop of a tour is sent when it changes", () => {
   const { events, simulator } = simulateRun(1);
   let stop: BeatPicture | null = null;
-  const source: Source = guidedSource(1);
+  const source: SourceInfo = guidedSource(1);
   const session = sessionOf(
     historyOf(events),
     simulator.members,

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { History } from "../../../../../src/run/history/index.ts";
-import type { ClockPicture, PanelUpdate, Source } from "../../../../../src/views/panel/index.ts";
-import { DisplayClock } from "../../../../../src/views/panel/clock.ts";
+import type {
+  ClockPicture,
+  PanelUpdate,
+  SourceInfo,
+} from "../../../../../src/views/panel/index.ts";
+import { DisplayClock } from "../../../../../src/views/panel/display-clock.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { simulateRun } from "../../../run/history/runs.ts";
@@ -82,7 +86,7 @@ longTest(
       const { events, simulator } = simulateRun(seed, 100);
       const history = new History();
       for (const event of events) history.take(event);
-      const source: Source = guidedSource(seed);
+      const source: SourceInfo = guidedSource(seed);
       const random = new RandomGenerator(seed);
       const speed = random.pick([0.05, 0.3, 1, 4]) ?? 1;
       const { members } = simulator;

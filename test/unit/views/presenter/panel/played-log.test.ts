@@ -8,11 +8,11 @@ import { logsSource } from "../../../../../src/sources/files/index.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { nodeLabel } from "../../../../../src/views/panel/cluster/node-status.ts";
 import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.ts";
-import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
 import { isMajorityKnown } from "../../../../../src/views/panel/cluster/voting.ts";
 import { majorityOf } from "../../../../../src/raft/index.ts";
 import { splitAtLogReferences } from "../../../../../src/views/panel/headers/quoted-lines.ts";
-import type { Picture } from "../../../../../src/views/panel/index.ts";
+import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
@@ -43,7 +43,7 @@ async function opened(path: string): Promise<Run> {
 }
 
 /** The picture of each moment. */
-function picturesOf(run: Run): readonly Picture[] {
+function picturesOf(run: Run): readonly PanelPicture[] {
   const session = new PanelSession(sessionOptionsOf(run));
   return Array.from({ length: run.history.count }, (_, at) => {
     session.seek(at + 1);
@@ -51,15 +51,15 @@ function picturesOf(run: Run): readonly Picture[] {
   });
 }
 
-function endOf(run: Run): Picture {
+function endOf(run: Run): PanelPicture {
   return new PanelSession(sessionOptionsOf(run)).opened().picture;
 }
 
-function sentenceIn(picture: Picture): string {
-  return sentenceText(sentenceOf(picture, t), t);
+function sentenceIn(picture: PanelPicture): string {
+  return headlineText(createHeadline(picture, t), t);
 }
 
-function labelsIn(picture: Picture): readonly string[] {
+function labelsIn(picture: PanelPicture): readonly string[] {
   return picture.nodes.map((node) => nodeLabel(node, picture, t));
 }
 
@@ -276,7 +276,7 @@ async function playedFiles(files: Readonly<Record<string, readonly string[]>>): 
 }
 
 /** What a node is from which time on, by the clock that the panel shows. */
-function laneOf({ timeline, source }: Picture, node: string): readonly string[] {
+function laneOf({ timeline, source }: PanelPicture, node: string): readonly string[] {
   return (timeline.lanes[node] ?? [])
     .slice(1)
     .map(({ from, what }) => `${momentTime(source, from, 100)} ${what}`);

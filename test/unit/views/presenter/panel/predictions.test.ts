@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Beat, Run } from "../../../../../src/run/index.ts";
-import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -28,7 +28,7 @@ function askingIn({ description: { beats = [] } }: Run): readonly Beat[] {
 /** A lesson on its way to the question. `page` returns what the page knows after the next update. */
 async function begun(text = lesson) {
   const { run, session, arrive } = await lessonRun(text);
-  let model = loading;
+  let model = loadingPanelModel;
   const page = () => {
     const update = session.nextUpdate();
     if (update !== undefined) model = applyPanelUpdate(model, update);

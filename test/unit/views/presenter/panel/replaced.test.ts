@@ -5,9 +5,12 @@ import { entryAt, type NodeId } from "../../../../../src/raft/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
 import { readOutputLine } from "../../../../../src/sources/files/node-output/output-line.ts";
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
-import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
-import { inEnglish, replacementText } from "../../../../../src/views/wording/sentences/index.ts";
+import {
+  inEnglish,
+  overwrittenCommandsText,
+} from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 import { historyOf, simulateRun } from "../../../run/history/runs.ts";
@@ -37,7 +40,7 @@ function panelOf(cluster: SampleCluster) {
   const update = cluster.update();
   assert(update.kind === "opened");
   const { picture } = update;
-  const status = sentenceText(sentenceOf(picture, inEnglish), inEnglish);
+  const status = headlineText(createHeadline(picture, inEnglish), inEnglish);
   return { status, events: picture.events.map(({ text }) => text) };
 }
 
@@ -54,7 +57,9 @@ function outputOf(history: History, node: NodeId): readonly string[] {
 
 function allIn(history: History): readonly string[] {
   const format = { t: inEnglish, nameOf: (id: NodeId) => id };
-  return history.replacedBetween(0, history.count).map((each) => replacementText(each, format));
+  return history
+    .replacedBetween(0, history.count)
+    .map((each) => overwrittenCommandsText(each, format));
 }
 
 function played(text: string): History {

@@ -8,12 +8,12 @@ import {
   type Entry,
 } from "../../../../../src/raft/index.ts";
 import { timerText } from "../../../../../src/views/panel/cluster/node-status.ts";
-import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import type { Picture } from "../../../../../src/views/panel/index.ts";
+import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
+import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 
-function pictureOf(cluster: SampleCluster): Picture {
+function pictureOf(cluster: SampleCluster): PanelPicture {
   const update = cluster.update();
   assert(update.kind === "opened");
   return update.picture;
@@ -25,7 +25,7 @@ function textOf(cluster: SampleCluster): string {
   const labels = picture.nodes
     .filter(({ life }) => life !== "running")
     .map((node) => timerText(node, picture, 0, t));
-  return [sentenceText(sentenceOf(picture, t), t), ...labels].join(" ");
+  return [headlineText(createHeadline(picture, t), t), ...labels].join(" ");
 }
 
 /** Two leaders append an empty and a submitted entry each. The first leader is down. */

@@ -4,12 +4,12 @@ import { momentOfStatement } from "../../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { diffValue } from "../../../../../src/views/panel/inspector/diff-value.ts";
 import {
-  everyPrint,
+  allPrintsFilter,
+  type PanelPicture,
   type PanelRequest,
-  type Picture,
-  type PrintChoice,
+  type PrintFilter,
 } from "../../../../../src/views/panel/index.ts";
-import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
 import { listLines } from "../../../../../src/views/panel/events/print-list.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { VirtualObserver, virtualRun, virtualSource } from "../../../../support/virtual-run.ts";
@@ -23,8 +23,8 @@ import { historyOf } from "../../../run/history/runs.ts";
 function panelOf(events: readonly TraceEvent[]) {
   const history = historyOf(events);
   const session = new PanelSession({ history, members: [], source: () => virtualSource });
-  let model = loading;
-  const ask = (...requests: readonly PanelRequest[]): Picture => {
+  let model = loadingPanelModel;
+  const ask = (...requests: readonly PanelRequest[]): PanelPicture => {
     for (const request of requests) assert.equal(session.request(request), undefined);
     const update = session.nextUpdate();
     if (update !== undefined) {
@@ -37,17 +37,17 @@ function panelOf(events: readonly TraceEvent[]) {
   return { history, session, ask, selection: () => model.selection };
 }
 
-function listOf(picture: Picture): readonly string[] {
+function listOf(picture: PanelPicture): readonly string[] {
   return listLines(picture, picture.prints?.choice.filter ?? "").map((line) =>
     "text" in line ? line.text : `${line.count} prints`,
   );
 }
 
-function choose(choice: Partial<PrintChoice>): PanelRequest {
-  return { kind: "choosePrints", choice: { ...everyPrint, ...choice } };
+function choose(choice: Partial<PrintFilter>): PanelRequest {
+  return { kind: "choosePrints", choice: { ...allPrintsFilter, ...choice } };
 }
 
-function programOf({ detail }: Picture) {
+function programOf({ detail }: PanelPicture) {
   assert(detail?.kind === "node" && detail.program !== undefined);
   return detail.program;
 }
@@ -93,7 +93,7 @@ test("thousands of prints are folded, except for those around the moment, and hi
 
 test("the user can read the prints alone: all, those of a node, or those that match, however far away", () => {
   const { ask } = panelOf(flood);
-  const ends = (choice: Partial<PrintChoice>) => {
+  const ends = (choice: Partial<PrintFilter>) => {
     const list = listOf(ask(choose({ isAlone: true, ...choice })));
     return [list.length, list[0], list.at(-1)];
   };

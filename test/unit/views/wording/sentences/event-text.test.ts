@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventText, eventLevelOf } from "../../../../../src/views/wording/sentences/event-text.ts";
-import { events, format } from "../../presenter/stormy-cluster.ts";
+import { events, format } from "../../presenter/faulty-cluster.ts";
 
 test("every event of a stormy cluster is a sentence that names its node", () => {
   const kinds = new Set(events.map(({ kind }) => kind));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Failure } from "../../../../../src/trace/index.ts";
 import { failureText } from "../../../../../src/views/wording/sentences/failure-text.ts";
-import { format } from "../../presenter/stormy-cluster.ts";
+import { format } from "../../presenter/faulty-cluster.ts";
 
 test("a failure names the file and the location", () => {
   const file = "127.0.0.1_8000.wal";

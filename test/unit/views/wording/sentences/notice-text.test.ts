@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Notice } from "../../../../../src/trace/index.ts";
 import { noticeText } from "../../../../../src/views/wording/sentences/notice-text.ts";
-import { format } from "../../presenter/stormy-cluster.ts";
+import { format } from "../../presenter/faulty-cluster.ts";
 
 test("a notice tells what was found and what was done about it", () => {
   const notices: readonly (readonly [Notice, RegExp])[] = [

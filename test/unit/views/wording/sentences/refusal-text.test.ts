@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Refusal } from "../../../../../src/trace/index.ts";
 import { refusalText } from "../../../../../src/views/wording/sentences/refusal-text.ts";
-import { format } from "../../presenter/stormy-cluster.ts";
+import { format } from "../../presenter/faulty-cluster.ts";
 
 test("a refusal says what to do about it where something can be done", () => {
   const refusals: readonly (readonly [Refusal, RegExp])[] = [

@@ -23,7 +23,7 @@ import {
   step,
   voteRequest,
 } from "../../../../raft/cases.ts";
-import { inputTexts, messageTexts } from "./explained.ts";
+import { inputTexts, messageTexts } from "./step-and-explain.ts";
 
 // Tests the explanations of leaders that hand over or give up, of changes of members, of snapshots
 // and of reads.

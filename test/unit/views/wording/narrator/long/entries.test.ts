@@ -14,7 +14,7 @@ import {
   settledLeader,
   step,
 } from "../../../../raft/cases.ts";
-import { inputTexts, messageTexts } from "./explained.ts";
+import { inputTexts, messageTexts } from "./step-and-explain.ts";
 
 // Tests why entries are accepted, refused, dropped and committed, or held back.
 

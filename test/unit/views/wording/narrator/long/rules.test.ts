@@ -24,7 +24,7 @@ import {
   voteReply,
   voteRequest,
 } from "../../../../raft/cases.ts";
-import { explained } from "./explained.ts";
+import { stepAndExplain } from "./step-and-explain.ts";
 
 // Tests that an explanation names the rule of src/raft/rules.ts that decided a step, and the rule
 // that a node ignored in it.
@@ -126,7 +126,7 @@ function received(message: Message): Input {
 
 function explainedWith(id: ShownRule, change: Partial<RaftState>): readonly Explanation[] {
   const { node, input, at } = cases[id]();
-  return explained(RaftNode.at({ ...node.state, ...change }), input, at);
+  return stepAndExplain(RaftNode.at({ ...node.state, ...change }), input, at);
 }
 
 const shown = rules.flatMap(({ id }) => (id === "repeated-once" ? [] : [id]));

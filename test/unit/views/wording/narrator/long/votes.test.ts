@@ -21,7 +21,7 @@ import {
   voteRequest,
   wake,
 } from "../../../../raft/cases.ts";
-import { inputTexts, messageTexts } from "./explained.ts";
+import { inputTexts, messageTexts } from "./step-and-explain.ts";
 
 // Tests why a node votes, stands for election and wins, or does not.
 

@@ -1,0 +1,336 @@
+import { isJoint, type Term } from "../../../raft/index.ts";
+import { submittedEntriesNote } from "./entries-note.ts";
+import { momentTime } from "./moment-time.ts";
+import {
+  isLagging,
+  isStaleLeader,
+  isTermKnown,
+  nodeNameLookup,
+  voteTallies,
+} from "./node-status.ts";
+import { partitionSides, tolerableFailures } from "./partition.ts";
+import {
+  isLogPlayback,
+  isScriptDriven,
+  type NodePicture,
+  type PanelPicture,
+} from "../protocol/protocol.ts";
+import {
+  describeCrashTolerance,
+  describeIsolatedLeader,
+  describeLinkFaults,
+  describeUnreachableNodes,
+  withDeadLinksCut,
+} from "./network-notes.ts";
+import { joinWithAnd, namesOrCount, withFullStop, type Translate } from "../../wording/index.ts";
+import {
+  configurationOf,
+  isMajorityKnown,
+  membershipStatusIn,
+  shownLeaderIn,
+  talliesOf,
+} from "./voting.ts";
+
+/** The two lines that describe the cluster. */
+export interface ClusterHeadline {
+  /** Who leads. */
+  readonly title: string;
+  /** The title ends with this term, in its colour. */
+  readonly term?: Term;
+  /** The rule that is broken, in whole sentences. */
+  readonly alarm?: string;
+  /** Whole sentences, the most important first. A narrow panel leaves out the last ones. */
+  readonly notes: readonly string[];
+}
+
+/** Describes the cluster at this moment. */
+export function createHeadline(picture: PanelPicture, t: Translate): ClusterHeadline {
+  const headline = isLogPlayback(picture.source)
+    ? loggedHeadline(picture, t)
+    : clusterHeadline(picture, t);
+  const alarm = brokenOf(picture, t);
+  return {
+    ...headline,
+    ...(alarm !== undefined && { alarm }),
+    notes: headline.notes.filter((note) => note !== ""),
+  };
+}
+
+/** What happened at the moment shown; null if the headline already tells it. */
+export function currentEventText(
+  { event }: PanelPicture,
+  { alarm = "", notes }: ClusterHeadline,
+): string | null {
+  if (event === null) return null;
+  const text = withFullStop(event.text);
+  return alarm.endsWith(text) || notes.includes(text) ? null : event.text;
+}
+
+/** The headline as text, for a screen reader. A broken rule comes first. */
+export function headlineText({ title, term, alarm, notes }: ClusterHeadline, t: Translate): string {
+  const who = term === undefined ? title : `${title} ${t("term {0}", term)}.`;
+  return [...(alarm === undefined ? [] : [alarm]), who, ...notes].join(" ");
+}
+
+function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
+  const { source, clock, members, replaced } = shown;
+  const state = source.hasControl && clock.position === "live" ? source.state : undefined;
+  if (state === "ended") {
+    return {
+      title: t("The cluster has stopped."),
+      notes: [t("You can still explore its timeline.")],
+    };
+  }
+  if (members.length === 0) return { title: t("No node has started yet."), notes: [] };
+  const picture = withDeadLinksCut(shown);
+  const leader = shownLeaderIn(picture);
+  const nameOf = nodeNameLookup(picture);
+  const stale = picture.nodes.filter((node) => isStaleLeader(node, picture));
+  // Nodes that leave out a rule may commit without a majority, or lose entries in one crash.
+  const isPredictable = isMajorityKnown(picture) && source.without.length === 0;
+  const notes = [
+    state === "paused" ? t("The cluster is paused.") : "",
+    leader === undefined ? electionNote(picture, t) : "",
+    submittedEntriesNote(picture, leader, t),
+    ...stale.map(({ id, currentTerm }) =>
+      t("{0} is a stale leader of term {1}.", nameOf(id), currentTerm),
+    ),
+    downNote(picture, t),
+    ...(leader !== undefined && isPredictable ? majorityNotes(picture, leader, t) : []),
+    replaced,
+    ...stale.map((node) => (node === leader ? "" : describeIsolatedLeader(node, picture, t))),
+    ...asidesOf(picture, leader, t).map(withFullStop),
+    describeLinkFaults(shown, t),
+  ];
+  if (leader === undefined) return { title: t("No leader."), notes };
+  return { title: t("{0} leads", nameOf(leader.id)), term: leader.currentTerm, notes };
+}
+
+/**
+ * Tells which rule is broken: by a finding of this very moment, else by the first finding of the
+ * run before it.
+ */
+function brokenOf({ findings, clock, source }: PanelPicture, t: Translate): string | undefined {
+  const finding =
+    findings.find(({ seq }) => seq === clock.seq) ?? findings.find(({ seq }) => seq < clock.seq);
+  if (finding === undefined) return undefined;
+  const text = withFullStop(finding.text);
+  if (finding.check === "scenario") return `${t("The scenario fails.")} ${text}`;
+  if (finding.isHint === true) return `${t("This looks wrong.")} ${text}`;
+  // The id of a rule means nothing to a student who looks for a bug.
+  if (source.isObserved) return `${t("A rule of Raft is broken.")} ${text}`;
+  return `${t("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))} ${text}`;
+}
+
+/** A log seldom shows that nobody leads, that a node is up, or every vote. So these sentences say less. */
+function loggedHeadline(picture: PanelPicture, t: Translate): ClusterHeadline {
+  const { nodes, source, clock } = picture;
+  const nameOf = nodeNameLookup(picture);
+  const gap = source.logSummary?.gaps.find(({ from, to }) => from < clock.time && clock.time < to);
+  if (gap !== undefined) {
+    return {
+      title: t("The leader is unknown here."),
+      notes: [t("The history has a gap: {0}.", gap.text)],
+    };
+  }
+  const leader = shownLeaderIn(picture);
+  const newest = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));
+  const notes = [loggedElectionNote(picture, newest, t)];
+  const end = source.logSummary?.ends?.find(
+    ({ from, to }) => from <= clock.time && clock.time < to,
+  );
+  if (leader === undefined && end !== undefined) {
+    const [from, to] = [momentTime(source, end.from, 100), momentTime(source, end.to, 100)];
+    const when = t("Its leadership ends between {0} and {1}.", from, to);
+    return { title: t("{0} may still lead.", nameOf(end.node)), notes: [when, ...notes] };
+  }
+  if (leader === undefined) return { title: t("No leader is known."), notes };
+  const [name, term] = [nameOf(leader.id), leader.currentTerm];
+  if (!isTermKnown(leader)) return { title: t("{0} leads.", name), notes };
+  if (term === newest) return { title: t("{0} leads", name), term, notes: [] };
+  return { title: t("The last known leader is {0}, in", name), term, notes };
+}
+
+function loggedElectionNote(picture: PanelPicture, term: Term, t: Translate): string {
+  const candidates = picture.nodes.filter(
+    (node) => node.role === "candidate" && (!isTermKnown(node) || node.currentTerm === term),
+  );
+  const [first] = candidates;
+  if (first === undefined) return "";
+  const names = joinWithAnd(namesOf(candidates, picture), t);
+  if (candidates.length > 1) return t("{0} are candidates.", names);
+  if (!isTermKnown(first)) return t("{0} is a candidate.", names);
+  return t(
+    "{0} is a candidate in term {1} with at least {2}.",
+    names,
+    term,
+    allVotesText(candidates, picture, t),
+  );
+}
+
+function downNote(picture: PanelPicture, t: Translate): string {
+  const down = picture.nodes.filter(({ life }) => life !== "running");
+  if (down.length === 0) return "";
+  const names = namesOrCount(namesOf(down, picture), t);
+  return down.length === 1 ? t("{0} is down.", names) : t("{0} are down.", names);
+}
+
+/** Says what keeps the leader from a majority, or else what further crashes would do. */
+function majorityNotes(
+  picture: PanelPicture,
+  leader: NodePicture,
+  t: Translate,
+): readonly string[] {
+  const configuration = configurationOf(picture);
+  const stranded = describeIsolatedLeader(leader, picture, t);
+  const joint = isJoint(configuration)
+    ? t("The membership is changing: majorities of both the old and the new members are needed.")
+    : "";
+  if (stranded === "") return [describeCrashTolerance(picture, t), joint];
+  const succession =
+    tolerableFailures(picture, configuration) < 0
+      ? t("No other node can reach a majority.")
+      : t("The others can elect another leader.");
+  return [stranded, succession, joint];
+}
+
+/** Names the candidates of the newest term and counts their votes, or says why no node can win. */
+function electionNote(picture: PanelPicture, t: Translate): string {
+  const running = picture.nodes.filter(({ life }) => life === "running");
+  const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, t) : null;
+  if (lacking !== null) return lacking;
+  const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
+  const candidates = running.filter(
+    ({ role, currentTerm }) => role === "candidate" && currentTerm === term,
+  );
+  if (candidates.length === 0) {
+    return isScriptDriven(picture.source)
+      ? ""
+      : t("The first node to time out becomes a candidate.");
+  }
+  if (candidates.length > 3)
+    return t("{0} nodes are candidates in term {1}.", candidates.length, term);
+  const names = joinWithAnd(namesOf(candidates, picture), t);
+  const votes = allVotesText(candidates, picture, t);
+  return candidates.length === 1
+    ? t("{0} is a candidate in term {1} with {2}.", names, term, votes)
+    : t("{0} are candidates in term {1} with {2}.", names, term, votes);
+}
+
+/** `1 and 2 of 3 required votes`, in the order of the candidates. A longer text would wrap the status. */
+function allVotesText(
+  candidates: readonly NodePicture[],
+  picture: PanelPicture,
+  t: Translate,
+): string {
+  const tallies = candidates.flatMap((node) => voteTallies(node, picture));
+  const [needed, other] = new Set(tallies.map((tally) => tally.needed));
+  const isAlike = other === undefined && tallies.length === candidates.length;
+  if (needed === undefined || !isAlike || !isMajorityKnown(picture)) {
+    return joinWithAnd(
+      candidates.map((node) => votesText(node, picture, t)),
+      t,
+    );
+  }
+  const counts = tallies.map(({ counted }) => String(counted));
+  return t("{0} of {1} required votes", joinWithAnd(counts, t), needed);
+}
+
+/** Why no node can be elected: too few are up or connected. Null if a node can be elected. */
+function lackingMajority(
+  picture: PanelPicture,
+  running: readonly NodePicture[],
+  t: Translate,
+): string | null {
+  const configuration = configurationOf(picture);
+  const tallies = talliesOf(configuration, (id) => running.some((node) => node.id === id));
+  const lacking = tallies.find(({ counted, needed }) => counted < needed);
+  if (lacking === undefined) {
+    return tolerableFailures(picture, configuration) < 0
+      ? t("No node can reach a majority, so none can be elected until links are healed.")
+      : null;
+  }
+  const { counted, of, needed } = lacking;
+  if (of === picture.members.length) {
+    return t(
+      "With {0} of {1} nodes up, none can be elected: a majority is {2}.",
+      counted,
+      of,
+      needed,
+    );
+  }
+  return lacking === tallies[1]
+    ? t(
+        "With {0} of {1} old voters up, none can be elected: a majority is {2}.",
+        counted,
+        of,
+        needed,
+      )
+    : t("With {0} of {1} voters up, none can be elected: a majority is {2}.", counted, of, needed);
+}
+
+function votesText(node: NodePicture, picture: PanelPicture, t: Translate): string {
+  const [now, old] = voteTallies(node, picture);
+  if (!isMajorityKnown(picture)) {
+    return now.counted === 1 ? t("1 vote") : t("{0} votes", now.counted);
+  }
+  if (old === undefined) return t("{0} of {1} required votes", now.counted, now.needed);
+  const { counted, needed } = old;
+  return t(
+    "{0} of {1} required votes from the new members and {2} of {3} from the old",
+    now.counted,
+    now.needed,
+    counted,
+    needed,
+  );
+}
+
+function asidesOf(
+  picture: PanelPicture,
+  leader: NodePicture | undefined,
+  t: Translate,
+): readonly string[] {
+  const nameOf = nodeNameLookup(picture);
+  const configuration = configurationOf(picture);
+  const learners = picture.members
+    .filter(({ id }) => membershipStatusIn(configuration, id) === "learner")
+    .map(({ id }) => nameOf(id));
+  const lagging = leader === undefined ? [] : laggardsOf(picture, leader, t);
+  return [
+    ...(learners.length === 0
+      ? []
+      : [
+          learners.length === 1
+            ? t("{0} is a learner", learners[0] ?? "")
+            : t("{0} are learners", joinWithAnd(learners, t)),
+        ]),
+    ...(lagging.length > 3 ? [t("{0} nodes lag behind", lagging.length)] : lagging),
+    ...describeUnreachableNodes(picture, leader, t),
+  ];
+}
+
+/** Names the nodes that lack committed entries. */
+function laggardsOf(picture: PanelPicture, leader: NodePicture, t: Translate): readonly string[] {
+  const nameOf = nodeNameLookup(picture);
+  // After a partition, it is clear that the nodes on the other side lag. So they are not named.
+  const side = partitionSides(picture).find(({ nodes }) => nodes.includes(leader.id));
+  return picture.nodes.flatMap((node) => {
+    if (!isLagging(node, leader) || side?.nodes.includes(node.id) === false) return [];
+    const behind = leader.lastLogIndex - node.lastLogIndex;
+    const isUnheard = picture.cutLinks.some(({ from, to }) => from === node.id && to === leader.id);
+    return [
+      isUnheard
+        ? t(
+            "{0} is {1} entries behind and cannot reach {2}",
+            nameOf(node.id),
+            behind,
+            nameOf(leader.id),
+          )
+        : t("{0} is {1} entries behind", nameOf(node.id), behind),
+    ];
+  });
+}
+
+function namesOf(nodes: readonly NodePicture[], picture: PanelPicture): readonly string[] {
+  return nodes.map(({ id }) => id).map(nodeNameLookup(picture));
+}

@@ -1,0 +1,121 @@
+import { shortened, valueText, type Member } from "../../../cluster/index.ts";
+import { entryHeldBy, type MessageJourney, type Moment } from "../../../run/history/index.ts";
+import type { EntryCopy, EntryLine, Selection, SelectionDetail } from "../../panel/index.ts";
+import type { CitedSentence } from "../../wording/index.ts";
+import {
+  lastIndex,
+  slice,
+  unreachable,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+} from "../../../raft/index.ts";
+import {
+  entryText,
+  explainCommitStatus,
+  messageFields,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
+import { stepTexts } from "../../wording/narrator/index.ts";
+import { flightPicture } from "./flight-feed.ts";
+import { programDetail, type ProgramOptions } from "./program-detail.ts";
+
+/**
+ * The limits of what the panel shows of a node: its last entries, and some of the values in its
+ * state machine.
+ */
+const shownEntries = 12;
+const shownValues = 50;
+const textLength = 200;
+
+export interface DetailOptions extends ProgramOptions {
+  readonly members: readonly Member[];
+}
+
+/** The details of the selected thing; null if it does not exist at this moment. */
+export function selectionDetail(
+  selection: Selection | null,
+  moment: Moment,
+  options: DetailOptions,
+): SelectionDetail | null {
+  if (selection === null) return null;
+  switch (selection.kind) {
+    case "node":
+      return nodeDetail(selection.node, moment, options);
+    case "entry":
+      return entryDetail(selection.index, moment, options);
+    case "message": {
+      const journey = options.history.journey(selection.id);
+      if (journey === undefined || journey.sentSeq > moment.seq) return null;
+      const fields = messageFields(journey.message, options.format);
+      const flight = flightPicture(journey, moment.seq, options.format);
+      const why = receiptTexts(journey, moment, options);
+      const { original } = journey;
+      return { kind: "message", flight, fields, ...(original && { original }), why };
+    }
+    // The panel already has all that it shows of links, findings and rules.
+    case "link":
+    case "finding":
+    case "rules":
+      return null;
+    default:
+      return unreachable(selection);
+  }
+}
+
+/** Why the receiver treated the message as it did. Empty before the message has arrived. */
+function receiptTexts(
+  { end }: MessageJourney,
+  { seq }: Moment,
+  { history, format }: DetailOptions,
+): readonly CitedSentence[] {
+  if (end?.how !== "received" || end.seq > seq) return [];
+  return stepTexts(history.stepBehind(end.seq), format);
+}
+
+function nodeDetail(node: NodeId, moment: Moment, options: DetailOptions): SelectionDetail | null {
+  const { history, format } = options;
+  const nodeView = moment.view.nodes.get(node);
+  if (nodeView === undefined) return null;
+  const first = Math.max(1, lastIndex(nodeView.log) - shownEntries + 1);
+  const entries = slice(nodeView.log, first).map((entry, at) =>
+    entryLine(first + at, entry, format),
+  );
+  const values = history.stateMachine(node, moment, { limit: shownValues });
+  const state = [...values].map(
+    ([name, value]) => [shortened(name, textLength), valueText(value, textLength)] as const,
+  );
+  const program = programDetail(nodeView, moment.seq, options);
+  return { kind: "node", node, entries, earlier: first - 1, state, ...(program && { program }) };
+}
+
+function entryDetail(
+  index: LogIndex,
+  moment: Moment,
+  { history, members, format }: DetailOptions,
+): SelectionDetail | null {
+  const status = history.entryStatus(index, moment);
+  if (status.entry === null) return null;
+  const isCommitted = status.verdict.kind === "committed";
+  const copies = members.map(({ id: node }): EntryCopy => {
+    const nodeView = moment.view.nodes.get(node);
+    const entry = nodeView && entryHeldBy(nodeView, index, status.entry ?? undefined);
+    const isUp = nodeView?.life.kind === "running";
+    if (nodeView === undefined || entry === undefined) {
+      return { node, entry: null, isUp, isSaved: false, isCommitted: false, isApplied: false };
+    }
+    return {
+      node,
+      entry: entryLine(index, entry, format),
+      isUp,
+      isSaved: nodeView.savedIndex >= index,
+      isCommitted: isCommitted && entry.term === status.entry?.term,
+      isApplied: isUp && nodeView.lastApplied >= index,
+    };
+  });
+  return { kind: "entry", index, copies, why: explainCommitStatus(status, format) };
+}
+
+function entryLine(index: LogIndex, entry: Entry, format: FormatContext): EntryLine {
+  return { index, term: entry.term, text: shortened(entryText(entry, format), textLength) };
+}

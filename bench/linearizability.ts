@@ -7,7 +7,7 @@
  */
 import { checkHistory, type Operation } from "../src/rules/linearizability/index.ts";
 import { encodeOperation } from "../tools/fuzz/index.ts";
-import { useSingleCopy, type Load } from "../test/support/single-copy.ts";
+import { generateSingleCopyHistory, type Workload } from "../test/support/single-copy.ts";
 import { median } from "./median.ts";
 
 export interface LinearizabilityFigure {
@@ -23,7 +23,7 @@ export interface LinearizabilityFigure {
   readonly wrongVerdicts: number;
 }
 
-interface Case extends Pick<Load, "ops" | "unknown" | "values"> {
+interface Case extends Pick<Workload, "ops" | "unknown" | "values"> {
   readonly name: string;
   readonly isStale?: true;
 }
@@ -56,7 +56,13 @@ export function measureLinearizability(): readonly LinearizabilityFigure[] {
     for (const figure of measured) {
       const { name: _, isStale, ...load } = figure.each;
       const { operations } = figure;
-      const sound = useSingleCopy({ ...load, seed: round, clients: 10, keys: 1, operations });
+      const sound = generateSingleCopyHistory({
+        ...load,
+        seed: round,
+        clients: 10,
+        keys: 1,
+        operations,
+      });
       const history = isStale === true ? withStaleRead(sound) : sound;
       const start = process.cpuUsage();
       const { kind } = checkHistory(history, budget);

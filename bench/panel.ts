@@ -11,7 +11,7 @@
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { figuresLine } from "../tools/fuzz/figures.ts";
-import { framesOf } from "../test/panel/frames.ts";
+import { measureSampleFrames } from "../test/panel/frames.ts";
 import { PreviewServer } from "../test/panel/preview.ts";
 import { SampleCluster } from "../test/support/sample-pictures.ts";
 
@@ -38,7 +38,11 @@ const broken: string[] = [];
 const server = await PreviewServer.start();
 try {
   for (const { sample, messages, millis } of goals) {
-    const { nodes, meanMillis, framesPerSecond } = await framesOf(server, sample, messages);
+    const { nodes, meanMillis, framesPerSecond } = await measureSampleFrames(
+      server,
+      sample,
+      messages,
+    );
     printFigure(`panel_${nodes}_${messages}_millis`, meanMillis);
     printFigure(`panel_${nodes}_${messages}_frames`, framesPerSecond);
     if (meanMillis > millis * allowance) {

@@ -15,10 +15,10 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "../tools/bootstrap.mjs";
 import { execute } from "./runner/execute.mjs";
-import { countsIn, failuresIn, stageVerdict } from "./runner/stage-verdict.mjs";
-import { obstacleTo, programNames, programOf } from "./runner/needs.mjs";
+import { parseTestCounts, parseTestFailures, stageVerdict } from "./runner/stage-verdict.mjs";
+import { describeUnmetNeed, programNames, programOf } from "./runner/needs.mjs";
 import { schedule } from "./runner/schedule.mjs";
-import { chosenStages, findStageSet, notCovered, reports } from "./runner/stages.mjs";
+import { chosenStages, findStageSet, notCovered, reportsFolder } from "./runner/stages.mjs";
 import { summaryOf, timesFile } from "./runner/summary.mjs";
 
 /** @typedef {import("./runner/stages.mjs").Stage} Stage */
@@ -32,7 +32,7 @@ const failures = [];
 const maxFailuresShown = 10;
 
 const { set, stages, without } = readArguments();
-await mkdir(reports, { recursive: true });
+await mkdir(reportsFolder, { recursive: true });
 await rm(timesFile(set), { force: true });
 try {
   await runAll(await bootstrap());
@@ -71,7 +71,8 @@ function readArguments() {
 function runAll(node) {
   return schedule(stages, {
     cores: availableParallelism(),
-    prepare: (stage) => obstacleTo(unwantedBy(stage) === undefined ? (stage.needs ?? []) : []),
+    prepare: (stage) =>
+      describeUnmetNeed(unwantedBy(stage) === undefined ? (stage.needs ?? []) : []),
     run: async (stage) => {
       const began = now();
       const verdict = await run(stage, node);
@@ -100,7 +101,7 @@ async function run(stage, node) {
   if (unwanted !== undefined) {
     return { passed: 0, failed: 0, isSkipped: true, note: `skipped: --without ${unwanted}` };
   }
-  const obstacle = await obstacleTo(needs);
+  const obstacle = await describeUnmetNeed(needs);
   if (obstacle !== undefined) return { passed: 0, failed: 1, note: "not run", obstacle };
   const broken = after.find((other) => outcomes.get(other)?.failed !== 0);
   if (broken !== undefined) {
@@ -110,12 +111,14 @@ async function run(stage, node) {
     const failed = (await execute(stage, node)) === 0 ? 0 : 1;
     return { passed: 1 - failed, failed };
   }
-  const file = join(reports, report);
+  const file = join(reportsFolder, report);
   await rm(file, { force: true });
   const code = await execute(stage, node);
   const text = existsSync(file) ? await readFile(file, "utf8") : "";
-  failures.push(...failuresIn(text).map((failure) => `── failed in ${stage.name}\n${failure}`));
-  return stageVerdict(countsIn(text), code);
+  failures.push(
+    ...parseTestFailures(text).map((failure) => `── failed in ${stage.name}\n${failure}`),
+  );
+  return stageVerdict(parseTestCounts(text), code);
 }
 
 /** The seconds since the start, to a tenth. */

@@ -6,13 +6,18 @@
  */
 import { availableParallelism } from "node:os";
 import { changeSince } from "../test/runner/changed-files.mjs";
-import { lessCollecting, stepsFor, stepsForAll } from "../test/runner/check-steps.mjs";
+import { relaxedGoGcEnvironment, stepsFor, stepsForAll } from "../test/runner/check-steps.mjs";
 import { cleanEnvironment, compileCache, runQuietly } from "./npm.mjs";
 
 /** @typedef {import("../test/runner/check-steps.mjs").Step} Step */
 
 // test/support/case-count.ts reads RAFT_LAB_TESTS.
-const env = { ...cleanEnvironment(), ...compileCache, ...lessCollecting, RAFT_LAB_TESTS: "quick" };
+const env = {
+  ...cleanEnvironment(),
+  ...compileCache,
+  ...relaxedGoGcEnvironment,
+  RAFT_LAB_TESTS: "quick",
+};
 
 const start = performance.now();
 const checkSteps = await stepsAskedFor(process.argv[2]);

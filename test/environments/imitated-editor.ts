@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { Diagnostic } from "vscode-languageserver";
 import { defaultLabTiming } from "../../src/hosts/language-server/watched-lab.ts";
 import { TestEditor, uriOf, type Endable } from "../unit/hosts/language-server/test-editor.ts";
-import type { Imitation } from "./imitation.ts";
+import type { ImitatedFileSystem } from "./imitated-file-system.ts";
 
 /** VS Code gathers file events for about this long before it acts on them. */
 const eventDelayMillis = 100;
@@ -23,7 +23,11 @@ export class ImitatedEditor {
     });
   }
 
-  static async open(folder: string, imitation: Imitation, test: Endable): Promise<ImitatedEditor> {
+  static async open(
+    folder: string,
+    imitation: ImitatedFileSystem,
+    test: Endable,
+  ): Promise<ImitatedEditor> {
     // The server's own watcher gets the real system's events, which would hide that WSL has none.
     const readsAhead = imitation.environment.fileEvents !== "never";
     const editor = new ImitatedEditor(

@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { environments } from "./environments.ts";
-import { Imitation } from "./imitation.ts";
+import { ImitatedFileSystem } from "./imitated-file-system.ts";
 
 /** A student mostly waits, so several play at once. */
 const concurrency = 8;
@@ -30,7 +30,7 @@ if (environment === undefined || !Number.isInteger(count + first) || count < 1) 
 }
 
 const temporary = realpathSync(tmpdir());
-const imitation = new Imitation(environment);
+const imitation = new ImitatedFileSystem(environment);
 // The product reads `process.platform` when it is loaded.
 const { ImitatedEditor } = await import("./imitated-editor.ts");
 const { RandomStudent } = await import("./random-student.ts");

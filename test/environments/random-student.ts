@@ -14,7 +14,7 @@ import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts
 import { writeReport } from "../../src/teaching/report/index.ts";
 import { leaderIn } from "../../src/trace/index.ts";
 import type { ImitatedEditor } from "./imitated-editor.ts";
-import type { Imitation } from "./imitation.ts";
+import type { ImitatedFileSystem } from "./imitated-file-system.ts";
 import { disagreementsOf, violationsOf } from "./invariants.ts";
 import type { StudentLab } from "./student-lab.ts";
 
@@ -29,11 +29,16 @@ export class RandomStudent {
   readonly #random: RandomGenerator;
   readonly #lab: StudentLab;
   readonly #editor: ImitatedEditor;
-  readonly #imitation: Imitation;
+  readonly #imitation: ImitatedFileSystem;
   #size = 3;
   #entries = 0;
 
-  constructor(seed: number, lab: StudentLab, editor: ImitatedEditor, imitation: Imitation) {
+  constructor(
+    seed: number,
+    lab: StudentLab,
+    editor: ImitatedEditor,
+    imitation: ImitatedFileSystem,
+  ) {
     this.#random = new RandomGenerator(seed);
     this.#lab = lab;
     this.#editor = editor;

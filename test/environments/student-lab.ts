@@ -19,14 +19,14 @@ const preset: Preset = {
 };
 
 /** What Your Lab shows. */
-export interface ShownList {
+export interface ShownChecklist {
   readonly points: number;
   readonly met: readonly string[];
   readonly leader: string | null;
 }
 
 /** What has really happened since the cluster was new. */
-export class Truth {
+export class GroundTruth {
   hasHadLeader = false;
   /** The commands whose commit a client was told. */
   readonly committed: string[] = [];
@@ -45,8 +45,8 @@ export class StudentLab {
   readonly paths: LabWorkPaths;
   /** Everything so far that must never happen. */
   readonly violations: string[] = [];
-  truth = new Truth();
-  list: ShownList | undefined;
+  truth = new GroundTruth();
+  list: ShownChecklist | undefined;
   /** The cluster as it is now, or as it was when it stopped. */
   view: ClusterView | undefined;
   files: Pick<LiveCluster, "filesOf"> | undefined;
@@ -86,7 +86,7 @@ export class StudentLab {
     const failed = (what: string) => (error: unknown) =>
       void this.violations.push(`${what}: ${String(error)}`);
     this.#isBusy = true;
-    if (startAnew) [this.truth, this.list] = [new Truth(), undefined];
+    if (startAnew) [this.truth, this.list] = [new GroundTruth(), undefined];
     const source = await openLiveSource({
       folder,
       size,

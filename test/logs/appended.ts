@@ -11,13 +11,13 @@ if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first)) {
   process.exit(2);
 }
 
-let accused = 0;
+let falsePositives = 0;
 for (let seed = first; seed < first + count; seed++) {
   const { dialect, text } = appendedRuns(seed);
   const [error] = errorsInLog(text);
   if (error === undefined) continue;
-  accused++;
+  falsePositives++;
   console.log(`seed ${seed} (${dialect}): ${error}`);
 }
-console.log(`${count} logs: ${accused} with a false error`);
-if (accused > 0) process.exitCode = 1;
+console.log(`${count} logs: ${falsePositives} with a false error`);
+if (falsePositives > 0) process.exitCode = 1;

@@ -5,7 +5,7 @@ import type { Files } from "./written-cluster.ts";
 export const changeKinds = ["value", "dropped", "doubled", "swapped"] as const;
 
 /** One mistake in one file of a folder. */
-export interface Change {
+export interface LineChange {
   readonly kind: (typeof changeKinds)[number];
   readonly file: string;
   /** The line in the original file, counted from 0. */
@@ -17,7 +17,7 @@ export interface Change {
 }
 
 /** Draws a file, a line and a change. Undefined if that changes nothing. */
-export function randomLineChange(files: Files, random: RandomGenerator): Change | undefined {
+export function randomLineChange(files: Files, random: RandomGenerator): LineChange | undefined {
   const file = random.pick([...files.keys()]) ?? "";
   const kind = random.pick(changeKinds) ?? "value";
   const original = files.get(file) ?? "";
@@ -67,7 +67,7 @@ function otherThan(value: string, random: RandomGenerator): string {
  * True if two other nodes agree: for a log, they have the changed lines at the same position; for another file, the
  * folder has at least three nodes.
  */
-export function hasTwoWitnesses({ file, line, kind }: Change, files: Files): boolean {
+export function hasTwoWitnesses({ file, line, kind }: LineChange, files: Files): boolean {
   const logs = [...files.keys()].filter((name) => fileKindOfName(name) === "log");
   if (fileKindOfName(file) !== "log") return logs.length >= 3;
   const end = line + (kind === "swapped" ? 2 : 1);

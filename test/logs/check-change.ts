@@ -3,10 +3,10 @@ import { dirname, join } from "node:path";
 import { isErrorOrWarning, unknownEditHint } from "../../src/sources/files/causes/cause.ts";
 import { condensedProblems, isMembersFile, LabFolder } from "../../src/sources/files/index.ts";
 import { fileKindOfName, type Problem } from "../../src/sources/text/index.ts";
-import type { Change } from "./change-line.ts";
+import type { LineChange } from "./change-line.ts";
 import type { Files } from "./written-cluster.ts";
 
-export function changedFolder(files: Files, ...changes: readonly Change[]): LabFolder {
+export function changedFolder(files: Files, ...changes: readonly LineChange[]): LabFolder {
   const folder = new LabFolder();
   for (const [file, text] of files) {
     folder.set(file, changes.find((change) => change.file === file)?.text ?? text);
@@ -15,7 +15,7 @@ export function changedFolder(files: Files, ...changes: readonly Change[]): LabF
 }
 
 /** All errors and warnings, and those that the editor shows. */
-export function problemsOf(files: Files, ...changes: readonly Change[]) {
+export function problemsOf(files: Files, ...changes: readonly LineChange[]) {
   const folder = changedFolder(files, ...changes);
   return { check: asListed(folder.allProblems()), editor: asListed(condensedProblems(folder)) };
 }
@@ -31,12 +31,12 @@ function asListed(problems: ReadonlyMap<string, readonly Problem[]>): readonly P
     );
 }
 
-export function isAtChange({ at }: Problem, { file, from, to }: Change): boolean {
+export function isAtChange({ at }: Problem, { file, from, to }: LineChange): boolean {
   return at.file === file && from <= at.range.start.line && at.range.start.line <= to;
 }
 
 /** True for an error in an untouched file, unless it says that the files do not decide. */
-export function blamesOtherFile({ at, severity, text }: Problem, { file }: Change): boolean {
+export function blamesOtherFile({ at, severity, text }: Problem, { file }: LineChange): boolean {
   return severity === "error" && at.file !== file && !text.includes(unknownEditHint);
 }
 

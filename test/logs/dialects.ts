@@ -2,7 +2,7 @@ import type { Entry, NodeId } from "../../src/raft/index.ts";
 import type { NodeEvent, TraceEvent } from "../../src/trace/index.ts";
 
 /** Something that a program can report in its log. */
-export type Happened =
+export type LoggableEvent =
   | { readonly kind: "stands" | "leads" | "beats"; readonly term: number }
   | { readonly kind: "follows"; readonly term: number; readonly hasLed: boolean }
   | { readonly kind: "counts" | "hears"; readonly other: NodeId; readonly term: number }
@@ -26,7 +26,7 @@ export type Happened =
 /** The log format of a program. `line` returns null for what the program does not report. */
 export interface Dialect {
   readonly name: string;
-  readonly line: (node: number, time: number, happened: Happened) => string | null;
+  readonly line: (node: number, time: number, happened: LoggableEvent) => string | null;
 }
 
 const number = (node: NodeId) => Number(node.slice(1)) - 1;
@@ -337,14 +337,14 @@ export const sparseDialects: readonly Dialect[] = [
 export interface WrittenLine {
   readonly node: number;
   readonly time: number;
-  readonly happened: Happened;
+  readonly happened: LoggableEvent;
   readonly text: string;
 }
 
 /** A leader prints one line for all the messages that it sends in this time. */
 const beatMillis = 50;
 
-function roleIn({ kind }: Happened): string | null {
+function roleIn({ kind }: LoggableEvent): string | null {
   if (kind === "stands") return "candidate";
   if (kind === "leads") return "leader";
   return kind === "follows" ? "follower" : null;
@@ -387,7 +387,7 @@ export class WrittenLog {
     return this.#terms.get(node) ?? { now: 0, before: 0 };
   }
 
-  #happened(event: NodeEvent): readonly Happened[] {
+  #happened(event: NodeEvent): readonly LoggableEvent[] {
     switch (event.kind) {
       case "roleChanged": {
         const { node, role, term } = event;

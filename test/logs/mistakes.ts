@@ -11,7 +11,7 @@ import { isError } from "../../src/sources/files/causes/cause.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { fileKindOfName, type Problem } from "../../src/sources/text/index.ts";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
-import { hasTwoWitnesses, randomLineChange, type Change } from "./change-line.ts";
+import { hasTwoWitnesses, randomLineChange, type LineChange } from "./change-line.ts";
 import { firstLocationsIn } from "./first-locations.ts";
 import {
   blamesOtherFile,
@@ -25,7 +25,7 @@ import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
 
 interface Outcome extends ReturnType<typeof problemsOf> {
-  readonly change: Change;
+  readonly change: LineChange;
 }
 
 const { values, positionals } = parseArgs({
@@ -51,7 +51,7 @@ const figures = {
   seeds,
   first,
   correctFolders: correct.length,
-  falseAlarms: correct.filter(hasFalseAlarm).length,
+  falseAlarms: correct.filter(hasFalsePositive).length,
   changes: 0,
   noticed: 0,
   lost: 0,
@@ -61,7 +61,7 @@ const figures = {
 const rows = new Map<string, Outcome[]>();
 const readers = new Map<string, { named: number; atChange: number; inUntouchedFile: number }>();
 /** For each folder, the last change that the editor showed at the right location. */
-const lastShown = new Map<Files, Change>();
+const lastShown = new Map<Files, LineChange>();
 
 for (let seed = first; seed < first + seeds; seed++) {
   const random = new RandomGenerator(seed);
@@ -102,12 +102,12 @@ console.log(figuresLine(figures));
 process.exitCode = figures.lost + figures.falseAlarms === 0 ? 0 : 1;
 
 /** In the middle of a storm, correct logs may differ, which is a warning. */
-function hasFalseAlarm(files: Files): boolean {
+function hasFalsePositive(files: Files): boolean {
   const { check, editor } = problemsOf(files);
   return editor.some(isError) || editor.length > check.length;
 }
 
-function isFirstRight([problem]: readonly Problem[], change: Change): boolean {
+function isFirstRight([problem]: readonly Problem[], change: LineChange): boolean {
   return problem !== undefined && isAtChange(problem, change);
 }
 
@@ -135,18 +135,22 @@ function countFirstLocations(
 }
 
 /** Two mistakes that are shown alone should be shown together, too. */
-function tryWithLast(files: Files, change: Change, seed: number): void {
+function tryWithLast(files: Files, change: LineChange, seed: number): void {
   const last = lastShown.get(files);
   lastShown.set(files, change);
   if (last === undefined || last.file === change.file) return;
   figures.pairs++;
   const { editor } = problemsOf(files, last, change);
-  const isShown = (each: Change) => editor.some((problem) => isAtChange(problem, each));
+  const isShown = (each: LineChange) => editor.some((problem) => isAtChange(problem, each));
   if (isShown(last) && isShown(change)) figures.bothShown++;
   else printMiss(`seed ${seed}, as a pair`, [last, change], editor);
 }
 
-function printMiss(title: string, changes: readonly Change[], problems: readonly Problem[]): void {
+function printMiss(
+  title: string,
+  changes: readonly LineChange[],
+  problems: readonly Problem[],
+): void {
   if (!values.misses) return;
   console.log(title, ...changes.map(({ kind, file, line }) => `${kind} ${file}:${line + 1}`));
   for (const problem of problems.slice(0, 3)) {
@@ -155,7 +159,7 @@ function printMiss(title: string, changes: readonly Change[], problems: readonly
 }
 
 function rowOf(outcomes: readonly Outcome[]) {
-  const count = (holds: (problems: readonly Problem[], change: Change) => boolean) =>
+  const count = (holds: (problems: readonly Problem[], change: LineChange) => boolean) =>
     (["check", "editor"] as const)
       .map((side) => outcomes.filter((each) => holds(each[side], each.change)).length)
       .join(" → ");

@@ -2,16 +2,16 @@
  * `npm run trial -- logs:sabotage [--only WORDS] [--json FILE]`: plants each bug in a copy of the source, writes
  * the files of the nodes in its simulated runs, and prints what the log language finds in them.
  *
- * The exit code is 1 if the log language misses a bug and `unseen.ts` does not explain why, or if it finds
+ * The exit code is 1 if the log language misses a bug and `undetectable-bugs.ts` does not explain why, or if it finds
  * something in runs without a bug.
  */
 import { writeFile } from "node:fs/promises";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
 import type { Bug } from "../sabotage/bug.ts";
 import { scenarioByHand } from "./scenarios-by-hand.ts";
-import { Copy } from "../sabotage/copy.ts";
+import { SourceCopy } from "../sabotage/source-copy.ts";
 import { inParallel, readArguments } from "../sabotage/run-bugs.ts";
-import { unseen } from "./unseen.ts";
+import { undetectableBugs } from "./undetectable-bugs.ts";
 
 /** The findings in the files of one bug. The numbers are the first seeds that showed them. */
 interface Seen {
@@ -34,7 +34,7 @@ interface Row extends Outcome {
 }
 
 const seedLimit = 200;
-/** The number of seeds for a bug that `unseen.ts` explains. */
+/** The number of seeds for a bug that `undetectable-bugs.ts` explains. */
 const unseenLimit = 40;
 const controlSeeds = 60;
 
@@ -50,7 +50,7 @@ const rows = await inParallel(chosen, async (bug): Promise<Row> => {
 
 console.log(rows.map(rowText).join("\n"));
 const shown = rows.filter(({ seen }) => isShown(seen));
-const unexplained = rows.filter((row) => !isShown(row.seen) && !(row.bug.name in unseen));
+const unexplained = rows.filter((row) => !isShown(row.seen) && !(row.bug.name in undetectableBugs));
 const isClean = control.seen !== undefined && !isShown(control.seen);
 const figures = {
   bugs: rows.length,
@@ -64,7 +64,7 @@ const figures = {
 if (!isClean) console.log(`without a bug: ${control.note} ${JSON.stringify(control.seen)}`);
 if (json !== undefined) {
   const table = rows.map(({ bug, ...row }) => {
-    return { bug: bug.name, id: bug.id, ...row, reason: unseen[bug.name] ?? "" };
+    return { bug: bug.name, id: bug.id, ...row, reason: undetectableBugs[bug.name] ?? "" };
   });
   await writeFile(json, `${JSON.stringify({ ...figures, bugs: table }, undefined, 2)}\n`);
 }
@@ -74,7 +74,7 @@ process.exitCode = unexplained.length === 0 && isClean ? 0 : 1;
 async function inCopy(bug: Bug | undefined): Promise<Outcome> {
   const begin = performance.now();
   const secondsNow = (): string => ((performance.now() - begin) / 1000).toFixed(1);
-  const copy = await Copy.make();
+  const copy = await SourceCopy.make();
   try {
     if (bug !== undefined) await copy.plant(bug);
     const scenarios = (bug?.caughtBy ?? []).flatMap((catcher) =>
@@ -94,7 +94,7 @@ async function inCopy(bug: Bug | undefined): Promise<Outcome> {
 }
 
 function limitFor({ name }: Bug): number {
-  return name in unseen ? unseenLimit : seedLimit;
+  return name in undetectableBugs ? unseenLimit : seedLimit;
 }
 
 function isShown(seen: Seen | undefined): boolean {
@@ -105,7 +105,7 @@ function rowText({ bug, seen, note }: Row): string {
   const head = `${bug.id.padEnd(4)} ${bug.name}`;
   if (seen === undefined) return `UNSEEN  ${head}\n          ${note}`;
   if (!isShown(seen)) {
-    const reason = unseen[bug.name];
+    const reason = undetectableBugs[bug.name];
     return `${reason === undefined ? "UNSEEN" : "unseen"}  ${head}\n          ${reason ?? `in ${seen.seeds} seeds, and nobody says why`}`;
   }
   const codes = [

@@ -123,7 +123,7 @@ function stemOf(file: string): string {
   return file.slice(0, file.lastIndexOf("."));
 }
 
-/** Counts a false alarm. Prints only the first of each kind in a folder. */
+/** Counts a false positive. Prints only the first of each kind in a folder. */
 function report(seed: number, when: string, reported: ReportedProblem): void {
   wrong++;
   const kind = `${seed} ${when} ${codeOf(reported)}`;

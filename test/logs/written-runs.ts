@@ -10,10 +10,10 @@ export interface WrittenRun {
   /** During the storm, at moments that are drawn from the seed. */
   readonly middles: readonly Files[];
   /** Each folder of `middles` with one file cut off, as after a crash in the middle of a write. */
-  readonly torn: readonly Torn[];
+  readonly torn: readonly TornWrite[];
 }
 
-export interface Torn {
+export interface TornWrite {
   readonly file: string;
   readonly files: Files;
 }
@@ -104,7 +104,7 @@ const turning: ReadonlySet<TraceEvent["kind"]> = new Set<TraceEvent["kind"]>([
 ]);
 
 /** Cuts off one of the files of a node at a random character. */
-function tear(files: Files, random: RandomGenerator): Torn | undefined {
+function tear(files: Files, random: RandomGenerator): TornWrite | undefined {
   const file = random.pick([...files.keys()].filter((name) => !name.endsWith(".json")));
   const text = file === undefined ? "" : (files.get(file) ?? "");
   if (file === undefined || text === "") return undefined;

@@ -8,7 +8,7 @@ import {
   type TraceMetadata,
 } from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "../logs/written-cluster.ts";
-import { zipOf, type Zipped } from "../support/zip-of.ts";
+import { createZip, type ZipEntry } from "../support/create-zip.ts";
 
 /** The task of this class, as a teacher writes it. */
 export const taskText = `{
@@ -157,7 +157,7 @@ export async function classOf30(): Promise<readonly Student[]> {
     "agree",
     "rules",
   ]);
-  add("Yara Zech", new Map([["lab4.zip", zipOf([])]]), /^The submission is empty\.$/);
+  add("Yara Zech", new Map([["lab4.zip", createZip([])]]), /^The submission is empty\.$/);
   add("Zeno Abt", new Map(), /^The submission is empty\.$/);
   add(
     "Ada Blum",
@@ -170,7 +170,7 @@ export async function classOf30(): Promise<readonly Student[]> {
   );
   add(
     "bose",
-    zipOf(zipped(new Lab(24, lab).files), { isEncrypted: true }),
+    createZip(zipped(new Lab(24, lab).files), { isEncrypted: true }),
     /encrypted/,
     "bose_1203_88003_lab.zip",
   );
@@ -251,19 +251,19 @@ function cutOff(files: Files): Files {
   ]);
 }
 
-function zipped(files: ReadonlyMap<string, string | Buffer>, folder = ""): readonly Zipped[] {
+function zipped(files: ReadonlyMap<string, string | Buffer>, folder = ""): readonly ZipEntry[] {
   return Array.from(files, ([name, content]) => ({ name: folder + name, content }));
 }
 
 function linuxZip(files: ReadonlyMap<string, string | Buffer>): Buffer {
-  return zipOf(zipped(files));
+  return createZip(zipped(files));
 }
 
 /** A zip from macOS. Its names are in UTF-8, but it does not say so, and it has extra files of macOS. */
 function macZip(files: Files): Buffer {
   const own = { name: "__MACOSX/Été/._127.0.0.1_8000.log", content: "\0\x05\x16\x07" };
   const hidden = { name: "Été/.DS_Store", content: "Bud1" };
-  return zipOf([...zipped(files, "Été/"), hidden, own], { saysUtf8: false });
+  return createZip([...zipped(files, "Été/"), hidden, own], { saysUtf8: false });
 }
 
 /** A zip from Windows. It may have backslashes, and names in the code page of the machine. */
@@ -272,7 +272,7 @@ function windowsZip(files: Files): Buffer {
   const own = Array.from(files, ([name, content]) => {
     return { name: Buffer.concat([folder, Buffer.from(name)]), content };
   });
-  return zipOf(own, { saysUtf8: false });
+  return createZip(own, { saysUtf8: false });
 }
 
 /** Real output of raftos and of the scripts of its lab, with two more entries. */

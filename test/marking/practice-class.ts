@@ -48,7 +48,7 @@ export function practiceTask(points?: object): Readonly<Record<string, string>> 
 }
 
 /** Answers the next questions of the kind `election`: `+` rightly, and `-` wrongly. */
-export function answering(before: PracticeAnswers, results: string): PracticeAnswers {
+export function withElectionAnswers(before: PracticeAnswers, results: string): PracticeAnswers {
   return results.split("").reduce((answers, result) => {
     const { name } = answers;
     const number = nextQuestionNumber(answers, "election");
@@ -65,21 +65,21 @@ export function answering(before: PracticeAnswers, results: string): PracticeAns
   }, before);
 }
 
-export interface Done {
+export interface PracticeOverrides {
   readonly ours?: readonly string[];
   readonly own?: readonly string[];
   readonly results?: string;
 }
 
 /** What a student has who has done everything, except for what `done` says. */
-export function answersOf(name: string, done: Done = {}): PracticeAnswers {
+export function answersOf(name: string, done: PracticeOverrides = {}): PracticeAnswers {
   const { ours = ourMoves, own = customMoves, results = "+++" } = done;
   let answers = withStudentName(noAnswers, name);
   if (ours.length > 0) answers = withSolution(answers, "two-leaders", ours);
   if (own.length > 0) answers = withSolution(answers, "./puzzles/own.raft", own);
-  return answering(answers, results);
+  return withElectionAnswers(answers, results);
 }
 
-export function fileOf(name: string, done: Done = {}): string {
+export function answersFileText(name: string, done: PracticeOverrides = {}): string {
   return serializeAnswers(answersOf(name, done));
 }

@@ -5,7 +5,11 @@
  */
 import { parseArgs } from "node:util";
 import { Disguise } from "../support/disguise.ts";
-import { disguisedWires, plantedRun, verdictOnTalk } from "../support/disguised-talk.ts";
+import {
+  checkDisguisedTraffic,
+  disguisedWires,
+  runWithInjectedBug,
+} from "../support/disguised-traffic.ts";
 import { messageRun } from "../support/message-runs.ts";
 
 const { positionals, values } = parseArgs({
@@ -19,12 +23,12 @@ for (const wire of disguisedWires) {
   for (let seed = first; seed < first + count; seed++) {
     const disguise = new Disguise(seed);
     const t = (text: string) => console.log(`${wire}, ${disguise.toString()}: ${text}`);
-    const { errors, hints, gaps } = verdictOnTalk(messageRun(seed), wire, disguise);
+    const { errors, hints, gaps } = checkDisguisedTraffic(messageRun(seed), wire, disguise);
     const [finding] = [...errors, ...hints];
     if (finding !== undefined) t(`${finding.certainty}: ${finding.text}`);
     if (values.gaps === true && gaps.length > 0) t(`not checked: ${gaps[0]}`);
-    const { bug, steps } = plantedRun(seed);
-    const found = verdictOnTalk(steps, wire, disguise);
+    const { bug, steps } = runWithInjectedBug(seed);
+    const found = checkDisguisedTraffic(steps, wire, disguise);
     const isProved = found.errors.some(({ rule }) => rule === bug);
     const isSeen = isProved || found.hints.some(({ rule }) => rule === bug);
     if (values.gaps === true && !isSeen && found.gaps.length === 0) t(`misses ${bug}`);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 import type { Message, NodeId } from "../../src/raft/index.ts";
 import type { Finding } from "../../src/rules/index.ts";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { runNodes, setupOf, type RunningNodes } from "./running-nodes.ts";
 import { smallRaft, testedWires, type Bug } from "./small-rafts.ts";
 
@@ -142,17 +142,23 @@ suite("a planted bug is named", { concurrency: 4 }, () => {
     // The wires take turns, so that each bug and each wire is tested in every run.
     const defaultWire = testedWires[at % testedWires.length];
     for (const wire of testedWires) {
-      void test(`${wire}: a node that ${mistake}`, repetition(wire !== defaultWire), async () => {
-        const setup = setupOf(smallRaft(wire, { bug, byHand: true }));
-        const { findings } = await runNodes(setup, async (nodes) => {
-          const [a = "", b = "", c = ""] = nodes.ids;
-          await nodes.ready();
-          await script(nodes, a, b, c);
-        });
-        const texts = findings.map(({ certainty, code, text }) => `${certainty} ${code}: ${text}`);
-        const named = findings.map(({ rule }) => rule).filter((rule) => !alike.includes(rule));
-        assert.deepEqual(new Set(named), new Set(breaks), texts.join("\n"));
-      });
+      void test(
+        `${wire}: a node that ${mistake}`,
+        repeatedTestOptions(wire !== defaultWire),
+        async () => {
+          const setup = setupOf(smallRaft(wire, { bug, byHand: true }));
+          const { findings } = await runNodes(setup, async (nodes) => {
+            const [a = "", b = "", c = ""] = nodes.ids;
+            await nodes.ready();
+            await script(nodes, a, b, c);
+          });
+          const texts = findings.map(
+            ({ certainty, code, text }) => `${certainty} ${code}: ${text}`,
+          );
+          const named = findings.map(({ rule }) => rule).filter((rule) => !alike.includes(rule));
+          assert.deepEqual(new Set(named), new Set(breaks), texts.join("\n"));
+        },
+      );
     }
   }
 });

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { suite, test } from "node:test";
 import type { Message, NodeId, Term } from "../../src/raft/index.ts";
 import { loadSetup } from "../../src/sources/own-nodes/setup/index.ts";
-import { runNodes, setupOf, type Ended } from "./running-nodes.ts";
+import { runNodes, setupOf, type FinishedRun } from "./running-nodes.ts";
 import { grpcClient, smallRaft, testedWires } from "./small-rafts.ts";
 import { runStandardSeries } from "./standard-series.ts";
 
 /** No finding counts only if the rules had something to check. */
-function assertReadAndRight({ events, findings, messages, warnings }: Ended): void {
+function assertReadAndRight({ events, findings, messages, warnings }: FinishedRun): void {
   assert.deepEqual(
     findings.map(({ code, text }) => `${code}: ${text}`),
     [],

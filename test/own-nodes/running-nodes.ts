@@ -18,7 +18,7 @@ import { until } from "../support/until.ts";
 import { raftsFolder } from "./small-rafts.ts";
 
 /** What is known when the nodes have ended. */
-export interface Ended extends OwnNodesResult {
+export interface FinishedRun extends OwnNodesResult {
   readonly events: readonly TraceEvent[];
   readonly findings: readonly Finding[];
 }
@@ -35,7 +35,7 @@ export async function runNodes(
   setup: Setup,
   script: (nodes: RunningNodes) => Promise<void>,
   seed = 1,
-): Promise<Ended> {
+): Promise<FinishedRun> {
   const warnings: OwnNodesWarning[] = [];
   const onWarning = (warning: OwnNodesWarning) => void warnings.push(warning);
   const source = await openOwnNodes(setup, { name: "test", seed, onWarning });

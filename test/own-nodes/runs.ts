@@ -1,11 +1,11 @@
 /**
  * `npm run trial -- own-nodes:runs N` runs the right Raft of each wire N times in the standard series, with the seeds
- * 1 to N. Each finding is a false alarm. With `--of sample` it runs the right sample instead, and with `--of bugs`
+ * 1 to N. Each finding is a false positive. With `--of sample` it runs the right sample instead, and with `--of bugs`
  * each of the sample's marked bugs, which must be named as the first mistake. After any miss the exit code is 1.
  */
 import { parseArgs } from "node:util";
 import { setupOf } from "./running-nodes.ts";
-import { markedBugs, missOf, runSample, type MarkedBug } from "./sample-runs.ts";
+import { describeMismatch, markedBugs, runSample, type MarkedBug } from "./sample-runs.ts";
 import { smallRaft, testedWires, type TestedWire } from "./small-rafts.ts";
 import { runStandardSeries } from "./standard-series.ts";
 
@@ -54,7 +54,7 @@ function ofSample(bug: MarkedBug | undefined): Subject {
     async run(seed) {
       const ended = await runSample(bug, seed);
       const unreached = ended.series.aims?.filter(({ isReached }) => !isReached) ?? [];
-      return { miss: missOf(bug, ended), unreached: unreached.map(({ id }) => id) };
+      return { miss: describeMismatch(bug, ended), unreached: unreached.map(({ id }) => id) };
     },
   };
 }

@@ -73,7 +73,10 @@ export async function runSample(
 }
 
 /** What is wrong with the result; undefined if the right sample is clean, or the bug is an error of its rule. */
-export function missOf(bug: MarkedBug | undefined, ended: FinishedOwnNodesRun): string | undefined {
+export function describeMismatch(
+  bug: MarkedBug | undefined,
+  ended: FinishedOwnNodesRun,
+): string | undefined {
   const cause = ended.run.description.diagnoses?.[0]?.cause;
   if (bug === undefined) return ended.findings[0]?.text ?? ended.result.warnings[0]?.text;
   if (!cause) return "no cause was named";

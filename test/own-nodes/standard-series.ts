@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { runSeries } from "../../src/sources/own-nodes/index.ts";
 import type { Setup } from "../../src/sources/own-nodes/setup/index.ts";
 import { until } from "../support/until.ts";
-import { runNodes, type Ended, type RunningNodes } from "./running-nodes.ts";
+import { runNodes, type FinishedRun, type RunningNodes } from "./running-nodes.ts";
 
 /**
  * Runs the standard series. Then it writes and reads once more, so the run has
@@ -12,7 +12,7 @@ export async function runStandardSeries(
   setup: Setup,
   seed: number,
   seconds?: number,
-): Promise<Ended & { readonly unreached: readonly string[] }> {
+): Promise<FinishedRun & { readonly unreached: readonly string[] }> {
   const unreached: string[] = [];
   const script = async (nodes: RunningNodes) => {
     const { control, ids } = nodes;

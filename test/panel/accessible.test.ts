@@ -5,9 +5,9 @@ import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { runsFewerCases } from "../support/case-count.ts";
 import { loadSample, savedPageState } from "../support/sample-pictures.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn, showSample } from "./preview.ts";
+import { showSample, waitUntilDrawn } from "./preview.ts";
 import { followToRefusal } from "./refusal.ts";
 import { serverOfPage } from "./server-of-page.ts";
 import type { PreviewTheme } from "./themes.ts";
@@ -111,7 +111,7 @@ for (const [index, look] of looks.entries()) {
         await wear(theme);
         for (const [width, height] of sizes) {
           await page.setViewportSize({ width, height });
-          await drawn(page);
+          await waitUntilDrawn(page);
           const at = `${theme}, ${width} × ${height}`;
           const faults = await faultsOn(page, theme, minTexts[sample] ?? 20);
           wrong.push(...faults.map((fault) => `${at}: ${fault}`));
@@ -140,6 +140,6 @@ async function faultsOn(page: Page, theme: PreviewTheme, min: number): Promise<r
       return `${element} “${text.trim()}” has ${ratio.toFixed(2)}`;
     }),
     ...(overflow > 0 ? ["the page is wider than its window"] : []),
-    ...(await faultsOf(page, theme)),
+    ...(await findAxeViolations(page, theme)),
   ];
 }

@@ -6,7 +6,7 @@ import type { Frame, Page } from "playwright-core";
  * elements, so all rules run only in the dark theme. In the other themes, only the rule about colours
  * runs. `measureContrast` checks the contrast of texts, because it also knows pictures.
  */
-export async function faultsOf(page: Page, theme: string): Promise<readonly string[]> {
+export async function findAxeViolations(page: Page, theme: string): Promise<readonly string[]> {
   if (await page.evaluate(() => Reflect.get(globalThis, "axe") === undefined)) {
     await page.evaluate(axe.source);
   }
@@ -25,7 +25,7 @@ export async function faultsOf(page: Page, theme: string): Promise<readonly stri
 }
 
 /** The faults of a page together with its frames. With `isColourOnly`, only the contrast of texts is checked. */
-export async function faultsAcrossFrames(
+export async function findAxeViolationsInFrames(
   page: Page,
   isColourOnly: boolean,
 ): Promise<readonly string[]> {

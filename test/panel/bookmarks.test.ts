@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { actAndRespond, clickInMenu, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
@@ -30,7 +30,7 @@ async function withPage(
 for (const width of [400, 1000]) {
   test(
     `at ${width} px the timeline marks them, and tells their notes to whoever points at one`,
-    repetition(width !== 400),
+    repeatedTestOptions(width !== 400),
     async () => {
       await withPage("marked", width, async ({ page }) => {
         const flags = page.locator(".timeline-flag");

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Checklist, ChecklistItem } from "../../src/views/checklist/index.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn } from "./preview.ts";
+import { waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
@@ -63,7 +63,7 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
     await wear(theme);
     const { measured, faint } = await measureContrast(page, minContrast[theme]);
     assert(measured > 8, `only ${measured} texts`);
-    assert.deepEqual([...faint, ...(await faultsOf(page, theme))], [], theme);
+    assert.deepEqual([...faint, ...(await findAxeViolations(page, theme))], [], theme);
   }
   assert.deepEqual(errors, []);
   await page.close();
@@ -72,7 +72,7 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
 test("a step asks its question when it is done, and the focus goes there from its button", async () => {
   const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
   await post(sample);
-  await drawn(page);
+  await waitUntilDrawn(page);
   // Only the current step and a broken one have more than their line.
   assert.deepEqual(await page.locator("button:not(.title)").allInnerTexts(), [
     "Do crash",
@@ -87,7 +87,7 @@ test("a step asks its question when it is done, and the focus goes there from it
   for (const key of ["Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   const items = [item("crash", "done"), item("entries", "open", "", true)];
   await post({ ...sample, items, current: "entries" });
-  await drawn(page);
+  await waitUntilDrawn(page);
   for (const key of ["a", "Tab"]) await page.keyboard.press(key);
   assert.match(
     (await page.locator("body").getAttribute("data-keys")) ?? "",

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 
 /** A text of the page with too little contrast between its letters and its background. */
-export interface FaintText {
+export interface LowContrastText {
   readonly text: string;
   readonly element: string;
   readonly ratio: number;
@@ -19,13 +19,13 @@ export function measureContrast(
 ): Promise<{
   readonly measured: number;
   readonly lowest: number;
-  readonly faint: readonly FaintText[];
+  readonly faint: readonly LowContrastText[];
 }> {
   return page.evaluate(measure, min);
 }
 
 /** Runs in the page, so it cannot use anything outside this function. */
-function measure(min: number): { measured: number; lowest: number; faint: FaintText[] } {
+function measure(min: number): { measured: number; lowest: number; faint: LowContrastText[] } {
   interface Colour {
     readonly rgb: readonly number[];
     readonly alpha: number;
@@ -81,7 +81,7 @@ function measure(min: number): { measured: number; lowest: number; faint: FaintT
    */
   const isCovered = (text: SVGTextElement, top: Element | undefined) =>
     top !== undefined && !top.contains(text) && text.ownerSVGElement?.contains(top) !== true;
-  const faint: FaintText[] = [];
+  const faint: LowContrastText[] = [];
   let [measured, lowest] = [0, Number.POSITIVE_INFINITY];
   for (const element of document.querySelectorAll("body *")) {
     const isText = element instanceof SVGTextElement;

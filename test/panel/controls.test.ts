@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { decodePanelRequest } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { drawn, showSample } from "./preview.ts";
+import { showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -37,7 +37,7 @@ test("Details adds lanes and countdowns; a lesson opens with it, and does not ch
   const layers = () => page.locator(".stage.has-lanes, .ring .node-sub:visible").count();
   assert.equal(await layers(), 0);
   await page.locator(".details[aria-pressed=false]").click();
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.equal(await layers(), 4);
   await showSample(preview, openSample("scenario", null));
   await page.locator(".details[aria-pressed=true]").click();
@@ -51,7 +51,7 @@ test("in a low page, a node shows its state beside the ring, and Escape closes i
   await page.locator(".node-summary").waitFor();
   // A click fails if another part covers the node.
   await page.locator(".ring [data-node=n2]").click();
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.match(
     (await page.locator(".pane").innerText()).replaceAll(/\s+/g, " "),
     /^node2 follower .*term 1 .* committed up to \d Crash Submit Here Isolate More…/,

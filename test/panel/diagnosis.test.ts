@@ -4,8 +4,8 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { SourceInfo } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { faultsOf } from "./axe.ts";
-import { actAndRespond, drawn, showSample } from "./preview.ts";
+import { findAxeViolations } from "./axe.ts";
+import { actAndRespond, showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const main = ".diagnosis .primary";
@@ -38,7 +38,7 @@ async function failure(context: { after(close: () => Promise<void>): void }) {
       (await requests()).findLast((each) => JSON.stringify(each).includes('"kind":"run"')),
     describe: async (change: Partial<SourceInfo>) => {
       await post({ kind: "changed", change: { source: { ...source, ...change } } });
-      await drawn(page);
+      await waitUntilDrawn(page);
     },
   };
 }
@@ -69,7 +69,7 @@ test("the fact, its line, the button, the node at fault, its variables and the l
     [1400, 900],
   ] as const) {
     await page.setViewportSize({ width, height });
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.deepEqual(await outOfSight(page, [...parts, ...program]), [], `${width} × ${height}`);
     assert.equal(await page.locator(".blame:visible").count(), width < 640 ? 1 : 2);
   }
@@ -97,7 +97,7 @@ test("all else unfolds by the keys, and an earlier mistake leads to its moment a
     assert.match(await textOf(".diagnosis-fold"), words);
   }
   await click("[data-fold='earlier']");
-  assert.deepEqual(await faultsOf(page, "dark"), []);
+  assert.deepEqual(await findAxeViolations(page, "dark"), []);
   const where = async () => [await textOf("#tab-node"), await textOf(".to-diagnosis")];
   await click(".diagnosis-links .link-button");
   assert.deepEqual(await where(), ["node 2", "Back to the fault"]);
@@ -126,7 +126,7 @@ test("a counterexample marks its mistake, links its line, and ends with the logs
   await page.locator("[data-fold='story']").click();
   assert.match(await textOf(".is-mistake"), /^Mistake: Node 1 votes twice\.\s+at vote\.go:7/);
   assert.match(await textOf(".counterexample table"), /node 0\s+snapshot\s+<i> t3/);
-  assert.deepEqual(await faultsOf(page, "dark"), []);
+  assert.deepEqual(await findAxeViolations(page, "dark"), []);
   await click(".is-mistake button");
   assert.deepEqual(await ran(), { kind: "run", command: "goToCode", file: "vote.go", line: 7 });
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSample } from "../support/sample-pictures.ts";
-import { drawn, showSample } from "./preview.ts";
+import { showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -27,7 +27,7 @@ for (const [name, sample, selector] of [
     await page.clock.install();
     const effects = async () => {
       await page.clock.runFor(100);
-      await drawn(page);
+      await waitUntilDrawn(page);
       const lasso = (await page.locator(".lasso").getAttribute("d")) ?? "";
       return { requests: (await preview.requests()).length, lasso };
     };

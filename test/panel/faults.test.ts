@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { openSample } from "../support/sample-pictures.ts";
-import { drawn, showSample, type Preview } from "./preview.ts";
+import { showSample, waitUntilDrawn, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -34,7 +34,7 @@ const node = (page: Page, id: string) => page.locator(`.ring [data-node="${id}"]
 
 /** The nodes that are marked as chosen on the ring. */
 async function chosen(page: Page): Promise<readonly (string | null)[]> {
-  await drawn(page);
+  await waitUntilDrawn(page);
   return await page
     .locator(".ring [data-chosen]")
     .evaluateAll((marks) => marks.map((mark) => mark.getAttribute("data-node")));
@@ -54,7 +54,7 @@ test("clicks with a key held down choose nodes, and Cut Off parts them from the 
     assert.deepEqual(await runs(preview), [
       { kind: "run", command: "partition", nodes: ["n1", "n2"] },
     ]);
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.equal(await bar(page).count(), 0);
     assert.deepEqual(await chosen(page), []);
   });
@@ -75,7 +75,7 @@ test("by keys alone: Shift and the space bar choose, Escape lets go, Enter cuts 
     assert.deepEqual(await runs(preview), [{ kind: "run", command: "partition", nodes: ["n2"] }]);
     // No nodes are chosen any more, so Enter selects a node again.
     await page.keyboard.press("Enter");
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.equal(await page.locator(".ring .node.is-selected").count(), 1);
   });
 });
@@ -94,10 +94,10 @@ test("a lasso chooses what it goes around, and Enter cuts that off", async () =>
     ] as const) {
       await page.mouse.move(x, down, { steps: 4 });
     }
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.notEqual(await page.locator(".lasso").getAttribute("d"), "");
     await page.mouse.up();
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.deepEqual(await chosen(page), ["n3", "n4"]);
     assert.equal(await page.locator(".lasso").getAttribute("d"), "");
     await page.keyboard.press("Enter");
@@ -117,12 +117,12 @@ test("a click on the empty stage lets go of the chosen nodes, and all nodes cann
   await withPage("n3", async (preview) => {
     const { page } = preview;
     for (const id of ["n1", "n2", "n3"]) await node(page, id).click({ modifiers: ["Shift"] });
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert(await bar(page).locator("button", { hasText: "Cut Off" }).isDisabled());
     await page.keyboard.press("Enter");
     assert.deepEqual(await runs(preview), []);
     await page.locator(".ring").click({ position: { x: 8, y: 8 } });
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.equal(await bar(page).count(), 0);
   });
 });
@@ -143,7 +143,7 @@ test("in a narrow page, which has no ring, the rows of the log table are chosen"
 test("in a scenario nobody chooses: its text says what happens", async () => {
   await withPage("scenario", async ({ page }) => {
     await node(page, "n2").click({ modifiers: ["Shift"] });
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.equal(await bar(page).count(), 0);
   });
 });
@@ -156,7 +156,7 @@ test("a link is found beside its line, says how it is, and can be cut one way", 
     assert(box !== null);
     // A click a little beside the line must hit the link, too.
     await page.mouse.click(box.x + box.width / 2 + 3, box.y + box.height / 2 - 3);
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.equal(await link.getAttribute("aria-pressed"), "true");
     const inspector = page.locator(".inspector");
     assert.match(await inspector.innerText(), /node1 → node2\s+normal/);
@@ -242,7 +242,7 @@ test("sides whose nodes were no neighbours move apart and are named, and no mess
 test("in a low page, the bar of the chosen nodes covers no node of the ring", async () => {
   await withPage("n5", async ({ page }) => {
     await page.setViewportSize({ width: 666, height: 335 });
-    await drawn(page);
+    await waitUntilDrawn(page);
     for (const id of ["n1", "n3", "n4"]) await node(page, id).click({ modifiers: ["Shift"] });
     assert.deepEqual(await chosen(page), ["n1", "n3", "n4"]);
   });

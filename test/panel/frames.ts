@@ -4,7 +4,7 @@ import { liveSource } from "../support/sources.ts";
 import type { PreviewServer } from "./preview.ts";
 
 /** How smoothly a page draws while everything moves. */
-export interface FrameFigures {
+export interface FrameStats {
   readonly nodes: number;
   readonly messages: number;
   /**
@@ -24,7 +24,11 @@ export async function measureFrames(server: PreviewServer): Promise<readonly str
     ["normal", 20],
     ["n25", 200],
   ] as const) {
-    const { nodes, meanMillis, framesPerSecond } = await framesOf(server, sample, messages);
+    const { nodes, meanMillis, framesPerSecond } = await measureSampleFrames(
+      server,
+      sample,
+      messages,
+    );
     lines.push(
       `${nodes} nodes, ${messages} messages: ${meanMillis.toFixed(2)} ms script and layout a frame, ` +
         `${framesPerSecond.toFixed(1)} frames a second`,
@@ -34,11 +38,11 @@ export async function measureFrames(server: PreviewServer): Promise<readonly str
 }
 
 /** Runs the cluster of a sample, with `messages` messages on their way all the time. */
-export async function framesOf(
+export async function measureSampleFrames(
   server: PreviewServer,
   sample: string,
   messages: number,
-): Promise<FrameFigures> {
+): Promise<FrameStats> {
   const { page, post } = await server.open({ theme: "dark", width: 1400, height: 900 });
   const { opened } = openSample(sample, null);
   if (opened.kind !== "opened") throw new Error(`${sample} shows no cluster`);
@@ -46,7 +50,7 @@ export async function framesOf(
   await post({ ...opened, picture });
   await page.waitForTimeout(1500);
   const session = await page.context().newCDPSession(page);
-  // Measures the time of the processor, so that other work on the machine does not count.
+  // Measures CPU time, so that other work on the machine does not count.
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const read = async () => {
     const { metrics } = await session.send("Performance.getMetrics");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSample, SampleCluster } from "../support/sample-pictures.ts";
-import { actAndRespond, drawn, showSample } from "./preview.ts";
+import { actAndRespond, showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -19,7 +19,7 @@ test("the header keeps its height whatever happens, and cuts no text", async (co
     const tops = new Set<number | undefined>();
     for (const update of updates) {
       await post(update);
-      await drawn(page);
+      await waitUntilDrawn(page);
       tops.add((await page.locator(".toolbar").boundingBox())?.y);
       const cut = await page
         .locator(".say-title, .say-notes, .episode-text")
@@ -67,7 +67,7 @@ test("at rest the list shows whole rows up to the newest, and heartbeats touch n
   const goOn = async () => {
     cluster.run(1000);
     await post(cluster.session.nextUpdate() ?? assert.fail());
-    await drawn(page);
+    await waitUntilDrawn(page);
   };
   for (const count of [30, 40, 1]) {
     cluster.submit(count, 200);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { decodePanelRequest } from "../../src/views/panel/index.ts";
 import { openSample, SampleCluster } from "../support/sample-pictures.ts";
-import { actAndRespond, drawn, showSample } from "./preview.ts";
+import { actAndRespond, showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -48,7 +48,7 @@ test("the bar names each leader, and only Details adds marks and legends", async
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened");
   await post(opened);
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.deepEqual(
     await page.locator(".timeline-band text").allTextContents(),
     ["node2 · term 1", "node1 · term 2", "node5 · term 5", "node2 · term 6"].flatMap((name) => [
@@ -59,13 +59,13 @@ test("the bar names each leader, and only Details adds marks and legends", async
   const layers = page.locator(".commit, .match, .next, .key-item, .timeline-mark");
   assert.equal(await layers.filter({ visible: true }).count(), 0);
   await page.locator(".toolbar .details").click();
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.equal(await page.locator(".timeline-picture .timeline-mark.is-leader").count(), 4);
   const legend = page.locator(".key-item:visible");
   assert.deepEqual(await legend.allInnerTexts(), ["commitIndex", "matchIndex", "nextIndex"]);
   const nodes = opened.picture.nodes.map((node) => ({ ...node, savedIndex: 1 }));
   await post({ kind: "changed", change: { nodes } });
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.equal(await legend.last().innerText(), "not durable");
 });
 
@@ -76,7 +76,7 @@ test("heartbeats change nothing in the log table", async (context) => {
   cluster.submit(1, 3000);
   await post(cluster.pause().update());
   await page.locator(".log-table table").waitFor({ state: "attached" });
-  await drawn(page);
+  await waitUntilDrawn(page);
   const changes = await page.locator(".log-table").evaluateHandle((table) => {
     const seen: string[] = [];
     const observer = new MutationObserver((records) =>
@@ -87,10 +87,10 @@ test("heartbeats change nothing in the log table", async (context) => {
   });
   cluster.run(2000);
   await post(cluster.update());
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.deepEqual(await changes.jsonValue(), []);
   cluster.submit(1, 3000);
   await post(cluster.update());
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.notDeepEqual(await changes.jsonValue(), []);
 });

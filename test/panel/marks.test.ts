@@ -6,11 +6,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { marksColumnIds } from "../../src/views/marks/index.ts";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn } from "./preview.ts";
+import { waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 /**
@@ -28,7 +28,7 @@ const server = await serverOfPage("marks");
 for (const width of [400, 1600]) {
   test(
     `the marks can be read by all in every theme, ${width} px wide`,
-    repetition(width !== 400),
+    repeatedTestOptions(width !== 400),
     async () => {
       const { page, post, wear, errors } = await server.open({ theme: "dark", width, height: 900 });
       const wrong: string[] = [];
@@ -50,7 +50,9 @@ for (const width of [400, 1600]) {
         }
         for (const theme of themes) {
           await wear(theme);
-          wrong.push(...(await faultsOf(page, theme)).map((fault) => `${theme}: ${fault}`));
+          wrong.push(
+            ...(await findAxeViolations(page, theme)).map((fault) => `${theme}: ${fault}`),
+          );
         }
         wrong.push(...errors);
       } finally {
@@ -70,7 +72,7 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
   assert.equal(await rows.count(), 30);
   const press = async (...keys: readonly string[]) => {
     for (const key of keys) await page.keyboard.press(key);
-    await drawn(page);
+    await waitUntilDrawn(page);
   };
   await press("Tab", "Tab", "Enter");
   assert.equal(await rows.count(), 12);
@@ -175,7 +177,7 @@ test("all answers to one question are on one page, as text, and can be exported"
   for (const theme of themes) {
     await wear(theme);
     const { faint } = await measureContrast(page, minContrast[theme]);
-    assert.deepEqual([...faint, ...(await faultsOf(page, theme))], [], theme);
+    assert.deepEqual([...faint, ...(await findAxeViolations(page, theme))], [], theme);
   }
   await press("Export Answers…");
   assert.deepEqual((await requests()).slice(1), [{ kind: "exportAnswers" }]);
@@ -204,6 +206,6 @@ test("answers are counted in their own column, and a miss that costs no points i
     ),
   );
   assert.deepEqual([costly === muted, free === muted], [false, true]);
-  assert.deepEqual(await faultsOf(page, "dark"), []);
+  assert.deepEqual(await findAxeViolations(page, "dark"), []);
   await page.close();
 });

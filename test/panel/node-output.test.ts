@@ -4,11 +4,11 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { sampleNodeOutput } from "../support/sample-node-output.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn, type Preview } from "./preview.ts";
+import { waitUntilDrawn, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
@@ -32,7 +32,7 @@ for (const [nodes, isPast, width] of looks) {
   const shown = `${nodes} nodes${isPast ? " in the past" : ""}, ${width} px wide`;
   test(
     `the output of ${shown} can be read by all in every theme`,
-    repetition(!isPast),
+    repeatedTestOptions(!isPast),
     async () => {
       const { page, post, wear, errors } = await server.open({ theme: "dark", width, height: 400 });
       const wrong: string[] = [];
@@ -50,7 +50,9 @@ for (const [nodes, isPast, width] of looks) {
         // axe-core comes last, because it scrolls the page.
         for (const theme of themes) {
           await wear(theme);
-          wrong.push(...(await faultsOf(page, theme)).map((fault) => `${theme}: ${fault}`));
+          wrong.push(
+            ...(await findAxeViolations(page, theme)).map((fault) => `${theme}: ${fault}`),
+          );
         }
         wrong.push(...errors);
       } finally {
@@ -62,7 +64,7 @@ for (const [nodes, isPast, width] of looks) {
 }
 
 async function requestsOf(preview: Preview): Promise<readonly unknown[]> {
-  await drawn(preview.page);
+  await waitUntilDrawn(preview.page);
   return (await preview.requests()).slice(1);
 }
 
@@ -88,7 +90,7 @@ test("the newest lines are in sight, until one reads older ones", async () => {
   await page.mouse.wheel(0, -400);
   await page.locator(".newest .button").waitFor();
   await post({ kind: "changed", metadata: update.metadata, lines: [] });
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert(!(await isInSight()));
   await page.locator(".newest .button").click();
   assert(await isInSight());

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OwnNodesSummary } from "../../src/rules/index.ts";
 import { loadSample } from "../support/sample-pictures.ts";
-import { drawn } from "./preview.ts";
+import { waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const about = { kind: "ownNodes", name: "my-raft", wire: "udp" } as const;
@@ -23,7 +23,7 @@ test("the rows are in sight with and without a diagnosis, and the details open b
     assert(opened.kind === "opened");
     const source = { ...opened.picture.source, about, summary };
     await preview.post({ ...opened, run, picture: { ...opened.picture, source } });
-    await drawn(page);
+    await waitUntilDrawn(page);
     await page.getByRole("row", { name: "Starts not tested <b>n1</b> was silent." }).waitFor();
     const detail = page.getByText("Not reached: a restart.");
     assert.equal(await detail.isVisible(), false);

@@ -3,7 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClockPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { openSample, SampleCluster, type Sample } from "../support/sample-pictures.ts";
-import { actAndRespond, drawn, showSample, type Preview, type PreviewOptions } from "./preview.ts";
+import {
+  actAndRespond,
+  showSample,
+  waitUntilDrawn,
+  type Preview,
+  type PreviewOptions,
+} from "./preview.ts";
 import { followToRefusal } from "./refusal.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -45,7 +51,7 @@ test("by keys alone one goes from node to node, selects one, and lets go of it",
       kind: "select",
       selection: { kind: "node", node: "n2" },
     });
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert.equal(await page.locator(".ring .node.is-selected").count(), 1);
     // The messages come after the nodes, so End goes to a message.
     await page.keyboard.press("End");
@@ -155,7 +161,7 @@ test("a button runs its command, on the selected node where that matters", async
   await withPage("normal", async (preview) => {
     const { page } = preview;
     await page.locator(".ring [data-node='n3']").click();
-    await drawn(page);
+    await waitUntilDrawn(page);
     await page.locator(".toolbar [data-command='crashNode']").click();
     assert.deepEqual(await lastOf(preview, "run"), {
       kind: "run",
@@ -230,7 +236,7 @@ test("events are counted once on the page: which one it is, of how many there ar
     const { seq, count } = opened.picture.clock;
     assert.match(await page.locator(".clock").innerText(), new RegExp(`event ${seq} of ${count}$`));
     await page.locator(".toolbar .details").click();
-    await drawn(page);
+    await waitUntilDrawn(page);
     // The list leaves out repeated events. If it showed their number, users would confuse it with the
     // number of all events.
     assert.equal(await page.locator(".events-head").innerText(), "Events\nShow All");
@@ -269,7 +275,7 @@ test("a run that comes after another has its own timeline and its own events", a
       // With 50 ms between heartbeats, the lanes show 0.6 s.
       const timing = { ...picture.timing, heartbeatMillis: 50 };
       await preview.post({ ...short, picture: { ...picture, timing } });
-      await drawn(page);
+      await waitUntilDrawn(page);
       assert((await shownSeconds(preview)) < 1);
       const live = openSample("normal", null);
       assert(live.opened.kind === "opened");
@@ -354,7 +360,7 @@ test("the page takes an update only from its host", async () => {
       postMessage(data, "*");
       dispatchEvent(new MessageEvent("message", { data, origin: "null" }));
     }, closed);
-    await drawn(page);
+    await waitUntilDrawn(page);
     assert(await page.locator(".ring").isVisible());
     await post(closed);
     await page.locator(".ring").waitFor({ state: "hidden" });
@@ -526,14 +532,14 @@ test("on a laptop the events show a change of the leader whole, and its details 
   await post(cluster.pause().update());
   const row = (hasText: string) => page.locator(".event, .episode", { hasText });
   await row("crashes").waitFor();
-  await drawn(page);
+  await waitUntilDrawn(page);
   const list = (await page.locator(".events-list").boundingBox()) ?? assert.fail();
   for (const text of ["crashes", "wins term 2"]) {
     const { y, height } = (await row(text).boundingBox()) ?? assert.fail();
     assert(y >= list.y && y + height <= list.y + list.height + 1, text);
   }
   await page.locator(".toolbar .details").click();
-  await drawn(page);
+  await waitUntilDrawn(page);
   assert.match(await page.locator(".timeline-legend").innerText(), /crash\s+lost message/);
   assert.match(await page.locator(".ring-region .legend").innerText(), /lost/);
   await page.getByRole("button", { name: "Show All" }).click();

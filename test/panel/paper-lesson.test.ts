@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sampleTour } from "../support/sample-tour.ts";
-import { drawn } from "./preview.ts";
+import { waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -64,7 +64,7 @@ test("a step shows only the part of the panel that it speaks of", async () => {
     [null, parts],
   ] as const) {
     await preview.post({ kind: "changed", change: { beat: { ...beat, focus } } });
-    await drawn(page);
+    await waitUntilDrawn(page);
     const isSeen = await Promise.all(parts.map((part) => page.locator(part).isVisible()));
     assert.deepEqual(
       parts.filter((_, at) => isSeen[at]),

@@ -16,7 +16,7 @@ import {
   sampleScreen,
   sampleWin,
 } from "../support/sample-practice.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -265,13 +265,13 @@ test("puzzles, films and questions can be read by all, in every theme", async ()
       wrong.push(
         ...faint.map(({ text, ratio }) => `${theme}: “${text.trim()}” has ${ratio.toFixed(2)}`),
       );
-      if (theme === "dark") wrong.push(...(await faultsOf(page, theme)));
+      if (theme === "dark") wrong.push(...(await findAxeViolations(page, theme)));
     }
   }
   const hinted = sampleScreen(samplePuzzle(sampleBoard(3, 2), { hints: ["Wake two nodes."] }));
   for (const screen of [hinted, filmAtEnd, sampleScreen(sampleQuestion())]) {
     await begin(screen);
-    wrong.push(...(await faultsOf(page, "dark")));
+    wrong.push(...(await findAxeViolations(page, "dark")));
   }
   assert.deepEqual(wrong, []);
 });

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import type { BeatPicture } from "../../src/views/panel/index.ts";
 import { lessonRun, lessonText } from "../support/lesson-run.ts";
 import type { Sample } from "../support/sample-pictures.ts";
-import { faultsOf } from "./axe.ts";
-import { actAndRespond, drawn, showSample } from "./preview.ts";
+import { findAxeViolations } from "./axe.ts";
+import { actAndRespond, showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -56,7 +56,7 @@ test("the page asks and tells nothing else; a click on a node answers, and selec
     /^A test The run waits for your guess\.[^|]*\| Who <b>wins<\/b>\? node1 node2$/,
   );
   assert.doesNotMatch(await words(), /second node|asked first/);
-  assert.deepEqual(await faultsOf(page, "dark"), []);
+  assert.deepEqual(await findAxeViolations(page, "dark"), []);
   await act(() => page.locator('.ring [data-node="n1"]').click());
   assert.match(await words(), /\| It asked first\. You guessed “node1”\. The answer is “node2”\.$/);
   assert.equal(await page.locator(".ring .is-selected").count(), 0);
@@ -98,7 +98,7 @@ test("the picture stays in place from the start of a lesson to its end, and is n
       arrive();
     }
     await post(session.nextUpdate() ?? assert.fail());
-    await drawn(page);
+    await waitUntilDrawn(page);
     const box = await page.locator(".ring-region").boundingBox();
     return { box, words: await page.locator(".beat-words").innerText() };
   };

@@ -121,7 +121,7 @@ export class PreviewServer {
  * Waits until the page has handled an update, an input or a new size. The page needs a few frames for that,
  * and on a busy machine a frame can take long.
  */
-export async function drawn(page: Page): Promise<void> {
+export async function waitUntilDrawn(page: Page): Promise<void> {
   await page.evaluate(async () => {
     for (let at = 0; at < 6; at++) await new Promise((next) => requestAnimationFrame(next));
   });
@@ -156,7 +156,7 @@ async function respondFrom(
 ): Promise<void> {
   let heard = first;
   for (let turn = 0; turn < 4; turn++) {
-    await drawn(page);
+    await waitUntilDrawn(page);
     const all = await requests();
     // The request `ready` asks for everything. The first update has answered it already.
     const fresh = all.slice(heard).filter((request) => !isReady(request));
@@ -187,7 +187,7 @@ async function wear(page: Page, theme: PreviewTheme, reducesMotion: boolean): Pr
     },
     [classesOf(theme, reducesMotion), `/theme.css?theme=${theme}`] as const,
   );
-  await drawn(page);
+  await waitUntilDrawn(page);
 }
 
 interface File {

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { runsFewerCases } from "../support/case-count.ts";
 import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { actAndRespond, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";
+import { actAndRespond, clickInMenu, showSample, waitUntilDrawn, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -101,7 +101,7 @@ test("a tool without room in the toolbar is in its menu", async () => {
     const counts = new Set<number>();
     for (const width of [340, 520, 800, 1000]) {
       await page.setViewportSize({ width, height: 900 });
-      await drawn(page);
+      await waitUntilDrawn(page);
       assert.deepEqual((await seen("")).toSorted(), all);
       counts.add((await seen(".tool")).length);
     }
@@ -148,7 +148,7 @@ test("the toolbar fits at every width, whatever the run and the moment", async (
     await withPage(sample, null, 1600, async ({ page }) => {
       for (const width of [340, 380, 400, 480, 520, 560, 650, 740, 840, 980, 1100, 1200, 1340]) {
         await page.setViewportSize({ width, height: 900 });
-        await drawn(page);
+        await waitUntilDrawn(page);
         const [whole, seen] = await page
           .locator(".toolbar")
           .evaluate((bar) => [bar.scrollWidth, bar.clientWidth] as const);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSample, type Sample } from "../support/sample-pictures.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { actAndRespond, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -182,7 +182,7 @@ test("the keys alone choose a variable of the student, travel to one of its chan
     await actAndRespond(preview, sample, () => variable("matchIndex").click());
     await page.getByRole("button", { name: "raft.go:98" }).last().click();
     assert.deepEqual(await ranLast(preview), { ...toCode, line: 98 });
-    assert.deepEqual(await faultsOf(page, "dark"), []);
+    assert.deepEqual(await findAxeViolations(page, "dark"), []);
   });
 });
 

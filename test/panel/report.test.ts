@@ -11,7 +11,7 @@ import { detectReportFormat } from "../../src/sources/text/index.ts";
 import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
 import { chromiumPath, launchChromium } from "../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
-import { faultsOf } from "./axe.ts";
+import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { pageTimeoutMillis } from "./preview.ts";
 
@@ -52,7 +52,7 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
     wrong.push(
       ...faint.map(({ text, ratio }) => `${colorScheme}: “${text}” has ${ratio.toFixed(2)}`),
     );
-    wrong.push(...(await faultsOf(page, colorScheme)));
+    wrong.push(...(await findAxeViolations(page, colorScheme)));
   }
   await page.setViewportSize({ width: 400, height: 800 });
   const width = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { repetition, runsFewerCases } from "../support/case-count.ts";
+import { repeatedTestOptions, runsFewerCases } from "../support/case-count.ts";
 import { openSample, savedPageState } from "../support/sample-pictures.ts";
 import { showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
@@ -19,7 +19,7 @@ const server = await serverOfPage("panel");
 for (let nodes = 1; nodes <= 9; nodes++) {
   test(
     `${nodes} of ${nodes} nodes are in sight from 340 to 1600 px, whatever is selected`,
-    repetition(nodes !== 3 && nodes !== 9),
+    repeatedTestOptions(nodes !== 3 && nodes !== 9),
     async () => {
       assert.deepEqual(await hiddenOf(`n${nodes}`), []);
     },

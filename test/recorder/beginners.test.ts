@@ -4,7 +4,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { changedLab, inRaft, type Change } from "./changed-lab.ts";
+import { changedLab, raftFileChanges, type Change } from "./changed-lab.ts";
 
 async function causeIn(changes: readonly Change[], run = "TestInitialElection2A") {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
@@ -24,7 +24,7 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
   test("a reply that is passed by value is named", async () => {
     const call = `Call("Raft.RequestVote", &args, reply)`;
     const { check, lines } = await causeIn([
-      ...inRaft([[`Call("Raft.RequestVote", &args, &reply)`, call]]),
+      ...raftFileChanges([[`Call("Raft.RequestVote", &args, &reply)`, call]]),
       // MIT's network ends the program with these words.
       [
         "labrpc/labrpc.go",
@@ -38,7 +38,7 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
 
   test("a struct with only lower-case fields is named with their declarations", async () => {
     const { check, lines } = await causeIn(
-      inRaft([
+      raftFileChanges([
         ["type Entry struct {", "type extra struct {\n\tterm int\n}\n\n$&"],
         ["type RequestVoteArgs struct {", "$&\n\tExtra extra"],
         ["RequestVoteArgs{rf.currentTerm", "RequestVoteArgs{extra{1}, rf.currentTerm"],
@@ -50,7 +50,7 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
   test("heartbeats that come far too often are named with their rate, and no line is guessed", async () => {
     const pause = "time.Sleep(heartbeat / 10)";
     const { check, text, lines } = await causeIn([
-      ...inRaft([["time.Sleep(heartbeat)", pause]]),
+      ...raftFileChanges([["time.Sleep(heartbeat)", pause]]),
       [
         "raft/test_test.go",
         "time.Sleep(electionTime)",

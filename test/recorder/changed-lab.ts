@@ -22,15 +22,15 @@ export async function changedLab(
   return root;
 }
 
-export function inRaft(pieces: readonly (readonly [string, string])[]): readonly Change[] {
+export function raftFileChanges(pieces: readonly (readonly [string, string])[]): readonly Change[] {
   return pieces.map((piece) => ["raft/raft.go", ...piece]);
 }
 
 /** The changes that script_test.go needs: the nodes have no timers, and a test can wait for all that they do. */
-export const scripted: readonly Change[] = [
+export const scriptedTestChanges: readonly Change[] = [
   ["labrpc/labrpc.go", "rand.Intn(30)", "0"],
   ["raft/inside.go", "[]byte(fmt.Sprint(m.Command)))\n\t\t}", "$&\napplying.Done()"],
-  ...inRaft([
+  ...raftFileChanges([
     ["go rf.tick()", ""],
     ["go func(i int) {", "busy.Add(1)\n$&\ndefer busy.Done()"],
     ["go func() {", "busy.Add(1)\n$&\ndefer busy.Done()"],

@@ -13,7 +13,7 @@ import { RecordDecoder, type RawRecord } from "../../src/sources/go-tests/record
 import { runSeed } from "../../src/sources/go-tests/running/virtual-program.ts";
 import { isFields, type FieldValue } from "../../src/sources/translation/index.ts";
 import type { Body, Disguise, DisguisedCall, PaperEntry } from "../support/disguise.ts";
-import { gobOf } from "../support/gob-of.ts";
+import { encodeGob } from "../support/encode-gob.ts";
 
 export interface LabRun {
   readonly test: string;
@@ -131,7 +131,7 @@ function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecor
   const encoded = new Map<string, Buffer>();
   const blobOf = (stream: string, values: readonly FieldValue[], at: number, isBody = true) => {
     const isUntyped = isBody && body === "untyped";
-    const whole = getOrInsert(encoded, JSON.stringify(values), () => gobOf(values, isUntyped));
+    const whole = getOrInsert(encoded, JSON.stringify(values), () => encodeGob(values, isUntyped));
     const isDamaged = damage === "some" && disguise.happens(`damage ${at}`) < 0.03;
     const bytes = isDamaged ? whole.subarray(0, -2) : whole;
     return { stream, number: 0, bytes, runs: [0, bytes.length] };

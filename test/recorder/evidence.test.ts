@@ -4,7 +4,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const functions = `func (rf *Raft) insist(isSo bool) {
 	if !isSo {
@@ -50,7 +50,7 @@ let [go, root] = ["", ""];
 before(async () => {
   go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
   const insist = 'rf.insist(broken != "insists" || len(args.Entries) == 0)';
-  const changes = inRaft([
+  const changes = raftFileChanges([
     ['\t"math/rand"\n', '\t"log"\n$&'],
     ["func (rf *Raft) tick() {", functions],
     ["\trf.role = follower\n\trf.wait()\n", `$&\t${insist}\n`],

@@ -94,7 +94,7 @@ describe("faults of the program", { concurrency: true, timeout: 120_000 }, () =>
     assert.deepEqual(missing, []);
   });
 
-  test("a node that is slow with the lock held is neither ended nor accused", async () => {
+  test("a node that is slow with the lock held is neither ended nor reported", async () => {
     const { findings, output } = await record("slow", "TestBasicAgree2B");
     assert.doesNotMatch(output, /Raft Lab stopped it/);
     assert.deepEqual(

@@ -16,13 +16,13 @@ import {
   type CheckTask,
 } from "../../src/sources/go-tests/index.ts";
 import { checkOf, counterexampleWith } from "../unit/rules/lab-check/checks.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 type Edit = readonly [piece: string, changed: string];
 
 async function studentLab(context: TestContext, stored?: LabCheck) {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
-  const timings = inRaft([
+  const timings = raftFileChanges([
     ["heartbeat = 20", "heartbeat = 60"],
     ["rand.Intn(80)", "rand.Intn(300)"],
   ]);

@@ -15,7 +15,7 @@ import {
   type RecordedTests,
 } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 
 const lab = join(import.meta.dirname, "lab", "raft");
 
@@ -128,7 +128,7 @@ test("a lab that cannot be built with the recorder runs without it", async (t) =
 for (const [rule, run] of Object.entries(broken)) {
   test(
     `the recorder notices a Raft that breaks ${rule}`,
-    repetition(!alwaysInRealTime.has(rule)),
+    repeatedTestOptions(!alwaysInRealTime.has(rule)),
     async () => {
       for (let tries = 1; ; tries++) {
         const { findings } = await record(`^${run}$`, rule);

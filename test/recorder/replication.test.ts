@@ -4,7 +4,7 @@ import { appendFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { findGo, recordTests, type RecordedTests } from "../../src/sources/go-tests/index.ts";
-import { changedLab, inRaft, scripted } from "./changed-lab.ts";
+import { changedLab, raftFileChanges, scriptedTestChanges } from "./changed-lab.ts";
 
 const when = (bug: string, code: string): string => `if broken == "${bug}" {\n${code}\n}\n`;
 
@@ -138,7 +138,7 @@ before(async () => {
   const found = await findGo();
   assert(found !== undefined, "there is no Go on this machine");
   root = await changedLab(
-    [...scripted, ...inRaft(changes)],
+    [...scriptedTestChanges, ...raftFileChanges(changes)],
     ["script_test.go", "replication_test.go"],
   );
   const folder = join(root, "raft");
@@ -156,7 +156,7 @@ function causeOf(bug: string) {
   return diagnosis.cause;
 }
 
-test("a Raft without a bug is not accused of the failure of its test", () => {
+test("a Raft without a bug is not blamed for the failure of its test", () => {
   assert.equal(causeOf("NoBug"), null);
 });
 

@@ -1,6 +1,6 @@
 /**
  * `npm run trial -- recorder:runs N` records the tests of the stand-in lab N times. Its Raft keeps every rule,
- * so each finding is a false alarm. After a false alarm the exit code is 1.
+ * so each finding is a false positive. After a false positive the exit code is 1.
  */
 import { join } from "node:path";
 import { parseArgs } from "node:util";

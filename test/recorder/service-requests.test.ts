@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const builds = new BuildCache();
 let [root, go] = ["", ""];
@@ -18,7 +18,7 @@ before(async () => {
     rf.lastApplied = rf.start
     continue
   }\n$&`;
-  root = await changedLab(inRaft([["message := ApplyMsg{}", keeps]]), []);
+  root = await changedLab(raftFileChanges([["message := ApplyMsg{}", keeps]]), []);
   await cp(join(import.meta.dirname, "kv"), root, { recursive: true });
 });
 
@@ -159,7 +159,7 @@ test("a tie is sure through a clerk's own goroutines, and only probable through 
   );
 });
 
-test("a right service is not accused, in any disguise and whatever the tester says", async () => {
+test("a right service is not reported, in any disguise and whatever the tester says", async () => {
   for (const [name, KV_DISGUISE, KV_COMPLAINT] of [
     ["kvraft TestRetry4A", "another goroutine calls Start", "Get in minority completed"],
     ["kvraft TestRetry4A", "another goroutine calls the server", "Put did not complete"],

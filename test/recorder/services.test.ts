@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const builds = new BuildCache();
 let [root, go] = ["", ""];
@@ -16,7 +16,7 @@ before(async () => {
   go = found.path;
   // The saved state also has the index 0 of the snapshot, which would pass for a saved vote for node 0.
   root = await changedLab(
-    inRaft([
+    raftFileChanges([
       [
         "rf.persister.Save(text.Bytes(), rf.snapshot)",
         'if broken == "saves-in-its-own-way" {\ntext.Reset()\ntext.WriteString("{}")\n}\n$&',

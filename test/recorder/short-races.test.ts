@@ -18,7 +18,7 @@ import {
   exampleScriptsToRecord,
 } from "../../src/sources/go-tests/short/example-scripts.ts";
 import { formatRoundSteps } from "../../src/sources/go-tests/short/round-trace.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const builds = new BuildCache();
 const scope = { hasCrashes: true, hasSnapshots: true };
@@ -26,7 +26,7 @@ const [strict, lenient] = ["0 false true false", "0 false false false"];
 let [go, root] = ["", ""];
 let playerEnvironment: SeedEnvironment;
 
-const variants = inRaft([
+const variants = raftFileChanges([
   ["heartbeat = 20", "heartbeat = 60"],
   ["rand.Intn(80)", "rand.Intn(300)"],
   [
@@ -165,7 +165,7 @@ test("with long delays, a lost call fails only after seconds", async () => {
   assert.equal(await violationOf("N3wP1p3000"), "");
 });
 
-test("a Raft that may be correct under its own tester is not accused", async () => {
+test("a Raft that may be correct under its own tester is not reported", async () => {
   for (const [variant, why] of [
     ["takes-only-numbers", /does not accept strings/],
     ["has-own-messages", /neither a command nor a snapshot/],

@@ -27,7 +27,7 @@ import {
 } from "../../src/sources/go-tests/short/play-rounds.ts";
 import { shrinkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
 import { formatRoundSteps, readRoundTraces } from "../../src/sources/go-tests/short/round-trace.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const builds = new BuildCache();
 const scope = { hasCrashes: true, hasSnapshots: true };
@@ -35,7 +35,7 @@ const { signal } = new AbortController();
 let [go, root] = ["", ""];
 let playerEnvironment: SeedEnvironment;
 
-const variants = inRaft([
+const variants = raftFileChanges([
   ["Start(command interface{})", "Start(command Command)"],
   ["// Entry is an", "type Command interface{}\n\n$&"],
   ["heartbeat = 20", "heartbeat = 60"],
@@ -101,7 +101,7 @@ function roundOf(text: string): Round {
   return { number: 1, script: parseFaultScript(text) ?? assert.fail(text) };
 }
 
-/** One bug may do several kinds of violation. */
+/** One bug may cause several kinds of violation. */
 async function firstViolation(bug: string, kind = ""): Promise<PlayedRound> {
   for (let first = 0; first < 2000; first += 64) {
     const last = (await playerWith(bug)(drawnRounds(first))).at(-1);
@@ -247,7 +247,7 @@ test("shrinking takes away the faults and commands that the violation does not n
   assert(shrunk.script.length <= 6, scriptText(shrunk.script));
 });
 
-test("faults that are aimed at a broken rule leave the run as it is until then, and bring its violation", async () => {
+test("faults that are aimed at a broken rule leave the run as it is until then, and trigger its violation", async () => {
   const play = playerWith("entries-are-saved");
   const [round = assert.fail("not played")] = await play([roundOf("N3wp200S1a")]);
   const [diagnosis] = (await recorded(round, "entries-are-saved")).diagnoses;

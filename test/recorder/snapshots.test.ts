@@ -4,16 +4,16 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { findGo, recordTests, type RecordedTests } from "../../src/sources/go-tests/index.ts";
-import { changedLab, inRaft, scripted, type Change } from "./changed-lab.ts";
+import { changedLab, raftFileChanges, scriptedTestChanges, type Change } from "./changed-lab.ts";
 
 const changes: readonly Change[] = [
-  ...scripted,
+  ...scriptedTestChanges,
   [
     "raft/config.go",
     "if !m.CommandValid {",
     'c.checkOrder(i, m)\nif !m.CommandValid || c.wrong != "" {',
   ],
-  ...inRaft([
+  ...raftFileChanges([
     ["const heartbeat", "var resumeAfter int\n$&"],
     ["rf.snapshot = args.Data", 'if broken != "AppliesOwnSnapshot" {\n$&\n}'],
     [

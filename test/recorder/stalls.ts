@@ -7,12 +7,12 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { changedLab, inRaft, type Change } from "./changed-lab.ts";
+import { changedLab, raftFileChanges, type Change } from "./changed-lab.ts";
 
 const changes: readonly Change[] = [
   ["labrpc/labrpc.go", "rand.Intn(30)", "3000"],
   ["raft/config.go", "4 * time.Second", "1800 * time.Millisecond"],
-  ...inRaft([
+  ...raftFileChanges([
     ["const heartbeat", "var timeouts [3]time.Duration\n$&"],
     ["5*heartbeat + time.Duration(rand.Intn(80))", "timeouts[rf.me] + time.Duration(rand.Intn(9))"],
     ["go rf.sendSnapshot(i, args)", 'if broken != "NeverSendsSnapshot" {\n$&\n}'],

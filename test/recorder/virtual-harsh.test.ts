@@ -9,9 +9,9 @@ import {
   recordTests,
   type RecordOptions,
 } from "../../src/sources/go-tests/index.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
-const changes = inRaft([
+const changes = raftFileChanges([
   [
     "if rf.currentTerm != args.Term || rf.role != leader {",
     'if rf.currentTerm != args.Term && broken != "old reply" || rf.role != leader {',

@@ -8,7 +8,7 @@ import { BuildCache, findGo, seedText } from "../../src/sources/go-tests/index.t
 import { oneRunSource } from "../../src/sources/go-tests/one-run-source.ts";
 import { openRun, runMetadataOf, saveRun } from "../../src/sources/saved/index.ts";
 import { recogniseVariables, variablesAfter, type Variables } from "../../src/trace/index.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const statements = {
   made: 'DPrintf("S%d is made", me)',
@@ -30,7 +30,7 @@ let seen: Awaited<ReturnType<typeof ran>>;
 
 before(async () => {
   go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
-  const inside = inRaft([
+  const inside = raftFileChanges([
     ["\tapplied     *sync.Cond\n", "$&\textra sample\n"],
     ["\tgo rf.tick()\n", `\trf.extra.fill(rf)\n\t${statements.made}\n$&`],
     ["reply *RequestVoteReply) {\n", `$&\t${statements.asked}\n`],

@@ -10,11 +10,11 @@ import { parseDiagnosis, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { formatSourceLocation, formatSupportingLine } from "../../src/views/wording/index.ts";
 import { runsFewerCases } from "../support/case-count.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const isRace = process.env["RAFT_LAB_RACE"] === "1";
 
-const inCode = inRaft([
+const inCode = raftFileChanges([
   ["\tapplied     *sync.Cond\n", "$&\tscribbles scribbles\n"],
   [
     "\tgo rf.tick()\n",
@@ -42,7 +42,7 @@ $&	if isNews {
 const changes = [...inCode, ["go.mod", "go 1.15", "go 1.18"]] as const;
 
 /** Our import has this name. */
-const refusesProbes = inRaft([["func (rf *Raft) wait() {", "var raftlabLines int\n\n$&"]]);
+const refusesProbes = raftFileChanges([["func (rf *Raft) wait() {", "var raftlabLines int\n\n$&"]]);
 
 const builds = new BuildCache();
 let [go, root, plain] = ["", "", ""];

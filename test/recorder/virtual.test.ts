@@ -12,7 +12,7 @@ import { after, before, test } from "node:test";
 import { promisify } from "node:util";
 import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { virtualGoFor } from "../../src/sources/go-tests/virtual/index.ts";
-import { changedLab, inRaft } from "./changed-lab.ts";
+import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const execute = promisify(execFile);
 const isRace = process.env["RAFT_LAB_RACE"] === "1";
@@ -22,7 +22,7 @@ const stormy = "TestManyCommands2C";
 
 const start = "func (rf *Raft) Start(command interface{}) (int, int, bool) {\n";
 
-const bugs = inRaft([
+const bugs = raftFileChanges([
   [
     start,
     `$&
@@ -47,7 +47,7 @@ const bugs = inRaft([
 ]);
 
 /** Prints lock, read the clock, walk maps, and make garbage. */
-const prints = inRaft([
+const prints = raftFileChanges([
   ['\t"bytes"\n', '$&\t"fmt"\n\t"log"\n'],
   [
     "func (rf *Raft) persist() {\n",

@@ -1,5 +1,5 @@
 /** A pattern that may stay, though the tool finds a fault in it or cannot check it. */
-export interface Allowed {
+export interface AllowedPattern {
   /** The path of the file from the root of the project. */
   readonly file: string;
   readonly source: string;
@@ -7,4 +7,4 @@ export interface Allowed {
   readonly reason: string;
 }
 
-export const allowed: readonly Allowed[] = [];
+export const allowedPatterns: readonly AllowedPattern[] = [];

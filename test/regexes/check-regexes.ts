@@ -3,16 +3,16 @@
  * make the expression run for ever.
  *
  * The exit code is 1 if an expression is unsafe, or cannot be read or checked, and `allowed.ts` does not
- * list it. It is also 1 if `allowed.ts` lists an expression without need.
+ * list it. It is also 1 if `allowedPatterns.ts` lists an expression without need.
  *
  * It passes over the expressions that `known-safe.txt` lists as safe, unless it gets `--all`. With `UPDATE=1` it
  * writes that list anew.
  */
 import { parseArgs } from "node:util";
-import { allowed } from "./allowed.ts";
+import { allowedPatterns } from "./allowed.ts";
 import { checkPattern } from "./check-pattern.ts";
 import { patternHash, readSafeHashes, writeSafeHashes } from "./known-safe.ts";
-import { ourPatterns } from "./ours.ts";
+import { ourPatterns } from "./our-patterns.ts";
 import type { Pattern } from "./pattern.ts";
 
 const { values } = parseArgs({ options: { all: { type: "boolean", default: false } } });
@@ -37,7 +37,7 @@ await Promise.all(
     for (let same = queue.pop(); same !== undefined; same = queue.pop()) await look(same);
   }),
 );
-for (const { file, source } of allowed) {
+for (const { file, source } of allowedPatterns) {
   if (!needed.has(key(file, source)))
     faults.push(`${file}: /${source}/ needs no exception any more`);
 }
@@ -63,7 +63,7 @@ async function look(same: readonly Pattern[]): Promise<void> {
       : `${verdict.complexity}, with ${verdict.attack}`;
   for (const { where, source } of same) {
     const file = where.split(/[: ]/, 1)[0] ?? where;
-    const leave = allowed.find((each) => each.file === file && each.source === source);
+    const leave = allowedPatterns.find((each) => each.file === file && each.source === source);
     if (leave === undefined) faults.push(`${where}: /${source}/: ${what}`);
     else needed.add(key(file, source));
   }

@@ -1,4 +1,4 @@
-import type { Collected, Pattern } from "./pattern.ts";
+import type { CollectedPatterns, Pattern } from "./pattern.ts";
 
 /** The kind of a JSON file. It decides which members of the file are regular expressions. */
 export type JsonKind = "grammar" | "language configuration" | "manifest" | "schema";
@@ -12,7 +12,7 @@ export function jsonKindOf(path: string): JsonKind | undefined {
 }
 
 /** Every regular expression in a JSON file of this kind. */
-export function jsonPatterns(path: string, kind: JsonKind, json: unknown): Collected {
+export function jsonPatterns(path: string, kind: JsonKind, json: unknown): CollectedPatterns {
   const found: Pattern[] = [];
   const unreadable: string[] = [];
   const engine = kind === "grammar" ? "Oniguruma" : "JavaScript";

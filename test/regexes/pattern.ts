@@ -10,7 +10,7 @@ export interface Pattern {
 }
 
 /** The patterns that were found, and the locations where a pattern may stand that cannot be read. */
-export interface Collected {
+export interface CollectedPatterns {
   readonly patterns: readonly Pattern[];
   readonly unreadable: readonly string[];
 }

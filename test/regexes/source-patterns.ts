@@ -10,7 +10,7 @@ import {
 } from "typescript/unstable/ast/is";
 import type { Node, SourceFile } from "typescript/unstable/ast";
 import { API, type APIOptions } from "typescript/unstable/sync";
-import type { Collected, Pattern } from "./pattern.ts";
+import type { CollectedPatterns, Pattern } from "./pattern.ts";
 
 /**
  * Finds every regular expression in the TypeScript files under `folder` that belong to these projects.
@@ -25,7 +25,7 @@ export function sourcePatterns(
   folder: string,
   projects: readonly string[],
   files?: APIOptions["fs"],
-): Collected {
+): CollectedPatterns {
   const api = new API(files === undefined ? { cwd: root } : { cwd: root, fs: files });
   try {
     const snapshot = api.updateSnapshot({ openProjects: [...projects] });
@@ -49,7 +49,7 @@ export function sourcePatterns(
   }
 }
 
-function patternsOf(file: SourceFile, path: string): Collected {
+function patternsOf(file: SourceFile, path: string): CollectedPatterns {
   const patterns: Pattern[] = [];
   const unreadable: string[] = [];
   const where = (node: Node): string => {

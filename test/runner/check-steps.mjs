@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { root } from "../../tools/npm.mjs";
 import { unitTests } from "./test-files.mjs";
-import { testsBeside } from "./tests-beside.mjs";
+import { relatedTests } from "./related-tests.mjs";
 
 /**
  * @typedef {object} Step
@@ -22,7 +22,7 @@ const projects = [
 const settings = /^(?:\.oxlintrc\.json|\.oxfmtrc\.json|package-lock\.json)$|tsconfig\.json$/;
 
 /** The linter and the type checker are written in Go, and take a third less time with this variable. */
-export const lessCollecting = { GOGC: "400" };
+export const relaxedGoGcEnvironment = { GOGC: "400" };
 
 /** The command line of Windows holds about this many paths. */
 const maxPaths = 400;
@@ -53,7 +53,7 @@ export function stepsFor(changed) {
   }
   const present = changed.filter((file) => existsSync(join(root, file)));
   const code = present.filter(isCode);
-  const beside = new Set(testsBeside(changed));
+  const beside = new Set(relatedTests(changed));
   return [
     ...projects.filter((project) => mayUse(project, changed.filter(isCode))).map(types),
     ...(code.length > 0 ? [lint(code)] : []),

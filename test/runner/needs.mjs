@@ -24,7 +24,7 @@ let latest = Promise.resolve(/** @type {string | undefined} */ (undefined));
  * @param {readonly Need[]} needs
  * @returns {Promise<string | undefined>}
  */
-export async function obstacleTo(needs) {
+export async function describeUnmetNeed(needs) {
   for (const need of needs) {
     const known = asked.get(need) ?? whyNot(need).catch(firstLineOf);
     asked.set(need, known);

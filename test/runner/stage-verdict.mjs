@@ -42,7 +42,7 @@ export function stageVerdict({ passed, failed, skipped, repeated, obstacle }, co
  * @param {string} report
  * @returns {Counts}
  */
-export function countsIn(report) {
+export function parseTestCounts(report) {
   if (report.startsWith("{")) {
     const { passed, failed, skipped, repeated = [], obstacle } = JSON.parse(report);
     return {
@@ -67,7 +67,7 @@ export function countsIn(report) {
  * @param {string} report TAP or JSON
  * @returns {readonly string[]}
  */
-export function failuresIn(report) {
+export function parseTestFailures(report) {
   if (!report.startsWith("{")) {
     return testsInTap(report).flatMap(({ ending, text }) => (ending === "failed" ? text : []));
   }

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { root } from "../../tools/npm.mjs";
-import { checksOfAllFiles, lessCollecting } from "./check-steps.mjs";
+import { checksOfAllFiles, relaxedGoGcEnvironment } from "./check-steps.mjs";
 import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
 
 /**
@@ -13,11 +13,11 @@ import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
  * @property {readonly string[]} parameters of Node
  * @property {Readonly<Record<string, string>>} [environment]
  * @property {readonly Need[]} [needs] without one of them, the stage fails
- * @property {string} [report] the file in `reports` that says which tests ran; without one, the stage
+ * @property {string} [report] the file in `reportsFolder` that says which tests ran; without one, the stage
  *   as a whole is one test
  */
 
-export const reports = join(root, "out", "results");
+export const reportsFolder = join(root, "out", "results");
 
 const unit = unitTests();
 const oneByOne = "--test-concurrency=1";
@@ -61,7 +61,7 @@ const forTest = [
   nodeTests("commands", "computing", [oneProcess, ...testsWithout("test/commands", [shipped])]),
   ...checksOfAllFiles().map(({ name, parameters }) => ({
     ...computing(name, parameters),
-    environment: lessCollecting,
+    environment: relaxedGoGcEnvironment,
   })),
   // This comes last, because it can use every core that is left.
   seeds("seeds", 150),
@@ -279,7 +279,7 @@ function nodeTests(name, kind, parameters) {
   const report = `${name.replaceAll(":", "-")}.tap`;
   const reporters = [
     ...["spec", "tap"].map((reporter) => `--test-reporter=${reporter}`),
-    ...["stdout", join(reports, report)].map((to) => `--test-reporter-destination=${to}`),
+    ...["stdout", join(reportsFolder, report)].map((to) => `--test-reporter-destination=${to}`),
   ];
   // test/support/case-count.ts reads this variable.
   const environment = { RAFT_LAB_TESTS: "fewer" };

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { reports } from "./stages.mjs";
+import { reportsFolder } from "./stages.mjs";
 
 /**
  * @typedef {import("./stage-verdict.mjs").Verdict & { name: string, began: number, seconds: number }} Outcome
@@ -38,7 +38,7 @@ export function summaryOf({ outcomes, seconds }, remarks) {
  * @param {WholeRun} second
  * @returns {WholeRun}
  */
-export function joined(first, second) {
+export function mergeRuns(first, second) {
   const later = second.outcomes.map((outcome) => {
     const isRepeated = first.outcomes.some(({ name }) => name === outcome.name);
     const counts = isRepeated ? { passed: 0, note: outcome.note ?? "counted above" } : {};
@@ -53,7 +53,7 @@ export function joined(first, second) {
  * @param {string} set
  */
 export function timesFile(set) {
-  return join(reports, `stages-${set}.json`);
+  return join(reportsFolder, `stages-${set}.json`);
 }
 
 /** @param {Outcome} outcome */

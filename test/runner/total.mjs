@@ -1,8 +1,8 @@
 /** Prints one summary for the last `npm test` and `npm run test:all`. The exit code is 1 if a stage failed. */
 import { existsSync, readFileSync } from "node:fs";
-import { joined, summaryOf, timesFile } from "./summary.mjs";
+import { mergeRuns, summaryOf, timesFile } from "./summary.mjs";
 
-const whole = joined(stored("test"), stored("all"));
+const whole = mergeRuns(stored("test"), stored("all"));
 console.log(`\n${summaryOf(whole, [])}`);
 if (whole.outcomes.some(({ failed }) => failed > 0)) process.exitCode = 1;
 

@@ -12,10 +12,10 @@ export interface Bug {
   readonly find: string;
   readonly replace: string;
   /** Each of these tests must notice the bug without the help of the others. */
-  readonly caughtBy: readonly Catcher[];
+  readonly caughtBy: readonly CatchingTest[];
 }
 
-export type Catcher =
+export type CatchingTest =
   /**
    * Random runs. The check of src/rules/checks must find something within the first `limit` seeds.
    *
@@ -30,7 +30,7 @@ export type Catcher =
   | { readonly kind: "sentence"; readonly file: string; readonly name: string };
 
 /** The name of the test in a table. */
-export function catcherName(catcher: Catcher): string {
+export function catcherName(catcher: CatchingTest): string {
   switch (catcher.kind) {
     case "seeds":
       return catcher.check;
@@ -46,14 +46,14 @@ export function catcherName(catcher: Catcher): string {
 /** Far more seeds than any of these bugs has needed, since other seeds may need more. */
 const seedLimit = 2000;
 
-export function seeds(check: string): Catcher {
+export function seeds(check: string): CatchingTest {
   return { kind: "seeds", check, limit: seedLimit };
 }
 
-export function scenarioFile(name: string): Catcher {
+export function scenarioFile(name: string): CatchingTest {
   return { kind: "file", name };
 }
 
-export function sentence(file: string, name: string): Catcher {
+export function sentence(file: string, name: string): CatchingTest {
   return { kind: "sentence", file, name };
 }

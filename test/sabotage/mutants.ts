@@ -11,7 +11,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
-import { Copy } from "./copy.ts";
+import { SourceCopy } from "./source-copy.ts";
 import { mutantsIn, withMutant, type Mutant } from "./mutant.ts";
 
 /** The tests must notice this many of a hundred mistakes. */
@@ -61,7 +61,7 @@ process.exitCode = noticed >= (drawn.length * goal) / 100 ? 0 : 1;
 
 /** Checks that all tests pass without a mistake. Otherwise their failures would prove nothing. */
 async function runControl(): Promise<void> {
-  const copy = await Copy.make();
+  const copy = await SourceCopy.make();
   const folders = Object.keys(tests);
   const failing = await Promise.all(folders.map((folder) => isNoticed(copy, folder)));
   await copy.remove();
@@ -71,7 +71,7 @@ async function runControl(): Promise<void> {
 }
 
 async function work(): Promise<void> {
-  const copy = await Copy.make();
+  const copy = await SourceCopy.make();
   try {
     for (const mutant of queue) {
       const path = join("src", mutant.file);
@@ -87,7 +87,7 @@ async function work(): Promise<void> {
   }
 }
 
-async function isNoticed(copy: Copy, folder: string): Promise<boolean> {
+async function isNoticed(copy: SourceCopy, folder: string): Promise<boolean> {
   for (const files of tests[folder] ?? []) {
     if (!(await copy.passes(files, maxMillis))) return true;
   }

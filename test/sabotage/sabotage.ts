@@ -8,9 +8,9 @@
 import { writeFile } from "node:fs/promises";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { unreachable } from "../../src/raft/index.ts";
-import { catcherName, type Bug, type Catcher } from "./bug.ts";
-import { Copy, type Watched } from "./copy.ts";
-import { impossible } from "./impossible.ts";
+import { catcherName, type Bug, type CatchingTest } from "./bug.ts";
+import { SourceCopy, type RandomRunsResult } from "./source-copy.ts";
+import { impossibleBugs } from "./impossible-bugs.ts";
 import { inParallel, readArguments } from "./run-bugs.ts";
 
 /** How many seeds the source without a bug must pass. */
@@ -26,7 +26,7 @@ const outcomes = (await inParallel(chosen, runBug)).flat();
 
 console.log(`\n${table(outcomes)}\n`);
 console.log("mistakes of others that cannot be planted here:");
-for (const { id, name, because } of impossible) console.log(`  ${id}  ${name}: ${because}`);
+for (const { id, name, because } of impossibleBugs) console.log(`  ${id}  ${name}: ${because}`);
 const missed = new Set(outcomes.filter(({ caught }) => !caught).map(({ bug }) => bug));
 const figures = {
   planted: chosen.length,
@@ -40,7 +40,7 @@ if (json !== undefined) {
     const ways = outcomes.filter(({ bug }) => bug === name);
     return { id, name, file: `src/${file}`, caught: !missed.has(name), ways: ways.map(withoutBug) };
   });
-  const written = { ...figures, found, impossible, bugs: all };
+  const written = { ...figures, found, impossible: impossibleBugs, bugs: all };
   await writeFile(json, `${JSON.stringify(written, undefined, 2)}\n`);
 }
 console.log(figuresLine(figures));
@@ -63,7 +63,7 @@ function withoutBug({ by, caught, note, seconds }: Outcome): Omit<Outcome, "bug"
 
 /** Runs the same tests on the source without a bug. Returns what they find, which must be nothing. */
 async function runControl(): Promise<readonly string[]> {
-  const copy = await Copy.make();
+  const copy = await SourceCopy.make();
   const seeds = async (): Promise<readonly string[]> => {
     const { first } = await copy.runSeeds("", controlSeeds);
     return Object.entries(first).map(([check, seed]) => `seed ${seed}: ${check}`);
@@ -93,7 +93,7 @@ async function runControl(): Promise<readonly string[]> {
 }
 
 async function runBug(bug: Bug): Promise<readonly Outcome[]> {
-  const copy = await Copy.make();
+  const copy = await SourceCopy.make();
   const rows: Outcome[] = [];
   try {
     for (const catcher of bug.caughtBy) {
@@ -115,7 +115,12 @@ type Result = Pick<Outcome, "caught" | "note">;
  * Runs one test on the bug. If the bug breaks the program before the test can check it, the bug counts as
  * missed.
  */
-async function attempt(copy: Copy, bug: Bug, catcher: Catcher, plant: boolean): Promise<Result> {
+async function attempt(
+  copy: SourceCopy,
+  bug: Bug,
+  catcher: CatchingTest,
+  plant: boolean,
+): Promise<Result> {
   try {
     if (plant) await copy.plant(bug);
     return await lookFor(copy, catcher);
@@ -124,7 +129,7 @@ async function attempt(copy: Copy, bug: Bug, catcher: Catcher, plant: boolean): 
   }
 }
 
-async function lookFor(copy: Copy, catcher: Catcher): Promise<Result> {
+async function lookFor(copy: SourceCopy, catcher: CatchingTest): Promise<Result> {
   switch (catcher.kind) {
     case "seeds": {
       const watched = await copy.runSeeds(catcher.check, catcher.limit);
@@ -144,7 +149,7 @@ async function lookFor(copy: Copy, catcher: Catcher): Promise<Result> {
 }
 
 /** Only what `check` found counts. The note also names other checks that found something earlier. */
-function resultOf({ first, events }: Watched, check: string, after: string): Result {
+function resultOf({ first, events }: RandomRunsResult, check: string, after: string): Result {
   const others = Object.keys(first).filter((other) => other !== check);
   const also = others.length === 0 ? "" : `; also ${others.join(", ")}`;
   const caught = check in first;

@@ -8,7 +8,7 @@
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { bugs } from "./bugs.ts";
-import { Copy } from "./copy.ts";
+import { SourceCopy } from "./source-copy.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -32,7 +32,7 @@ const { out, check = named, ...others } = values;
 const told = Object.entries({ ...others, check }).flatMap(([name, value]) =>
   value === undefined ? [] : [`--${name}`, value],
 );
-const copy = await Copy.make();
+const copy = await SourceCopy.make();
 try {
   await copy.plant(bug);
   const file = "shrunk.raft";

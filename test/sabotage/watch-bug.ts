@@ -3,7 +3,7 @@
  *
  *     node watch-bug.ts CHECK LIMIT     runs seeds, of each profile in turn, until CHECK has found something
  *
- * Prints one line of JSON: see Watched in copy.ts.
+ * Prints one line of JSON: see Watched in source-copy.ts.
  */
 import { profiles, runSeed, type SeedReport } from "../../tools/fuzz/index.ts";
 

@@ -14,7 +14,7 @@ import {
 import { Replay, type TraceEvent } from "../../src/trace/index.ts";
 
 /** The result of all branches of one seed. */
-export interface Branches {
+export interface BranchResults {
   readonly events: number;
   readonly failures: readonly string[];
 }
@@ -34,7 +34,7 @@ export interface Source {
  * Runs a seed. From some of its moments, branches go on in other ways, and the checks run over each branch
  * together with its past.
  */
-export function branchSeed(seed: number, moments: number): Branches {
+export function branchSeed(seed: number, moments: number): BranchResults {
   const history = new History();
   const events: TraceEvent[] = [];
   runSeed(seed, (event) => {
@@ -47,7 +47,7 @@ export function branchSeed(seed: number, moments: number): Branches {
 }
 
 /** Does the same with any other run. */
-export function branchRun(source: Source, seed: number, moments: number): Branches {
+export function branchRun(source: Source, seed: number, moments: number): BranchResults {
   const random = new RandomGenerator(seed ^ 0xb4a9c);
   const failures: string[] = [];
   let events = 0;

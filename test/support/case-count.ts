@@ -19,6 +19,6 @@ export function caseCount(count: number): number {
  * The options of a test that repeats another one, for example with another size, theme or origin. It runs in
  * `npm run test:release`, and when its file runs alone. The other runs count it as skipped.
  */
-export function repetition(isRepeated = true): { readonly skip: string | false } {
+export function repeatedTestOptions(isRepeated = true): { readonly skip: string | false } {
   return { skip: runsFewerCases && isRepeated && "a repetition; the release runs it" };
 }

@@ -2,7 +2,7 @@ import { stat } from "node:fs/promises";
 import type { TestContext } from "node:test";
 
 /** The options of a test that needs modes of files. */
-export const withModes = { skip: process.platform === "win32" && "files have no mode" };
+export const needsFileModes = { skip: process.platform === "win32" && "files have no mode" };
 
 /** Sets the umask until the test ends. */
 export function setUmask(context: TestContext, mask: number): void {

@@ -17,4 +17,4 @@ const byNeed: Readonly<Record<string, readonly PanelCommand[]>> = {
   "another view": ["followAccounts", "showOutput", "practise"],
 };
 
-export const ofTheHost = Object.values(byNeed).flat().toSorted();
+export const hostSpecificCommands = Object.values(byNeed).flat().toSorted();

@@ -5,9 +5,9 @@ import { basename, join } from "node:path";
 import * as vscode from "vscode";
 import { until } from "./until.ts";
 
-export const good =
+export const validLogText =
   '{"term": 1, "command": {}}\n{"term": 1, "command": {"x": 1}}\n{"term": 3, "command": {"y": 2}}\n';
-export const names = [8000, 8001, 8002].map((port) => `127.0.0.1_${port}.log`);
+export const logFileNames = [8000, 8001, 8002].map((port) => `127.0.0.1_${port}.log`);
 
 /** Makes a new folder with these files in the workspace. */
 export async function folderWith(files: Readonly<Record<string, string>>): Promise<string> {
@@ -19,7 +19,7 @@ export async function folderWith(files: Readonly<Record<string, string>>): Promi
 }
 
 export function threeLogs(): Promise<string> {
-  return folderWith(Object.fromEntries(names.map((name) => [name, good])));
+  return folderWith(Object.fromEntries(logFileNames.map((name) => [name, validLogText])));
 }
 
 export async function show(path: string): Promise<vscode.TextEditor> {
@@ -27,7 +27,10 @@ export async function show(path: string): Promise<vscode.TextEditor> {
 }
 
 /** Waits until VS Code shows `count` findings of Raft Lab in a file, and returns them. */
-export function findings(path: string, count: number): Promise<readonly vscode.Diagnostic[]> {
+export function waitForDiagnostics(
+  path: string,
+  count: number,
+): Promise<readonly vscode.Diagnostic[]> {
   return until(`${count} findings in ${basename(path)}`, () => {
     const all = vscode.languages.getDiagnostics(vscode.Uri.file(path));
     const ours = all.filter(({ source }) => source === "Raft Lab");

@@ -11,7 +11,7 @@ import type {
 type Words<Kind extends Message> = Kind extends Message ? Omit<Kind, "from" | "to"> : never;
 
 /** Makes the events that a recording of a student's program would have. */
-export class Observer {
+export class ObservedRunBuilder {
   readonly events: TraceEvent[] = [];
   #time = 0;
   #messages = 0;
@@ -127,7 +127,7 @@ export function command(term: number, text: string): Entry {
  * stands for election when the tester gives up.
  */
 export function observedRun(): readonly TraceEvent[] {
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   observer.begin("TestInitialElection3A", 3);
   observer.wait(180);
   observer.elect("n1", 1, ["n0", "n2"]);

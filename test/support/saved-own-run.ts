@@ -6,7 +6,7 @@ import { Run } from "../../src/run/index.ts";
 import { openRunFromBytes, runMetadataOf } from "../../src/sources/saved/index.ts";
 import { serializeRun } from "../../src/sources/saved/writing/serialize-run.ts";
 import { TraceEncoder } from "../../src/trace/index.ts";
-import { command, Observer } from "./observed-run.ts";
+import { command, ObservedRunBuilder } from "./observed-run.ts";
 
 export interface OwnRunPlan {
   /** How many entries all nodes store before the leader crashes. */
@@ -25,7 +25,7 @@ export interface OwnRunPlan {
 /** A run of three nodes of a student, saved and opened again. n0 leads and crashes, and n1 takes over. */
 export async function savedOwnRun(plan: OwnRunPlan) {
   const { entries, isSilent, reads = 0, finding, missing = [] } = plan;
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   const members = ["n0", "n1", "n2"];
   for (const node of members) observer.at(node, { kind: "appeared", members });
   if (isSilent !== true) {

@@ -3,7 +3,7 @@ import { unreachable } from "../../src/raft/index.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 
 /** Applies an operation to a value. Returns the operation with its result, and the new value. */
-export function effectOf(
+export function applyOperation(
   operation: Operation,
   value: string | null,
 ): { readonly operation: Operation; readonly value: string | null } {
@@ -54,10 +54,11 @@ class SingleCopy {
     const fault = this.#fault !== undefined && this.#random.happens(faultRate) ? this.#fault : null;
     const isStale = op === "get" && fault === "reads are stale";
     const value = isStale ? (this.#older.get(key) ?? null) : this.valueOf(key);
-    const done = effectOf(operation, value);
+    const done = applyOperation(operation, value);
     if (op === "get" || fault === "writes are lost") return done.operation;
     this.#set(key, done.value);
-    if (fault === "writes are done twice") this.#set(key, effectOf(operation, done.value).value);
+    if (fault === "writes are done twice")
+      this.#set(key, applyOperation(operation, done.value).value);
     return done.operation;
   }
 
@@ -68,7 +69,7 @@ class SingleCopy {
   }
 }
 
-export interface Load {
+export interface Workload {
   readonly seed: number;
   readonly clients: number;
   readonly operations: number;
@@ -85,7 +86,7 @@ export interface Load {
  * Makes the history of clients that use a single copy at the same time. Without a fault the history is
  * always linearizable, because each operation takes effect at one moment between its call and its response.
  */
-export function useSingleCopy(load: Load): readonly Operation[] {
+export function generateSingleCopyHistory(load: Workload): readonly Operation[] {
   const random = new RandomGenerator(load.seed);
   const copy = new SingleCopy(load.fault, random);
   const history: Operation[] = [];
@@ -129,7 +130,7 @@ interface Occasion {
 }
 
 function draw(
-  load: Load,
+  load: Workload,
   random: RandomGenerator,
   { client, call, number, copy }: Occasion,
 ): Operation {

@@ -1,5 +1,5 @@
 import * as vscode from "vscode";
-import { hasWindow, resize, screenshot } from "./rig.ts";
+import { hasWindow, resize, screenshot } from "./window-control.ts";
 
 /**
  * Takes a picture of the window in every theme, and one in each of these widths, for people to look at. Each

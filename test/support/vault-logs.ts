@@ -65,7 +65,7 @@ export async function folderWith(
 }
 
 /** Writes files into a new folder, and runs a command on paths in it. The result does not name the folder. */
-export async function commandOn(
+export async function runCommandOnFiles(
   t: TestContext,
   files: Readonly<Record<string, string | Buffer>>,
   command: string,

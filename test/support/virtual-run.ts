@@ -1,7 +1,7 @@
 import type { NodeId } from "../../src/raft/index.ts";
 import type { TraceEvent, VariableChange } from "../../src/trace/index.ts";
 import type { SourceInfo } from "../../src/views/panel/index.ts";
-import { command, Observer } from "./observed-run.ts";
+import { command, ObservedRunBuilder } from "./observed-run.ts";
 import { recordedSource } from "./sources.ts";
 
 export const virtualSource: SourceInfo = {
@@ -16,7 +16,7 @@ const linesThatWrite: Readonly<Record<string, readonly number[]>> = {
 };
 
 /** Makes the events of a test in virtual time. */
-export class VirtualObserver extends Observer {
+export class VirtualRunBuilder extends ObservedRunBuilder {
   print(node: NodeId | null, text: string, line = 120): void {
     const printed = { kind: "printed", text, file: "raft.go", line } as const;
     if (node === null) this.cluster(printed);
@@ -46,7 +46,7 @@ export class VirtualObserver extends Observer {
  * and one value look like HTML, but must stay text.
  */
 export function virtualRun(): readonly TraceEvent[] {
-  const observer = new VirtualObserver();
+  const observer = new VirtualRunBuilder();
   const nodes = observer.begin("TestBackup3B", 3);
   observer.print(null, "Test (3B): leader backs up quickly ...", 36);
   for (const node of nodes) {
@@ -68,7 +68,7 @@ export function virtualRun(): readonly TraceEvent[] {
     nextIndex: "[1, 1, 1]",
     matchIndex: "[0, 0, 0]",
   });
-  let log: ReturnType<Observer["replicate"]> = [];
+  let log: ReturnType<ObservedRunBuilder["replicate"]> = [];
   for (let index = 1; index <= 12; index++) {
     for (let tick = 0; tick < 9; tick++) {
       observer.wait(5);

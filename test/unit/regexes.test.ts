@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualFileSystem } from "typescript/unstable/fs";
-import { allowed } from "../regexes/allowed.ts";
+import { allowedPatterns } from "../regexes/allowed.ts";
 import { jsonKindOf, jsonPatterns } from "../regexes/json-patterns.ts";
 import { checkPattern } from "../regexes/check-pattern.ts";
 import { asJavaScript } from "../regexes/oniguruma.ts";
-import { ourPatterns } from "../regexes/ours.ts";
+import { ourPatterns } from "../regexes/our-patterns.ts";
 import type { Pattern } from "../regexes/pattern.ts";
 import { sourcePatterns } from "../regexes/source-patterns.ts";
 import { longTest } from "../support/long-test.ts";
@@ -142,7 +142,7 @@ test("what takes the square of the length is found, too", async () => {
 });
 
 test("whatever has leave to stay says why", () => {
-  for (const { file, source, reason } of allowed) {
+  for (const { file, source, reason } of allowedPatterns) {
     assert(reason.length > 20, `${file}: why may /${source}/ stay?`);
   }
 });

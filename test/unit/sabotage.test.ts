@@ -3,11 +3,11 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { checks } from "../../src/rules/checks/index.ts";
-import type { Catcher } from "../sabotage/bug.ts";
+import type { CatchingTest } from "../sabotage/bug.ts";
 import { bugs } from "../sabotage/bugs.ts";
-import { impossible } from "../sabotage/impossible.ts";
+import { impossibleBugs } from "../sabotage/impossible-bugs.ts";
 import { mutantsIn, withMutant } from "../sabotage/mutant.ts";
-import { copied, scenarioTests } from "../sabotage/copy.ts";
+import { copiedPaths, scenarioTests } from "../sabotage/source-copy.ts";
 
 // `npm run sabotage` plants the bugs. These tests make sure that it would notice if a bug were not
 // caught.
@@ -23,7 +23,7 @@ const mistakes = [
 ].flatMap(([first = 0, last = 0]) =>
   Array.from({ length: last - first + 1 }, (_, i) => `M${String(first + i).padStart(2, "0")}`),
 );
-const catchers: readonly Catcher[] = bugs.flatMap(({ caughtBy }) => caughtBy);
+const catchers: readonly CatchingTest[] = bugs.flatMap(({ caughtBy }) => caughtBy);
 
 test("every bug of the sabotage can still be planted, in one place", () => {
   for (const { name, file, find } of bugs) {
@@ -38,10 +38,11 @@ test("every bug has a name of its own, and something that must notice it", () =>
 });
 
 test("every known mistake is planted, or said to be impossible here", () => {
-  const told = new Set([...bugs, ...impossible].map(({ id }) => id));
+  const told = new Set([...bugs, ...impossibleBugs].map(({ id }) => id));
   const missing = mistakes.filter((id) => !told.has(id));
   assert.deepEqual(missing, []);
-  for (const { id } of impossible) assert(!bugs.some((bug) => bug.id === id), `${id} is planted`);
+  for (const { id } of impossibleBugs)
+    assert(!bugs.some((bug) => bug.id === id), `${id} is planted`);
 });
 
 test("what must notice a bug is a check, a scenario or a sentence that there is", () => {
@@ -54,7 +55,9 @@ test("what must notice a bug is a check, a scenario or a sentence that there is"
       const text = readFileSync(join(root, "test/unit", catcher.file), "utf8");
       const calls = text.replaceAll(/\b(?:test|longTest)\(\s*/g, "test(");
       assert(calls.includes(`test("${catcher.name}"`), `no test says that ${catcher.name}`);
-      const isCopied = copied.some((part) => `test/unit/${catcher.file}`.startsWith(`${part}/`));
+      const isCopied = copiedPaths.some((part) =>
+        `test/unit/${catcher.file}`.startsWith(`${part}/`),
+      );
       assert(isCopied, `the copy in which bugs are planted lacks ${catcher.file}`);
     } else if (catcher.kind === "file") {
       assert(files.includes(`${catcher.name}.raft`), `there is no scenario ${catcher.name}`);

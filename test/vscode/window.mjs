@@ -1,4 +1,4 @@
-/** The launcher's side of test/support/rig.ts: it does in the window what the tests ask for. */
+/** The launcher's side of test/support/window-control.ts: it does in the window what the tests ask for. */
 import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 
@@ -55,7 +55,7 @@ async function answer(file, page, pictures) {
 }
 
 /**
- * @param {import("../support/rig.ts").WindowRequest} request
+ * @param {import("../support/window-control.ts").WindowRequest} request
  * @param {Page} page
  * @param {string} pictures
  * @returns {Promise<readonly string[]>}

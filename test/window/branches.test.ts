@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import type { Frame } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { pressTool } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
@@ -61,27 +61,31 @@ suite(`branches in VS Code ${version}`, () => {
     assert.equal(await leader(panel), first);
   });
 
-  test("by keys: a branch of the branch, which closes and leads back", repetition(), async () => {
-    await panel.locator(".run", { hasText: "Branch 1" }).press("Enter");
-    await shown(panel, "Branch 1");
-    await panel.locator(".ring [data-node]").first().focus();
-    // VS Code learns a moment later that the panel has the focus. Keys before that do nothing.
-    await until("the past", async () => {
-      await workbench.press("Shift+E");
-      return panel
-        .locator(".chip.past")
-        .waitFor({ timeout: 1000 })
-        .then(() => true)
-        .catch(() => undefined);
-    });
-    await workbench.press("H");
-    await shown(panel, "Branch 2");
-    await workbench.palette("Raft Lab: Close Simulation");
-    await shown(panel, "Branch 1");
-    await workbench.palette("Raft Lab: Close Simulation");
-    await until("the cluster alone", async () =>
-      (await panel.locator(".run").count()) === 0 ? true : undefined,
-    );
-    assert.equal(await down(panel), 0);
-  });
+  test(
+    "by keys: a branch of the branch, which closes and leads back",
+    repeatedTestOptions(),
+    async () => {
+      await panel.locator(".run", { hasText: "Branch 1" }).press("Enter");
+      await shown(panel, "Branch 1");
+      await panel.locator(".ring [data-node]").first().focus();
+      // VS Code learns a moment later that the panel has the focus. Keys before that do nothing.
+      await until("the past", async () => {
+        await workbench.press("Shift+E");
+        return panel
+          .locator(".chip.past")
+          .waitFor({ timeout: 1000 })
+          .then(() => true)
+          .catch(() => undefined);
+      });
+      await workbench.press("H");
+      await shown(panel, "Branch 2");
+      await workbench.palette("Raft Lab: Close Simulation");
+      await shown(panel, "Branch 1");
+      await workbench.palette("Raft Lab: Close Simulation");
+      await until("the cluster alone", async () =>
+        (await panel.locator(".run").count()) === 0 ? true : undefined,
+      );
+      assert.equal(await down(panel), 0);
+    },
+  );
 });

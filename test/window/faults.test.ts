@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { pressTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
@@ -101,7 +101,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
   });
 
   // test/panel/faults.test.ts presses these buttons, and test/vscode/suite/faults.test.ts runs their commands.
-  test("one vote request is dropped on its way", repetition(), async () => {
+  test("one vote request is dropped on its way", repeatedTestOptions(), async () => {
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
     // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
     await workbench.choose("Another Speed…");
@@ -158,7 +158,7 @@ function clearOf(sender: Locator, message: Locator): Promise<true> {
   });
 }
 
-suite(`faults in VS Code ${version}, with keys alone`, repetition(), () => {
+suite(`faults in VS Code ${version}, with keys alone`, repeatedTestOptions(), () => {
   let workbench: Workbench;
   before(async () => {
     workbench = await Workbench.open({ version, theme: "hc-dark" });

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { pressTool, submitInBox, switchDetails } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
@@ -82,7 +82,7 @@ async function eventShown(panel: Frame): Promise<{ readonly event: number; reado
 }
 
 /**
- * Waits until the host has answered every move of a drag. The panel shows the past after the first answer
+ * Waits until the host has answered every move of a drag. The panel shows the past after the first response
  * already. So the event must stay the same for a second, in which the host goes on sending updates.
  */
 function eventAfterDrag(panel: Frame): ReturnType<typeof eventShown> {
@@ -321,7 +321,7 @@ suite(`a journey in VS Code ${version}`, () => {
 });
 
 // test/vscode/suite/panel.test.ts and test/panel/page.test.ts press the panel's keys, too.
-suite(`the same journey in VS Code ${version}, with keys alone`, repetition(), () => {
+suite(`the same journey in VS Code ${version}, with keys alone`, repeatedTestOptions(), () => {
   let workbench: Workbench;
   before(async () => {
     workbench = await Workbench.open({ version, theme: "hc-dark" });

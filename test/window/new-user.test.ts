@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { until } from "../support/until.ts";
 import { untilDecorated } from "../support/editor-decorations.ts";
 import { Workbench } from "../support/workbench.ts";
@@ -22,7 +22,7 @@ const line = (value: string) => `{"term": 1, "command": {"x": "${value}"}}\n`;
 
 for (const fileEvents of ["mac", "wsl", "linux"] as const) {
   const title = `a new user of VS Code ${version}, with the file events of ${fileEvents}`;
-  suite(title, repetition(fileEvents !== "mac"), () => {
+  suite(title, repeatedTestOptions(fileEvents !== "mac"), () => {
     let workbench: Workbench;
     before(async () => {
       const files = { [logWithoutEvents]: line("first") };

@@ -7,7 +7,7 @@ import type { PartWithAnswer } from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A button, as a user would describe it. */
-export interface WantedButton {
+export interface ButtonQuery {
   /** Its words, up to a colon. */
   readonly label?: string;
   readonly tooltip?: string;
@@ -20,7 +20,7 @@ export interface WantedButton {
 }
 
 /** The buttons for the moves of our solution. */
-export function moveButtonsOf(id: PuzzleId): readonly WantedButton[] {
+export function moveButtonsOf(id: PuzzleId): readonly ButtonQuery[] {
   const level = builtInLevel(id);
   const attempt = new PuzzleAttempt(level, createTranslator({}));
   return level.puzzle.solution.map(({ text }, made) => {
@@ -52,7 +52,7 @@ export class PracticeMouse {
     this.#corner = corner;
   }
 
-  async click(wanted: WantedButton): Promise<void> {
+  async click(wanted: ButtonQuery): Promise<void> {
     const position = await lookFor(this.#page, wanted);
     await this.#page.page().mouse.click(this.#corner.x + position.x, this.#corner.y + position.y);
   }
@@ -73,7 +73,7 @@ export class PracticeMouse {
 }
 
 /** Presses Tab until the focus is in the button's group, the arrow key until it is on the button, and Enter. */
-export async function pressByKeys(page: Frame, wanted: WantedButton): Promise<void> {
+export async function pressByKeys(page: Frame, wanted: ButtonQuery): Promise<void> {
   for (let keys = 0; keys < 60; keys++) {
     const { key } = await lookFor(page, wanted);
     await page.page().keyboard.press(key);
@@ -83,7 +83,7 @@ export async function pressByKeys(page: Frame, wanted: WantedButton): Promise<vo
 }
 
 /** The middle of the button in the page, and the key that leads towards it. */
-async function lookFor(page: Frame, wanted: WantedButton) {
+async function lookFor(page: Frame, wanted: ButtonQuery) {
   const found: unknown = await page.evaluate(`(${lookInPage})(${JSON.stringify(wanted)})`);
   assert(found !== null, `the page shows no button ${JSON.stringify(wanted)}`);
   return v.parse(v.object({ x: v.number(), y: v.number(), key: v.string() }), found);

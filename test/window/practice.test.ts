@@ -83,7 +83,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
   });
 
   test("after a win, the main button plays the same moves with the rule back in", async () => {
-    // The lab's list would start a thread for each answer, and the test would wait for the processor.
+    // The lab's list would start a thread for each answer, and the test would wait for the CPU.
     await section("Your Lab").click();
     mouse = await PracticeMouse.on(page);
     await page.locator("button.primary", { hasText: "Replay with the Rule Back In" }).click();

@@ -5,27 +5,32 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { readArchiveLogs } from "../../../src/sources/files/node/archive-logs.ts";
 import { longTest } from "../../support/long-test.ts";
-import { tarOf, type Tarred } from "../../support/tar-of.ts";
-import { commandOn, folderWith, vaultLogOf } from "../../support/vault-logs.ts";
-import { zipOf } from "../../support/zip-of.ts";
+import { createTar, type TarEntry } from "../../support/create-tar.ts";
+import { folderWith, runCommandOnFiles, vaultLogOf } from "../../support/vault-logs.ts";
+import { createZip } from "../../support/create-zip.ts";
 
 const nodes = ["n1", "n2", "n3"];
 const logs = nodes.map((node) => ({ name: `${node}.log`, content: vaultLogOf(node) }));
 const inFolder = (folder: string) => logs.map((log) => ({ ...log, name: `${folder}/${log.name}` }));
-const asFiles = (files: readonly Tarred[]) =>
+const asFiles = (files: readonly TarEntry[]) =>
   Object.fromEntries(files.map(({ name, content }) => [name, content]));
-const tgzOf = (files: readonly Tarred[]) => gzipSync(tarOf(files));
-const packers = { "b.tar.gz": tgzOf, "b.tgz": tgzOf, "b.tar": tarOf, "b.zip": zipOf };
+const tgzOf = (files: readonly TarEntry[]) => gzipSync(createTar(files));
+const packers = { "b.tar.gz": tgzOf, "b.tgz": tgzOf, "b.tar": createTar, "b.zip": createZip };
 const wholeCluster = /Read 3 logs: 1 run with lines of 3 nodes, 2 leaderships/;
 const withUnreadFile = /Read 3 logs: 1 run with lines of 3 nodes, at least 2 leaderships/;
 
 for (const [name, pack] of Object.entries(packers)) {
   test(`${name} gives the result of a folder, with the lines of each file, and nothing is unpacked`, async (t) => {
     for (const command of ["leaders", "check"]) {
-      const plain = await commandOn(t, asFiles(inFolder(name)), command, name);
+      const plain = await runCommandOnFiles(t, asFiles(inFolder(name)), command, name);
       assert.match(plain.printed, /n2\.log:3\b/);
       for (const path of [name, "."]) {
-        const { printed, folder } = await commandOn(t, { [name]: pack(logs) }, command, path);
+        const { printed, folder } = await runCommandOnFiles(
+          t,
+          { [name]: pack(logs) },
+          command,
+          path,
+        );
         assert.equal(
           printed.replace(" in 1 folder", ""),
           plain.printed.replace(" in 1 folder", ""),
@@ -43,7 +48,7 @@ for (const [name, pack] of Object.entries(packers)) {
       { name: "n1.log", content: lines.slice(-1).join("") },
       ...logs.slice(1),
     ];
-    const { printed } = await commandOn(t, { [name]: pack(files) }, "leaders", name);
+    const { printed } = await runCommandOnFiles(t, { [name]: pack(files) }, "leaders", name);
     assert.match(printed, /Read 4 logs: 1 run with lines of 3 nodes, 2 leaderships/);
     assert.deepEqual(printed.match(/information.*/g), [
       "information unreadable Files that are hidden or do not seem to be logs were not read: core.gz.",
@@ -52,7 +57,7 @@ for (const [name, pack] of Object.entries(packers)) {
 
   test(`what ${name} holds and is not read is named`, async (t) => {
     const others = [
-      { name: "old.zip", content: zipOf(logs) },
+      { name: "old.zip", content: createZip(logs) },
       { name: "../n4.log", content: vaultLogOf("n1") },
       { name: "n5.log", content: "" },
       { name: "__MACOSX/n1.log", content: vaultLogOf("n1") },
@@ -60,7 +65,12 @@ for (const [name, pack] of Object.entries(packers)) {
       { name: "raft.db", content: "data" },
       { name: "odd\n\u001B[31m.log.1.gz", content: "no gzip" },
     ];
-    const { printed } = await commandOn(t, { [name]: pack([...others, ...logs]) }, "leaders", name);
+    const { printed } = await runCommandOnFiles(
+      t,
+      { [name]: pack([...others, ...logs]) },
+      "leaders",
+      name,
+    );
     assert.match(printed, withUnreadFile);
     assert.match(printed, /old\.zip .*is inside another archive/);
     assert.match(printed, /\.\.\/n4\.log was not read, because its path leads out of the archive/);
@@ -72,7 +82,7 @@ for (const [name, pack] of Object.entries(packers)) {
 
   test(`${name} is called damaged if it breaks off`, async (t) => {
     const whole = pack(logs);
-    const { printed } = await commandOn(
+    const { printed } = await runCommandOnFiles(
       t,
       { [name]: whole.subarray(0, whole.length * 0.6) },
       "leaders",
@@ -85,14 +95,17 @@ for (const [name, pack] of Object.entries(packers)) {
 test("a wrong checksum of a tar.gz is told", async (t) => {
   const packed = tgzOf(logs);
   packed.fill(0, packed.length - 8, packed.length - 4);
-  assert.match((await commandOn(t, { "b.tgz": packed }, "leaders", "b.tgz")).printed, /damaged/);
+  assert.match(
+    (await runCommandOnFiles(t, { "b.tgz": packed }, "leaders", "b.tgz")).printed,
+    /damaged/,
+  );
 });
 
 test("long names are read in each form of tar, and a link is not followed", async (t) => {
   const folder = "ü".repeat(60);
   const [first, second, third] = inFolder(folder);
   assert.ok(first && second && third);
-  const tar = tarOf([
+  const tar = createTar([
     { name: "././@LongLink", type: "L", content: `${first.name}\0` },
     { ...first, name: "cut" },
     { name: "PaxHeader", type: "x", content: `12 mtime=10\n137 path=${second.name}\n` },
@@ -100,7 +113,7 @@ test("long names are read in each form of tar, and a link is not followed", asyn
     third,
     { name: `${folder}/n4.log`, type: "2", content: "" },
   ]);
-  const { printed } = await commandOn(t, { "b.tar": tar }, "leaders", "b.tar");
+  const { printed } = await runCommandOnFiles(t, { "b.tar": tar }, "leaders", "b.tar");
   assert.match(printed, withUnreadFile);
   assert.ok(printed.includes(`b.tar/${folder}/n2.log:3`));
   assert.match(printed, /n4\.log .*is a link/);
@@ -113,7 +126,10 @@ test("an archive for each node is one cluster", async (t) => {
   }));
   for (const command of ["leaders", "check"]) {
     for (const paths of [["."], files.map(({ name }) => name)]) {
-      assert.match((await commandOn(t, asFiles(files), command, ...paths)).printed, wholeCluster);
+      assert.match(
+        (await runCommandOnFiles(t, asFiles(files), command, ...paths)).printed,
+        wholeCluster,
+      );
     }
   }
 });
@@ -124,13 +140,13 @@ test("a node is called by its archive, without the ending", async (t) => {
       name: name.replace("b", node),
       content: pack([{ name: "vault.log", content: vaultLogOf(node) }]),
     }));
-    const { printed } = await commandOn(t, asFiles(files), "leaders", ".");
+    const { printed } = await runCommandOnFiles(t, asFiles(files), "leaders", ".");
     assert.match(printed, /2 leaderships \(n1 and n2\)/);
   }
 });
 
 const ofN2 = vaultLogOf("n2");
-const rareForms: Readonly<Record<string, readonly Tarred[]>> = {
+const rareForms: Readonly<Record<string, readonly TarEntry[]>> = {
   "a sparse file of GNU tar": [{ name: "n2.log", type: "S", content: ofN2 }],
   "a sparse file of GNU tar with many holes": [
     {
@@ -163,8 +179,8 @@ const rareForms: Readonly<Record<string, readonly Tarred[]>> = {
 
 for (const [form, entries] of Object.entries(rareForms)) {
   test(`${form} is read, and so are the files after it`, async (t) => {
-    const tar = tarOf([...entries, ...logs.filter(({ name }) => name !== "n2.log")]);
-    const { printed } = await commandOn(t, { "b.tar": tar }, "leaders", "b.tar");
+    const tar = createTar([...entries, ...logs.filter(({ name }) => name !== "n2.log")]);
+    const { printed } = await runCommandOnFiles(t, { "b.tar": tar }, "leaders", "b.tar");
     assert.match(printed, wholeCluster);
     assert.match(printed, /b\.tar\/n2\.log:3\b/);
     assert.doesNotMatch(printed, /information/);
@@ -172,54 +188,60 @@ for (const [form, entries] of Object.entries(rareForms)) {
 }
 
 test("two clusters in one archive are never checked together", async (t) => {
-  const files = { "b.zip": zipOf([...inFolder("monday"), ...inFolder("tuesday")]) };
-  assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /Read 6 logs: 2 runs/);
+  const files = { "b.zip": createZip([...inFolder("monday"), ...inFolder("tuesday")]) };
   assert.match(
-    (await commandOn(t, files, "check --recursive", ".")).printed,
+    (await runCommandOnFiles(t, files, "leaders", "b.zip")).printed,
     /Read 6 logs: 2 runs/,
   );
-  const { code, printed } = await commandOn(t, files, "check", "b.zip");
+  assert.match(
+    (await runCommandOnFiles(t, files, "check --recursive", ".")).printed,
+    /Read 6 logs: 2 runs/,
+  );
+  const { code, printed } = await runCommandOnFiles(t, files, "check", "b.zip");
   assert.match(printed, /logs that do not belong together/);
   assert.equal(code, 3);
 });
 
 test("an archive beside its unpacked files does not count twice", async (t) => {
-  const files = { "b.zip": zipOf(logs), ...asFiles(logs) };
-  assert.match((await commandOn(t, files, "leaders", ".")).printed, wholeCluster);
-  const { printed } = await commandOn(t, files, "check", ".");
+  const files = { "b.zip": createZip(logs), ...asFiles(logs) };
+  assert.match((await runCommandOnFiles(t, files, "leaders", ".")).printed, wholeCluster);
+  const { printed } = await runCommandOnFiles(t, files, "check", ".");
   assert.match(printed, wholeCluster);
   assert.match(printed, /b\.zip .*This archive was not read/);
 });
 
 test("an archive under another name is not read as one log, and a password is named", async (t) => {
-  const files = { "b.gz": tgzOf(logs), "b.zip": zipOf(logs, { isEncrypted: true }) };
-  const unnamed = await commandOn(t, files, "leaders", "b.gz");
+  const files = { "b.gz": tgzOf(logs), "b.zip": createZip(logs, { isEncrypted: true }) };
+  const unnamed = await runCommandOnFiles(t, files, "leaders", "b.gz");
   assert.match(unnamed.printed, /This is an archive, so it was not read as a log/);
   assert.equal(unnamed.code, 3);
-  assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /n1\.log .*password/);
+  assert.match(
+    (await runCommandOnFiles(t, files, "leaders", "b.zip")).printed,
+    /n1\.log .*password/,
+  );
 });
 
 const refusal = /^\S+ information unreadable This archive contains more than 20,000 files/;
 
 test("a file that says it is too large is named, and not unpacked", async (t) => {
   const files = {
-    "b.zip": zipOf([{ name: "huge.log", content: "" }], { saidBytes: 2_000_000_000 }),
+    "b.zip": createZip([{ name: "huge.log", content: "" }], { saidBytes: 2_000_000_000 }),
     "b.tgz": tgzOf([...logs, { name: "huge.log", content: "", saidBytes: 2_000_000_000 }]),
   };
   for (const name of Object.keys(files)) {
-    const { printed } = await commandOn(t, files, "leaders", name);
+    const { printed } = await runCommandOnFiles(t, files, "leaders", name);
     assert.match(printed, /huge\.log .*This file has more than 1 GB/);
   }
-  assert.match((await commandOn(t, files, "leaders", "b.tgz")).printed, withUnreadFile);
+  assert.match((await runCommandOnFiles(t, files, "leaders", "b.tgz")).printed, withUnreadFile);
 });
 
 test("an input that is refused at a limit is not said to lack elections, and the exit code is 2", async (t) => {
   const files = {
-    "b.zip": zipOf([{ name: "huge.log", content: "" }], { saidBytes: 2_000_000_000 }),
+    "b.zip": createZip([{ name: "huge.log", content: "" }], { saidBytes: 2_000_000_000 }),
   };
   for (const command of ["leaders", "check"]) {
     for (const path of ["b.zip", "."]) {
-      const { printed, code } = await commandOn(t, files, command, path);
+      const { printed, code } = await runCommandOnFiles(t, files, command, path);
       assert.match(printed, /more than 1 GB[\s\S]*exceeds a limit/);
       assert.doesNotMatch(printed, /election/);
       assert.equal(code, 2);
@@ -252,8 +274,11 @@ test("an archive with too many bytes is refused before its logs are read", async
 });
 
 test("a name that is longer than any path is damage", async (t) => {
-  const files = { "b.zip": zipOf([{ name: "a".repeat(5_000), content: "" }]) };
-  assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /archive is damaged/);
+  const files = { "b.zip": createZip([{ name: "a".repeat(5_000), content: "" }]) };
+  assert.match(
+    (await runCommandOnFiles(t, files, "leaders", "b.zip")).printed,
+    /archive is damaged/,
+  );
 });
 
 test("a file that is no log does not count towards the limit", async (t) => {
@@ -267,9 +292,9 @@ test("a file that is no log does not count towards the limit", async (t) => {
 
 longTest("an archive with too many files is refused", async (t) => {
   const many = Array.from({ length: 20_001 }, (_, at) => ({ name: `${at}.go`, content: "" }));
-  const files = { "a.zip": zipOf(many), "a.tgz": tgzOf(many) };
+  const files = { "a.zip": createZip(many), "a.tgz": tgzOf(many) };
   for (const name of Object.keys(files)) {
-    const { printed, code } = await commandOn(t, files, "leaders", name);
+    const { printed, code } = await runCommandOnFiles(t, files, "leaders", name);
     assert.match(printed, refusal);
     assert.equal(code, 2);
   }
@@ -277,7 +302,12 @@ longTest("an archive with too many files is refused", async (t) => {
 
 test("a compressed file that grows past the limit is refused, with the logs before it", async (t) => {
   const bomb = { name: "n4.log.1.gz", content: gzipSync(Buffer.alloc(2_000_000, "0000\n")) };
-  const { folder } = await commandOn(t, { "b.zip": zipOf([...logs, bomb]) }, "leaders", "b.zip");
+  const { folder } = await runCommandOnFiles(
+    t,
+    { "b.zip": createZip([...logs, bomb]) },
+    "leaders",
+    "b.zip",
+  );
   const within = (bytes: number) => readArchiveLogs(join(folder, "b.zip"), [], undefined, bytes);
   assert.deepEqual((await within(3_000_000)).notices, []);
   assert.deepEqual(await within(1_000_000), {

@@ -108,7 +108,7 @@ test("a leader that counted the votes of an old term is named, with the lines th
 });
 
 for (const trap of ["trap-term-in-copied-text", "trap-terms-begin-anew-with-each-test"]) {
-  test(`no false alarm: ${trap}`, async () => {
+  test(`no false positive: ${trap}`, async () => {
     const { code, findings, summary } = await checked(trap);
     assert.deepEqual(findings, []);
     assert.equal(summary, "1 file in 1 folder: 0 errors, 0 warnings.");

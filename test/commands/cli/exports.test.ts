@@ -9,8 +9,8 @@ import {
 } from "../../../src/sources/files/node/index.ts";
 import { longTest } from "../../support/long-test.ts";
 import {
-  commandOn,
   folderWith,
+  runCommandOnFiles,
   vaultLines,
   vaultLogOf,
   type VaultLine,
@@ -185,7 +185,7 @@ async function resultOn(
   files: Readonly<Record<string, string | Buffer>>,
   path = ".",
 ) {
-  const { printed } = await commandOn(t, files, "leaders", path);
+  const { printed } = await runCommandOnFiles(t, files, "leaders", path);
   return printed.replaceAll(/\(\S+:\d+\)|Read \d logs?/g, "").replaceAll(/ +/g, " ");
 }
 
@@ -197,7 +197,7 @@ for (const [name, write] of Object.entries({ ...forms, ...denseForms })) {
     assert.match(expected, /n1 leads term 2 [\s\S]*n2 leads term 3 /);
     for (const text of [write(vaultLines), write(vaultLines.toReversed())]) {
       assert.equal(await resultOn(t, { [name]: text }), expected);
-      const { printed } = await commandOn(t, { [name]: text }, "check", name);
+      const { printed } = await runCommandOnFiles(t, { [name]: text }, "check", name);
       assert.match(printed, /1 file: 0 errors, 0 warnings/);
       if (name in denseForms) continue;
       const line = text.split("\n").findIndex((each) => each.includes("heartbeat timeout")) + 1;
@@ -380,7 +380,7 @@ test("a table whose columns are unknown is not read, and says so", async (t) => 
     "list.json": JSON.stringify(vaultLines.map(({ node, text }) => ({ who: node, what: text }))),
   };
   for (const [name, text] of Object.entries(files)) {
-    const { code, printed } = await commandOn(t, { [name]: text }, "leaders", ".");
+    const { code, printed } = await runCommandOnFiles(t, { [name]: text }, "leaders", ".");
     assert.match(printed, /its columns are unknown: .*"(?:who|n1)"/, name);
     assert.equal(code, 3);
   }

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { saveRunToOutFile } from "../../../src/hosts/cli/save-run-file.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
-import { folderWith } from "../../marking/class-with.ts";
-import { modeOf, setUmask, withModes } from "../../support/file-modes.ts";
+import { folderWith } from "../../marking/class-fixtures.ts";
+import { modeOf, needsFileModes, setUmask } from "../../support/file-modes.ts";
 
 const trace = join(import.meta.dirname, "../../released/225f3d1/2-traces/simulation.rafttrace");
 const quiet = { out: () => {}, err: () => {}, version: () => Promise.resolve("") };
@@ -32,7 +32,7 @@ async function write(folder: string, name: string): Promise<void> {
 for (const name of ["page.html", "run.rafttrace", "report.html", "report.md", "marks.csv"]) {
   test(
     `a new ${name} follows the umask, and a replaced one keeps its mode`,
-    withModes,
+    needsFileModes,
     async (t) => {
       setUmask(t, 0o027);
       const folder = await folderWith(t, { "raft-lab.html": "<body><script></script></body>" });

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { findInFolder, LineBudget } from "../../../src/sources/files/node/index.ts";
 import { longTest } from "../../support/long-test.ts";
-import { tarOf } from "../../support/tar-of.ts";
+import { createTar } from "../../support/create-tar.ts";
 import { folderWith, vaultLines, vaultLogOf } from "../../support/vault-logs.ts";
-import { zipOf } from "../../support/zip-of.ts";
+import { createZip } from "../../support/create-zip.ts";
 
 const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
 const nodes = ["n1", "n2", "n3"];
@@ -22,9 +22,12 @@ const inputs = {
   "a folder for each node": Object.fromEntries(
     nodes.map((node) => [`${node}/vault.log`, vaultLogOf(node)]),
   ),
-  "a tar": { "b.tar": tarOf(logs) },
+  "a tar": { "b.tar": createTar(logs) },
   "a zip for each node": Object.fromEntries(
-    nodes.map((node) => [`${node}.zip`, zipOf([{ name: "vault.log", content: vaultLogOf(node) }])]),
+    nodes.map((node) => [
+      `${node}.zip`,
+      createZip([{ name: "vault.log", content: vaultLogOf(node) }]),
+    ]),
   ),
   "an export": { "e.json": JSON.stringify(rows) },
 };

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
 import { visibleNamesIn } from "../../support/visible-names.ts";
-import { commandOn } from "../../support/vault-logs.ts";
+import { runCommandOnFiles } from "../../support/vault-logs.ts";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 
@@ -46,7 +46,7 @@ test("folders that are named by a student's ports are one cluster", async (t) =>
     `run/${port}/out.log`,
     `Node ${port} starts election for term 4.\nNode ${port} became the leader for term 4.\n`,
   ]);
-  const { printed } = await commandOn(t, Object.fromEntries(logs), "leaders", "run");
+  const { printed } = await runCommandOnFiles(t, Object.fromEntries(logs), "leaders", "run");
   assert.match(printed, /node 8001 and node 8002 both seem to lead in term 4/);
 });
 
@@ -57,7 +57,7 @@ test("an excerpt that begins with the loss of a leader has had an election, and 
   ]
     .map((line) => `[70] 2025/03/02 10:00:${line}\n`)
     .join("");
-  const { printed } = await commandOn(t, { "elm.log": log }, "leaders", "elm.log");
+  const { printed } = await runCommandOnFiles(t, { "elm.log": log }, "leaders", "elm.log");
   assert.match(printed, /oak leads/);
   assert.doesNotMatch(printed, /Elections: 0|no line shows such a period/);
 });

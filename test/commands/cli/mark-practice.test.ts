@@ -18,15 +18,15 @@ import {
   reportWith,
   zipWith,
   type Contents,
-} from "../../marking/class-with.ts";
+} from "../../marking/class-fixtures.ts";
 import {
-  answering,
+  answersFileText,
   answersOf,
   customMoves,
   customPuzzle,
-  fileOf,
   ourMoves,
   practiceTask,
+  withElectionAnswers,
 } from "../../marking/practice-class.ts";
 import { encodings } from "../../support/encodings.ts";
 
@@ -95,34 +95,42 @@ Sven Adler     ✓          8/8
 `;
 
 test("a class with right, wrong, edited and damaged files gets what its moves and answers reach", async (t) => {
-  const cutOff = fileOf("Mia Roth");
+  const cutOff = answersFileText("Mia Roth");
   const renamed = withStudentName(answersOf("Cme Aydin", { results: "++" }), "Cem Aydın");
   const folder = await folderWith(t, {
     ...practiceTask(),
     ...inFolders({
-      "Anna Berg": fileOf("Anna Berg"),
-      "Ben Ode": Buffer.from(`\ufeff${fileOf("ODE, ben").replaceAll("\n", "\r\n")}`, "utf16le"),
-      "Cem Aydin": serializeAnswers(answering(renamed, "+")),
-      "Dora Fink": fileOf("Dora Fink", { own: [], results: "-+--+" }),
-      "Emil Haas": fileOf("Emil Haas", { ours: [], own: [], results: "--" })
+      "Anna Berg": answersFileText("Anna Berg"),
+      "Ben Ode": Buffer.from(
+        `\ufeff${answersFileText("ODE, ben").replaceAll("\n", "\r\n")}`,
+        "utf16le",
+      ),
+      "Cem Aydin": serializeAnswers(withElectionAnswers(renamed, "+")),
+      "Dora Fink": answersFileText("Dora Fink", { own: [], results: "-+--+" }),
+      "Emil Haas": answersFileText("Emil Haas", { ours: [], own: [], results: "--" })
         .replace('"puzzles": {}', '"won": true, "points": 8, "puzzles": { "two-leaders": [] }')
         .replaceAll('"picks"', '"right": true, "picks"'),
-      "Finn Jung": fileOf("Finn Jung", { ours: ourMoves.slice(0, -1) }),
-      "Gus Klein": fileOf("Gus Klein", { ours: customMoves, own: ['submit "x=1" to n1'] }),
-      "Hana Lind": fileOf("Hana Lind", { own: ["wake n1", "crash n3", ...customMoves.slice(1)] }),
-      "Ida Moser": fileOf("Anna Berg").replace("Anna Berg", "Ida Moser"),
-      "Jon Novak": fileOf("Pia Voss"),
-      "Kai Oster": fileOf("Kai Oster", { results: "+" }).replace(/\{ "number".*/, "$&, $&, $&"),
-      "Lea Pohl": fileOf("Lea Pohl", { own: ["wake n1"] }),
+      "Finn Jung": answersFileText("Finn Jung", { ours: ourMoves.slice(0, -1) }),
+      "Gus Klein": answersFileText("Gus Klein", { ours: customMoves, own: ['submit "x=1" to n1'] }),
+      "Hana Lind": answersFileText("Hana Lind", {
+        own: ["wake n1", "crash n3", ...customMoves.slice(1)],
+      }),
+      "Ida Moser": answersFileText("Anna Berg").replace("Anna Berg", "Ida Moser"),
+      "Jon Novak": answersFileText("Pia Voss"),
+      "Kai Oster": answersFileText("Kai Oster", { results: "+" }).replace(
+        /\{ "number".*/,
+        "$&, $&, $&",
+      ),
+      "Lea Pohl": answersFileText("Lea Pohl", { own: ["wake n1"] }),
       "Mia Roth": cutOff.slice(0, cutOff.indexOf('{ "number": 3') + 20),
       "Sven Adler": serializeAnswers(withStudentName(answersOf("Tom Bauer"), "Sven Adler")),
-      "Nils Sand": fileOf("Nils Sand").replace('"version": 1', '"version": 2'),
+      "Nils Sand": answersFileText("Nils Sand").replace('"version": 1', '"version": 2'),
     }),
     "Lea Pohl/puzzles/own.raft": customPuzzle.replace("role leader", "role candidate"),
     "Lea Pohl/lab.jsonc": '{ "practice": { "puzzles": { "./puzzles/own.raft": 8 } } }',
     "Ole Thal/notes.txt": "I forgot.",
-    "Pia Voss.zip": zipWith({ [`lab/${file}`]: fileOf("Pia Voss") }),
-    "Quinn Wolf.html": await reportWith({ [file]: fileOf("Quinn Wolf") }),
+    "Pia Voss.zip": zipWith({ [`lab/${file}`]: answersFileText("Pia Voss") }),
+    "Quinn Wolf.html": await reportWith({ [file]: answersFileText("Quinn Wolf") }),
     "Rita Zorn.pdf": "%PDF",
   });
   const { code, out } = await run("mark", folder);
@@ -135,7 +143,11 @@ test("the cluster and the practice each earn their points without the other, in 
     ...practiceTask({ leader: 2, rules: 2 }),
     ...prefixed("Anna/", fullMarks),
     ...prefixed("Ben/", fullMarks),
-    ...inFolders({ Anna: fileOf("Anna"), Cem: fileOf("Cem", { own: [] }), Dora: fileOf("Dora") }),
+    ...inFolders({
+      Anna: answersFileText("Anna"),
+      Cem: answersFileText("Cem", { own: [] }),
+      Dora: answersFileText("Dora"),
+    }),
     "Dora/report.pdf": "%PDF",
   });
   const written = (name: string) => readFile(join(folder, name), "utf8");
@@ -206,10 +218,10 @@ function pointsIn(out: string): readonly string[] {
 }
 
 test("a report with only practice earns its points, unless a person must look for the cluster", async (t) => {
-  const report = (name: string) => reportWith({ [file]: fileOf(name) });
+  const report = (name: string) => reportWith({ [file]: answersFileText(name) });
   const originals = { files: new Map(), run: () => Promise.resolve(null), hasOtherLogs: false };
   const ofLongRun = await embedAttachments(
-    { ...originals, answers: fileOf("Cem") },
+    { ...originals, answers: answersFileText("Cem") },
     createTranslator({}),
   );
   const folder = await folderWith(t, {
@@ -218,7 +230,7 @@ test("a report with only practice earns its points, unless a person must look fo
     "Ben/lab-report.html": await report("Ben"),
     "Ben/cluster.pdf": "%PDF",
     "Cem.html": ofLongRun.elements.join(""),
-    "Dora.html": await reportWith({ [file]: fileOf("Dora"), "run.rafttrace": "torn" }),
+    "Dora.html": await reportWith({ [file]: answersFileText("Dora"), "run.rafttrace": "torn" }),
   });
   const { out } = await run("mark", folder);
   assert.deepEqual(pointsIn(out), ["Anna 8/10", "Ben by hand", "Cem by hand", "Dora by hand"]);
@@ -228,12 +240,12 @@ test("a report with only practice earns its points, unless a person must look fo
 test("answers are found by their content, under any name and without a folder", async (t) => {
   const folder = await folderWith(t, {
     ...practiceTask(),
-    "Anna/week6.json": fileOf("Anna"),
+    "Anna/week6.json": answersFileText("Anna"),
     "Anna/package.json": '{ "version": "1.0.0", "name": "puzzles" }',
-    [`Ben/${file}.txt`]: fileOf("Ben"),
-    "Cem.json": fileOf("Cem"),
+    [`Ben/${file}.txt`]: answersFileText("Ben"),
+    "Cem.json": answersFileText("Cem"),
     "Cem.pdf": "%PDF",
-    "raft-practice (1).json": fileOf("Dora", { own: [] }),
+    "raft-practice (1).json": answersFileText("Dora", { own: [] }),
     "last year.json": '{ "task": { "practice": { "puzzles": [] } } }',
   });
   const { out } = await run("mark", folder);
@@ -244,7 +256,7 @@ test("answers are found by their content, under any name and without a folder", 
 
 test("a teacher who has forgotten the task is told that the practice was not marked", async (t) => {
   const folder = await folderWith(t, {
-    "Anna.html": await reportWith({ [file]: fileOf("Anna") }),
+    "Anna.html": await reportWith({ [file]: answersFileText("Anna") }),
     "Ben/notes.txt": "I forgot.",
   });
   const { out } = await run("mark", folder);
@@ -271,9 +283,9 @@ test("answers under another student's name are remarked, even if the names share
 test("of several files the best counts, and they do not add up", async (t) => {
   const folder = await folderWith(t, {
     ...practiceTask(),
-    [`Anna/${file}`]: fileOf("Anna", { ours: [], results: "" }),
+    [`Anna/${file}`]: answersFileText("Anna", { ours: [], results: "" }),
     "Anna/raft-practice (1).json": "",
-    "Anna/lab-report.html": await reportWith({ [file]: fileOf("Anna", { own: [] }) }),
+    "Anna/lab-report.html": await reportWith({ [file]: answersFileText("Anna", { own: [] }) }),
   });
   assert.match(
     (await run("mark", folder)).out,
@@ -282,7 +294,10 @@ test("of several files the best counts, and they do not add up", async (t) => {
 });
 
 test("a teacher's puzzle that is missing or has a mistake stops the marking with its line", async (t) => {
-  const folder = await folderWith(t, { ...practiceTask(), [`Anna/${file}`]: fileOf("Anna") });
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    [`Anna/${file}`]: answersFileText("Anna"),
+  });
   const path = join(folder, "puzzles/own.raft");
   for (const [text, why] of [
     [customPuzzle.replace("allow", "alow"), /has a mistake .*in line 4 \(/],
@@ -314,7 +329,7 @@ test("a report does not call a part of a question wrong that the student has not
 });
 
 test("a report shows the practice in words, and can be marked alone", async (t) => {
-  const text = fileOf("Anna Berg", { ours: [], results: "+-" });
+  const text = answersFileText("Anna Berg", { ours: [], results: "+-" });
   const folder = await folderWith(t, {
     ...practiceTask(),
     [file]: text,
@@ -346,13 +361,13 @@ test("a report shows the practice in words, and can be marked alone", async (t) 
   );
   assert.equal(await points(), "4 of 8 points");
 
-  await writeFile(join(folder, file), fileOf("Anna Berg", { results: "" }));
+  await writeFile(join(folder, file), answersFileText("Anna Berg", { results: "" }));
   const withLess = await run("report", join(folder, file), "--out", out, "--force");
   assert.match(withLess.out, /is kept as .*r\.html\.bak/);
 });
 
 test("answers and reports that were saved as Windows-1252 keep their points and their text", async (t) => {
-  const text = fileOf("Jörg Weiß");
+  const text = answersFileText("Jörg Weiß");
   const resave = encodings["Windows-1252"];
   const folder = await folderWith(t, {
     ...practiceTask(),
@@ -372,7 +387,7 @@ test("answers and reports that were saved as Windows-1252 keep their points and 
 
 test("answers under a name that has lost letters are not called wrong", async (t) => {
   for (const lost of ["J?rg Wei?", "J\ufffdrg Wei\ufffd", "JÃ¶rg WeiÃŸ"]) {
-    const text = fileOf("Jörg Weiß", { ours: [], own: [] }).replaceAll("Jörg Weiß", lost);
+    const text = answersFileText("Jörg Weiß", { ours: [], own: [] }).replaceAll("Jörg Weiß", lost);
     const folder = await folderWith(t, { ...practiceTask(), [`Jo Wei/${file}`]: text });
     const said = (await run("mark", folder)).out.replace(/\s+/g, " ");
     assert(said.includes(`election: The name "${lost}" seems damaged.`), said);

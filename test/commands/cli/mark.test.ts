@@ -15,7 +15,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { folderWith, fullMarks, prefixed, reportWith, zipWith } from "../../marking/class-with.ts";
+import {
+  folderWith,
+  fullMarks,
+  prefixed,
+  reportWith,
+  zipWith,
+} from "../../marking/class-fixtures.ts";
 import { longTest } from "../../support/long-test.ts";
 
 const raftos = join(import.meta.dirname, "../../fixtures/raftos-sets");

@@ -10,7 +10,7 @@ import { embeddedFiles, embedFileAsHtml, openRun } from "../../../src/sources/sa
 import { defaultTask, markClass } from "../../../src/teaching/marking/index.ts";
 import { embedAttachments } from "../../../src/teaching/report/node/embed-attachments.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
-import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-with.ts";
+import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-fixtures.ts";
 
 const read = (path: string) => readFile(join(import.meta.dirname, "../..", path), "utf8");
 

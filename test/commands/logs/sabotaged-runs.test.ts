@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bugs } from "../../sabotage/bugs.ts";
-import { Copy } from "../../sabotage/copy.ts";
+import { SourceCopy } from "../../sabotage/source-copy.ts";
 
 // Two of the bugs that `npm run trial -- logs:sabotage` plants, in the first seeds only.
 
@@ -15,7 +15,7 @@ test("what a node with a bug writes shows the bug", async () => {
     shown.map(async ([name, code]) => {
       const bug = bugs.find((each) => each.name === name);
       assert(bug, `there is no bug called ${name}`);
-      const copy = await Copy.make();
+      const copy = await SourceCopy.make();
       try {
         await copy.plant(bug);
         const seen: unknown = JSON.parse(await copy.run("test/logs/watch-files.ts", "6"));

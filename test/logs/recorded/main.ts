@@ -61,13 +61,13 @@ for (const { parentPath: solution, name } of readdirSync(store, {
 const sum = (of: (each: CheckedLog) => number | boolean) =>
   checked.reduce((all, each) => all + Number(of(each)), 0);
 const wrong = sum(({ falsehoods }) => falsehoods.length > 0);
-const accused = sum(({ falseErrors }) => falseErrors.length > 0);
+const falsePositives = sum(({ falseErrors }) => falseErrors.length > 0);
 const figures = {
   solutions: new Set(checked.map(({ solution }) => solution)).size,
   logs: checked.length,
   "… with a failed test": sum(({ hasPassed }) => !hasPassed),
   "… silently wrong": wrong,
-  "… with a false error": accused,
+  "… with a false error": falsePositives,
   "… with no leader named": sum(({ rows }) => rows === 0),
   "… whose reading fails its test": sum(({ isRefused }) => isRefused),
   "… with two leaders in a term": sum(({ hasTwoLeaders }) => hasTwoLeaders),
@@ -83,7 +83,8 @@ const figures = {
 console.log(
   alignColumns(Object.entries(figures).map(([name, count]) => [name, String(count)])).join("\n"),
 );
-if (checked.length === 0 || accused > 0 || 100 * wrong > checked.length) process.exitCode = 1;
+if (checked.length === 0 || falsePositives > 0 || 100 * wrong > checked.length)
+  process.exitCode = 1;
 
 async function jsonOf(command: string, log: string): Promise<string> {
   let printed = "";

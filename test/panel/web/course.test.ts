@@ -4,10 +4,10 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import type { FrameLocator, Page } from "playwright-core";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { customPuzzle, fileOf } from "../../marking/practice-class.ts";
-import { faultsOf } from "../axe.ts";
-import { repetition } from "../../support/case-count.ts";
-import { pressUntil } from "./reader.ts";
+import { answersFileText, customPuzzle } from "../../marking/practice-class.ts";
+import { findAxeViolations } from "../axe.ts";
+import { repeatedTestOptions } from "../../support/case-count.ts";
+import { pressUntil } from "./beat-navigation.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
 async function raftLab(...args: readonly string[]): Promise<string> {
@@ -94,7 +94,7 @@ const phone = { viewport: { width: 390, height: 740 }, hasTouch: true, isMobile:
 for (const origin of origins) {
   test(
     `from a ${origin}, a won puzzle outlasts a reload, gets its points from mark, and loads in another browser`,
-    repetition(origin === "disk"),
+    repeatedTestOptions(origin === "disk"),
     async (context) => {
       const address = addressOf(origin, "lab.html");
       const isPhone = origin === "server";
@@ -120,7 +120,7 @@ for (const origin of origins) {
       if (!isPhone) return;
 
       // At full points, the outline comes to the front with the download, and a won puzzle offers that too.
-      await drop(tab, "all.json", fileOf("Anna Berg"));
+      await drop(tab, "all.json", answersFileText("Anna Berg"));
       await tab.page.getByText("Hand in that file.").waitFor();
       await tab.page.getByRole("button", { name: /A first leader/ }).tap();
       await win(tab, "tap");
@@ -145,9 +145,9 @@ test("two tabs add to each other's answers, a loaded file adds to both, and a wr
   await other.practice.getByText("3 right answers to go").waitFor();
   await win(one);
   await hasPoints(other, 3);
-  assert.deepEqual(await faultsOf(other.page, "dark"), []);
+  assert.deepEqual(await findAxeViolations(other.page, "dark"), []);
 
-  await drop(one, "raft-practice.json", fileOf("Ben Ode"));
+  await drop(one, "raft-practice.json", answersFileText("Ben Ode"));
   await one.page
     .getByText("has the answers of Ben Ode, and this browser has those of Anna Berg")
     .waitFor();
@@ -156,7 +156,7 @@ test("two tabs add to each other's answers, a loaded file adds to both, and a wr
     .getByText("Nothing was loaded. raft-practice.json was not written by Raft Lab.")
     .waitFor();
   await hasPoints(one, 3);
-  await drop(one, "mine.json", fileOf("Anna Berg", { own: ["wake n2"], results: "+" }));
+  await drop(one, "mine.json", answersFileText("Anna Berg", { own: ["wake n2"], results: "+" }));
   await hasPoints(other, 6);
 
   await chooseInMenu(one.page, "Remove My Answers…");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator } from "playwright-core";
-import { atBeat, goOn, reached, stopTime } from "./reader.ts";
+import { atBeat, skipToNextBeat, stopTime, waitForBeatStatus } from "./beat-navigation.ts";
 import { addressOf, visitor } from "./site.ts";
 
 /** The words that are in sight, also those of a picture. */
@@ -64,13 +64,13 @@ test("a new visitor crashes the leader, takes each of the three ways, and later 
   await toDoor();
   await take("Take the tour");
   await page.waitForURL(/beat=1$/);
-  await reached(tab, atBeat(0));
+  await waitForBeatStatus(tab, atBeat(0));
   assert(await page.locator(".door-ways").isHidden());
 
   await stopTime(tab);
-  await goOn(tab, 0, () => page.keyboard.press("Space"));
+  await skipToNextBeat(tab, 0, () => page.keyboard.press("Space"));
   await page.waitForURL(/beat=2$/);
   await page.reload();
-  await reached(tab, atBeat(1));
-  await reached(await open(address), atBeat(1));
+  await waitForBeatStatus(tab, atBeat(1));
+  await waitForBeatStatus(await open(address), atBeat(1));
 });

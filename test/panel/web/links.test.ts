@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetition } from "../../support/case-count.ts";
+import { repeatedTestOptions } from "../../support/case-count.ts";
 import { addressOf, origins, visitor, type Tab } from "./site.ts";
 
 const clipboard = { permissions: ["clipboard-read", "clipboard-write"] };
@@ -23,7 +23,7 @@ async function pictureOf({ panel }: Tab) {
 for (const origin of origins) {
   test(
     `from a ${origin}, a link shows the moment after a crash in a new tab, and Back takes the crash back`,
-    repetition(origin === "server"),
+    repeatedTestOptions(origin === "server"),
     async (context) => {
       const open = await visitor(context, clipboard);
       const first = await open(addressOf(origin));

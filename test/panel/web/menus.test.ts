@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test, type TestContext } from "node:test";
 import type { BrowserContextOptions } from "playwright-core";
-import { ofTheHost } from "../../support/host-commands.ts";
+import { hostSpecificCommands } from "../../support/host-commands.ts";
 import { addressOf, visitor } from "./site.ts";
 
 /** The page with its simulation, which is paused by a key while the focus is outside the panel. */
@@ -68,7 +68,7 @@ test("the mouse and the keys reach the menu of a node, and a picture is download
   const shown = await panel.locator("[data-command]").evaluateAll((buttons) => {
     return buttons.map((button) => button.getAttribute("data-command"));
   });
-  const own = ofTheHost.filter((command) => shown.includes(command));
+  const own = hostSpecificCommands.filter((command) => shown.includes(command));
   assert.deepEqual(own, ["exportPicture", "saveRun"]);
 });
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRunFromBytes } from "../../../src/sources/saved/index.ts";
-import { repetition } from "../../support/case-count.ts";
+import { repeatedTestOptions } from "../../support/case-count.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
 const released = join(import.meta.dirname, "../../released");
@@ -42,7 +42,7 @@ function titled({ panel }: Tab, name: string): Promise<void> {
 for (const origin of origins) {
   test(
     `from a ${origin}, an exported failure opens at its diagnosis`,
-    repetition(origin === "server"),
+    repeatedTestOptions(origin === "server"),
     async (context) => {
       const open = await visitor(context, { viewport: { width: 390, height: 800 } });
       const { panel } = await open(addressOf(origin, "failure.html"));
@@ -73,8 +73,8 @@ test("a run, a report and a page are dropped or chosen, and a run is downloaded"
   await drop(tab, "renamed", `${await readFile(report, "utf8")}<img src="picture.png">`);
   await titled(tab, "renamed");
 
-  const sittings = await readFile(join(released, "bc53a7f/2-sittings/lab-report.html"), "utf8");
-  await drop(tab, "two.html", sittings);
+  const sessions = await readFile(join(released, "bc53a7f/2-sittings/lab-report.html"), "utf8");
+  await drop(tab, "two.html", sessions);
   const ends = new Set<string | null>();
   for (const run of ["Run 2", "Run 1"]) {
     await page.getByRole("dialog").getByRole("button", { name: run }).click();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
-import { faultsAcrossFrames } from "../axe.ts";
+import { findAxeViolationsInFrames } from "../axe.ts";
 import { addressOf, visitor } from "./site.ts";
 
 const phone = { viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true };
@@ -180,7 +180,7 @@ test("axe finds nothing in the page, its menu and its dialogs, light and dark", 
   const look = async () => {
     for (const colorScheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme });
-      faults.push(...(await faultsAcrossFrames(page, colorScheme === "dark")));
+      faults.push(...(await findAxeViolationsInFrames(page, colorScheme === "dark")));
     }
   };
   await panel.locator('[data-command="playOrPause"]').click();

@@ -3,9 +3,17 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { runsFewerCases } from "../../support/case-count.ts";
 import { sampleTour } from "../../support/sample-tour.ts";
-import { drawn } from "../preview.ts";
+import { waitUntilDrawn } from "../preview.ts";
 import { beatLook, type BeatLook } from "./beat-look.ts";
-import { atBeat, goOn, leavingBeat, pressUntil, reached, releaseTime, stopTime } from "./reader.ts";
+import {
+  atBeat,
+  leavingBeat,
+  pressUntil,
+  releaseTime,
+  skipToNextBeat,
+  stopTime,
+  waitForBeatStatus,
+} from "./beat-navigation.ts";
 import { addressOf, visitor, type Tab } from "./site.ts";
 
 const beats = (await sampleTour("tour")).map(({ beat }) => beat);
@@ -23,9 +31,9 @@ const otherSizes = [
 async function openAt(at: number, context: TestContext): Promise<Tab> {
   const open = await visitor(context, { viewport: laptop, reducedMotion: "reduce" });
   const tab = await open(`${addressOf("disk")}#beat=${at + 1}`);
-  await reached(tab, atBeat(at));
+  await waitForBeatStatus(tab, atBeat(at));
   await stopTime(tab);
-  await drawn(tab.page);
+  await waitUntilDrawn(tab.page);
   return tab;
 }
 
@@ -56,7 +64,8 @@ test("a reader walks through the whole tour, on a laptop and on a phone", async 
   for (let at = 0; at <= last; at++) {
     const look = await beatLook(tab);
     walk.push(look);
-    if (at < last) await goOn(tab, at, async () => void acts.add(await act(tab, at, look)));
+    if (at < last)
+      await skipToNextBeat(tab, at, async () => void acts.add(await act(tab, at, look)));
   }
   const guesses = await panel.locator(".end-guesses s").count();
 
@@ -69,9 +78,9 @@ test("a reader walks through the whole tour, on a laptop and on a phone", async 
     for (let at = last; at >= 0; at--) {
       if (at < last) await page.keyboard.press("ArrowLeft");
       if (runsFewerCases && ![0, question, last].includes(at)) continue;
-      await reached(tab, atBeat(at));
+      await waitForBeatStatus(tab, atBeat(at));
       // The picture learns its new size only when it is shown.
-      if (looks.size <= 1) await drawn(page);
+      if (looks.size <= 1) await waitUntilDrawn(page);
       looks.set(at, await beatLook(tab));
     }
     walks.set(`${size.width} × ${size.height}`, looks);
@@ -141,31 +150,31 @@ test("keys, chapters and Try it yourself lead through the tour", async (context)
     ["PageDown", "PageUp"],
     ["Space", "ArrowUp"],
   ] as const) {
-    await goOn(tab, question, press(on));
+    await skipToNextBeat(tab, question, press(on));
     await page.keyboard.press(back);
-    await reached(tab, atBeat(question));
+    await waitForBeatStatus(tab, atBeat(question));
   }
 
   // Space pauses, although Next has the focus. The first arrow then plays on, and only the second one skips.
   await panel.locator(".beat-next").click();
-  await reached(tab, leavingBeat(question));
+  await waitForBeatStatus(tab, leavingBeat(question));
   for (const key of ["Space", "ArrowRight"]) await page.keyboard.press(key);
-  await drawn(page);
-  await reached(tab, leavingBeat(question));
+  await waitUntilDrawn(page);
+  await waitForBeatStatus(tab, leavingBeat(question));
   await page.keyboard.press("ArrowRight");
-  await reached(tab, atBeat(question + 1));
+  await waitForBeatStatus(tab, atBeat(question + 1));
   await panel.locator(".beat-back").click();
-  await reached(tab, atBeat(question));
-  await goOn(tab, question, press("Space"));
+  await waitForBeatStatus(tab, atBeat(question));
+  await skipToNextBeat(tab, question, press("Space"));
 
   const { title, first } = beats[0]?.chapters.at(-1) ?? assert.fail("no chapters");
   await panel
     .getByRole("navigation", { name: "Chapters" })
     .getByRole("button", { name: title })
     .click();
-  await reached(tab, atBeat(first));
+  await waitForBeatStatus(tab, atBeat(first));
   assert.equal(await panel.locator(".beat-head [aria-current=step]").innerText(), title);
-  await goOn(tab, first, press("Space"));
+  await skipToNextBeat(tab, first, press("Space"));
 
   const before = await beatLook(tab);
   await releaseTime(tab);
@@ -176,7 +185,7 @@ test("keys, chapters and Try it yourself lead through the tour", async (context)
   assert(await panel.locator(".beat-foot").isHidden());
   await panel.getByRole("button", { name: "Back to the Tour" }).click();
   await panel.locator(".scene").waitFor();
-  await reached(tab, atBeat(first + 1));
+  await waitForBeatStatus(tab, atBeat(first + 1));
   const { sentence, nodes } = await beatLook(tab);
   assert.deepEqual([sentence, nodes], [before.sentence, before.nodes]);
 });

@@ -25,7 +25,7 @@ export interface PlantedResult {
   readonly runs: readonly EndedRun[];
 }
 
-export interface Planting {
+export interface PlantOptions {
   readonly go: string;
   /** The tests, as for `go test -run`. */
   readonly run: string;
@@ -35,7 +35,7 @@ export interface Planting {
   t(text: string): void;
 }
 
-export async function plantMistakes(folder: string, planting: Planting): Promise<void> {
+export async function plantMistakes(folder: string, planting: PlantOptions): Promise<void> {
   const { go, run, count } = planting;
   await withCopyOf(folder, async (lab) => {
     const tests = await withBuild(lab, go, (built) => cleanTests(built, run));
@@ -60,7 +60,7 @@ export async function plantMistakes(folder: string, planting: Planting): Promise
 /** Plants the failing mistakes of an earlier trial again, and checks the same runs with today's code. */
 export async function plantAgain(
   earlier: readonly PlantedResult[],
-  { go, keep }: Pick<Planting, "go" | "keep">,
+  { go, keep }: Pick<PlantOptions, "go" | "keep">,
 ): Promise<void> {
   for (const [folder, results] of groupBy(earlier.filter(hasFailure), (each) => each.folder)) {
     await withCopyOf(folder, async (lab) => {

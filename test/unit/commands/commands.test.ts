@@ -10,7 +10,7 @@ import { Run } from "../../../src/run/index.ts";
 import { scenarioSource } from "../../../src/sources/scenario/index.ts";
 import { leaderIn } from "../../../src/trace/index.ts";
 import { panelCommands } from "../../../src/views/panel/protocol/commands.ts";
-import { ofTheHost } from "../../support/host-commands.ts";
+import { hostSpecificCommands } from "../../support/host-commands.ts";
 import { until } from "../../support/until.ts";
 import { scriptedContext } from "./scripted-host.ts";
 
@@ -20,7 +20,7 @@ test("every host has the panel's commands, but for those that need files, proces
   const shared = sharedCommands(new TourGuide(scriptedContext(context).panel, () => {}));
   assert.deepEqual(
     panelCommands.filter((name) => !(`raftLab.${name}` in shared)).toSorted(),
-    ofTheHost,
+    hostSpecificCommands,
   );
 });
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import type { Operation } from "../../../src/rules/linearizability/index.ts";
 import { decodeHistory, encodeOperation } from "../../../tools/fuzz/index.ts";
-import { useSingleCopy } from "../../support/single-copy.ts";
+import { generateSingleCopyHistory } from "../../support/single-copy.ts";
 
 const get: Operation = {
   client: "a",
@@ -30,7 +30,7 @@ test("what is written of a history is read back", () => {
   const ops = ["get", "put", "append", "cas"] as const;
   const load = { clients: 5, operations: 200, keys: 3, unknown: 0.2, ops };
   for (let seed = 1; seed <= 10; seed++) {
-    const operations = useSingleCopy({ ...load, seed });
+    const operations = generateSingleCopyHistory({ ...load, seed });
     const text = operations.map(encodeOperation).join("\n");
     assert.deepEqual(decodeHistory(text), { operations, problems: [] });
   }

@@ -11,7 +11,7 @@ import {
   isAboveInformation,
 } from "../../logs/check-files.ts";
 import { momentsOf, scenarioByHand } from "../../logs/scenarios-by-hand.ts";
-import { unseen } from "../../logs/unseen.ts";
+import { undetectableBugs } from "../../logs/undetectable-bugs.ts";
 import { WrittenCluster, type Files } from "../../logs/written-cluster.ts";
 import { writeRun } from "../../logs/written-runs.ts";
 import { longTest } from "../../support/long-test.ts";
@@ -159,7 +159,7 @@ test("files with entries replaced or votes given twice are not called clean", ()
 
 test("of every bug that files do not show it is said why, and of no other", () => {
   const names = new Set(bugs.map(({ name }) => name));
-  for (const [name, reason] of Object.entries(unseen)) {
+  for (const [name, reason] of Object.entries(undetectableBugs)) {
     assert(names.has(name), `there is no bug called ${name}`);
     assert(reason.length > 30, `${name}: why is it not seen?`);
   }

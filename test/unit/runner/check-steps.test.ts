@@ -7,11 +7,11 @@ import { test, type TestContext } from "node:test";
 import { changeSince } from "../../runner/changed-files.mjs";
 import { stepsFor, stepsForAll } from "../../runner/check-steps.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
-import { testsBeside, testsOfTree } from "../../runner/tests-beside.mjs";
+import { relatedTests, wholeTreeTests } from "../../runner/related-tests.mjs";
 
 const namesFor = (...changed: string[]) => stepsFor(changed).map(({ name }) => name);
 const beside = (...changed: string[]) =>
-  testsBeside(changed).filter((file) => !testsOfTree.includes(file));
+  relatedTests(changed).filter((file) => !wholeTreeTests.includes(file));
 
 test("a changed file of the source is formatted, linted and type-checked", () => {
   const steps = stepsFor(["src/raft/log.ts"]);
@@ -25,7 +25,7 @@ test("a changed file of the source is formatted, linted and type-checked", () =>
 
 test("a changed document needs only the format and the tests of the whole tree", () => {
   assert.deepEqual(namesFor("README.md"), ["unit:editor", "unit:pure", "format"]);
-  assert.deepEqual(testsBeside(["README.md"]), testsOfTree);
+  assert.deepEqual(relatedTests(["README.md"]), wholeTreeTests);
 });
 
 test("after a file is deleted the types are checked, and no tool is given its path", () => {

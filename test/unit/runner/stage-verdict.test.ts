@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countsIn, failuresIn, stageVerdict } from "../../runner/stage-verdict.mjs";
+import { parseTestCounts, parseTestFailures, stageVerdict } from "../../runner/stage-verdict.mjs";
 
-const verdict = (report: string, code: number | string = 0) => stageVerdict(countsIn(report), code);
+const verdict = (report: string, code: number | string = 0) =>
+  stageVerdict(parseTestCounts(report), code);
 
 const tap = ({ pass = 0, fail = 0, cancelled = 0, skipped = 0 }) =>
   `1..9\n# tests 9\n# pass ${pass}\n# fail ${fail}\n# cancelled ${cancelled}\n# skipped ${skipped}\n`;
@@ -57,6 +58,6 @@ test("the end of a run repeats each failed test with its error, and not its suit
     "  failureType: 'subtestsFailed'",
     "  ...",
   ];
-  assert.deepEqual(failuresIn(lines.join("\n")), [lines.slice(1, 5).join("\n")]);
-  assert.deepEqual(failuresIn('{"failed":[{"title":"b","stack":"Error"}]}'), ["b\nError"]);
+  assert.deepEqual(parseTestFailures(lines.join("\n")), [lines.slice(1, 5).join("\n")]);
+  assert.deepEqual(parseTestFailures('{"failed":[{"title":"b","stack":"Error"}]}'), ["b\nError"]);
 });

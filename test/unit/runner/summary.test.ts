@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { joined, summaryOf, type Outcome, type WholeRun } from "../../runner/summary.mjs";
+import { mergeRuns, summaryOf, type Outcome, type WholeRun } from "../../runner/summary.mjs";
 
 const linesOf = (run: WholeRun, remarks: readonly string[] = []) =>
   summaryOf(run, remarks)
@@ -40,7 +40,7 @@ test("two runs give one total, in which a stage of both passes once but may fail
   const first = { outcomes: [stage("build", { passed: 1 })], seconds: 60 };
   const after = (build: Partial<Outcome>) => {
     const outcomes = [stage("build", build), stage("page", { passed: 5, began: 10 })];
-    return linesOf(joined(first, { outcomes, seconds: 30 }));
+    return linesOf(mergeRuns(first, { outcomes, seconds: 30 }));
   };
   assert.deepEqual(after({ passed: 1 }).slice(2), [
     "build 0 0 1:00 0:00 counted above",

@@ -11,7 +11,7 @@ import {
   type ClusterView,
   type TraceEvent,
 } from "../../../src/trace/index.ts";
-import { command, Observer, observedRun } from "../../support/observed-run.ts";
+import { command, observedRun, ObservedRunBuilder } from "../../support/observed-run.ts";
 
 // We know only the messages and a few facts of a recorded program, so we cannot replay it.
 
@@ -22,8 +22,8 @@ function viewOf(events: readonly TraceEvent[]): ClusterView {
 }
 
 /** A cluster in which n1 has voted for n0 and stored two entries. One of them is committed. */
-function busy(): Observer {
-  const observer = new Observer();
+function busy(): ObservedRunBuilder {
+  const observer = new ObservedRunBuilder();
   observer.begin("TestPersist", 3);
   observer.elect("n0", 4, ["n1"]);
   const log = observer.replicate("n0", ["n1"], [], command(4, "1"));

@@ -2,7 +2,14 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { suite, test } from "mocha";
 import * as vscode from "vscode";
-import { hasWindow, openPalette, press, resize, screenshot, texts } from "../../support/rig.ts";
+import {
+  hasWindow,
+  openPalette,
+  press,
+  resize,
+  screenshot,
+  texts,
+} from "../../support/window-control.ts";
 
 suite("activation", () => {
   test("the extension becomes active and has its command", async () => {

@@ -10,7 +10,7 @@ import type {
 } from "../../../src/hosts/vscode/ui/api.ts";
 import { lastIndex } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
-import { click, hasWindow, rightClick, screenshot, texts } from "../../support/rig.ts";
+import { click, hasWindow, rightClick, screenshot, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 // Tests the commands that make faults, as a program calls them, in a live cluster and in a simulated one.

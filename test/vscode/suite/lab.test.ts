@@ -14,7 +14,7 @@ import type {
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
-import { hasWindow, openPalette, press, screenshot, texts } from "../../support/rig.ts";
+import { hasWindow, openPalette, press, screenshot, texts } from "../../support/window-control.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { unexplainedTerms } from "../../support/unexplained-terms.ts";
 import { until } from "../../support/until.ts";

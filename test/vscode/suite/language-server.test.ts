@@ -6,14 +6,14 @@ import { join } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import {
-  findings,
   folderWith,
-  good,
-  names,
+  logFileNames,
   retryUntilResult,
   show,
+  validLogText,
+  waitForDiagnostics,
 } from "../../support/logs-in-editor.ts";
-import { click, hasWindow, screenshot, texts } from "../../support/rig.ts";
+import { click, hasWindow, screenshot, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 // Node reports every process that the extension host starts. This file is loaded before any test opens a
@@ -58,18 +58,18 @@ suite("a language server that is killed", () => {
 
   test("comes back four times; after the fifth the user is told, and starts it again", async function () {
     this.timeout(120_000);
-    const [one = "", two = ""] = names;
-    const conflict = good.replace('"y": 2', '"y": 3');
-    const folder = await folderWith({ [one]: good, [two]: conflict });
+    const [one = "", two = ""] = logFileNames;
+    const conflict = validLogText.replace('"y": 2', '"y": 3');
+    const folder = await folderWith({ [one]: validLogText, [two]: conflict });
     const first = join(folder, one);
     const { document } = await show(first);
-    await findings(first, 1);
+    await waitForDiagnostics(first, 1);
 
     await killServer(document.uri, 4);
-    await findings(first, 1);
+    await waitForDiagnostics(first, 1);
     await killServer(document.uri, 1);
     // Without a server nobody checks the file any more, so VS Code must not show its old findings.
-    await findings(first, 0);
+    await waitForDiagnostics(first, 0);
     assert.equal(servers().length, 0);
 
     if (hasWindow) {
@@ -83,24 +83,24 @@ suite("a language server that is killed", () => {
       await screenshot("language-server-crashed");
       await click(`${center} .monaco-button:has-text("Start Now")`);
     } else await vscode.commands.executeCommand("raftLab.restartLanguageServer");
-    await findings(first, 1);
-    await writeFile(join(folder, two), good);
-    await findings(first, 0);
+    await waitForDiagnostics(first, 1);
+    await writeFile(join(folder, two), validLogText);
+    await waitForDiagnostics(first, 0);
     assert.equal(servers().length, 1);
   });
 
   test("is replaced by command while it runs", async function () {
     this.timeout(60_000);
-    const folder = await folderWith({ [names[0] ?? ""]: "torn" });
-    const log = join(folder, names[0] ?? "");
+    const folder = await folderWith({ [logFileNames[0] ?? ""]: "torn" });
+    const log = join(folder, logFileNames[0] ?? "");
     await show(log);
-    await findings(log, 1);
+    await waitForDiagnostics(log, 1);
     const [before] = servers();
     await vscode.commands.executeCommand("raftLab.restartLanguageServer");
     await until("the end of the old one", () =>
       before === undefined || isRunning(before) ? undefined : true,
     );
-    await findings(log, 1);
+    await waitForDiagnostics(log, 1);
     assert.equal(servers().length, 1);
   });
 });

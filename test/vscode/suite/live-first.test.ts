@@ -12,7 +12,7 @@ import {
   rightClick,
   screenshot,
   texts,
-} from "../../support/rig.ts";
+} from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 // Tests what VS Code passes to a command from a key, a menu, a button above the panel, the palette and the

@@ -5,15 +5,15 @@ import { isDeepStrictEqual } from "node:util";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { LogsChecked, SameEntry } from "../../../src/hosts/vscode/ui/api.ts";
-import { hasWindow, press, screenshot, texts } from "../../support/rig.ts";
+import { hasWindow, press, screenshot, texts } from "../../support/window-control.ts";
 import {
-  findings,
   folderWith,
-  good,
-  names,
+  logFileNames,
   retryUntilResult,
   show,
   threeLogs,
+  validLogText,
+  waitForDiagnostics,
 } from "../../support/logs-in-editor.ts";
 import { until } from "../../support/until.ts";
 
@@ -37,24 +37,24 @@ suite("the logs of nodes", () => {
   test("a conflict that is planted is underlined, and leads to the other node's log", async function () {
     this.timeout(60_000);
     const folder = await threeLogs();
-    const [first = "", second = ""] = names.map((name) => join(folder, name));
+    const [first = "", second = ""] = logFileNames.map((name) => join(folder, name));
     const editor = await show(first);
     assert.equal(editor.document.languageId, "raft-log");
-    await findings(first, 0);
+    await waitForDiagnostics(first, 0);
     await editor.edit((edit) => edit.replace(lastValue, "7"));
-    const [found] = await findings(first, 1);
+    const [found] = await waitForDiagnostics(first, 1);
     assert.equal(found?.code, "log-matching");
     assert.equal(found.range.start.line, 2);
     assert.equal(found.severity, vscode.DiagnosticSeverity.Error);
     // Two other logs agree, so they have no problem.
-    await findings(second, 0);
+    await waitForDiagnostics(second, 0);
     const related = found.relatedInformation?.map(({ location }) => location) ?? [];
     const target = related.find(({ uri }) => uri.fsPath === second);
     assert(target, JSON.stringify(related));
     if (hasWindow) await lookAtTheConflict(second);
     await editor.edit((edit) => edit.replace(lastValue, "2"));
-    await findings(first, 0);
-    await findings(second, 0);
+    await waitForDiagnostics(first, 0);
+    await waitForDiagnostics(second, 0);
     await editor.document.save();
   });
 
@@ -69,7 +69,7 @@ suite("the logs of nodes", () => {
     const { document } = editor;
     const written = document.getText();
     await editor.edit((edit) => edit.replace(new vscode.Range(1, 29, 1, 30), "7"));
-    const [found] = await findings(document.fileName, 1);
+    const [found] = await waitForDiagnostics(document.fileName, 1);
     const actions = await vscode.commands.executeCommand<vscode.CodeAction[]>(
       "vscode.executeCodeActionProvider",
       document.uri,
@@ -78,15 +78,15 @@ suite("the logs of nodes", () => {
     const fix = actions.find(({ title }) => title === "Restore what the node wrote");
     await vscode.workspace.applyEdit(fix?.edit ?? assert.fail("no quick fix"));
     assert.equal(document.getText(), written);
-    await findings(document.fileName, 0);
+    await waitForDiagnostics(document.fileName, 0);
   });
 
   test("hover, outline, folds, tokens and locations are answered", async function () {
     this.timeout(60_000);
     const folder = await threeLogs();
-    const editor = await show(join(folder, names[0] ?? ""));
+    const editor = await show(join(folder, logFileNames[0] ?? ""));
     const { uri } = editor.document;
-    await findings(uri.fsPath, 0);
+    await waitForDiagnostics(uri.fsPath, 0);
     const at = new vscode.Position(1, 12);
     const ask = async <T>(command: string, ...more: unknown[]): Promise<T> =>
       vscode.commands.executeCommand<T>(`vscode.${command}`, uri, ...more);
@@ -122,10 +122,10 @@ suite("the logs of nodes", () => {
       "[press](command:workbench.action.closeAllEditors) <a href='https://evil.example'>x</a> <img src=x onerror=alert(1)> www.evil.example $(error) `` ` ``";
     const entry = JSON.stringify({ term: 1, command: { [hostile]: hostile } });
     const folder = await folderWith({
-      [names[0] ?? ""]: `${entry}\n`,
-      [names[1] ?? ""]: `${entry}\n`,
+      [logFileNames[0] ?? ""]: `${entry}\n`,
+      [logFileNames[1] ?? ""]: `${entry}\n`,
     });
-    const editor = await show(join(folder, names[0] ?? ""));
+    const editor = await show(join(folder, logFileNames[0] ?? ""));
     await retryUntilResult(() =>
       vscode.commands.executeCommand<vscode.Hover[]>(
         "vscode.executeHoverProvider",
@@ -148,9 +148,9 @@ suite("the logs of nodes", () => {
 
   test("one goes round the same entry of all nodes", async () => {
     const folder = await threeLogs();
-    const editor = await show(join(folder, names[0] ?? ""));
+    const editor = await show(join(folder, logFileNames[0] ?? ""));
     editor.selection = new vscode.Selection(1, 5, 1, 5);
-    for (const name of [names[1], names[2], names[0]]) {
+    for (const name of [logFileNames[1], logFileNames[2], logFileNames[0]]) {
       const target = await vscode.commands.executeCommand<SameEntry>("raftLab.goToSameEntry");
       assert.deepEqual([basename(target.file), target.line], [name, 2]);
       assert.equal(vscode.window.activeTextEditor?.document.fileName, join(folder, name ?? ""));
@@ -160,33 +160,33 @@ suite("the logs of nodes", () => {
   test("a file that changes on disk is followed while it is not open", async function () {
     this.timeout(60_000);
     const folder = await threeLogs();
-    const [first = "", second = ""] = names.map((name) => join(folder, name));
+    const [first = "", second = ""] = logFileNames.map((name) => join(folder, name));
     await show(first);
-    await findings(first, 0);
-    await writeFile(second, good.replace('"y": 2', '"y": 3'));
-    assert.deepEqual(codes(await findings(second, 1)), ["log-matching"]);
-    await writeFile(second, good);
-    await findings(second, 0);
+    await waitForDiagnostics(first, 0);
+    await writeFile(second, validLogText.replace('"y": 2', '"y": 3'));
+    assert.deepEqual(codes(await waitForDiagnostics(second, 1)), ["log-matching"]);
+    await writeFile(second, validLogText);
+    await waitForDiagnostics(second, 0);
   });
 
   test("a folder is checked by command, and its problems are shown", async function () {
     this.timeout(60_000);
     const folder = await folderWith({
-      [names[0] ?? ""]: good,
-      [names[1] ?? ""]: good.replace('"y": 2', '"y": 3'),
+      [logFileNames[0] ?? ""]: validLogText,
+      [logFileNames[1] ?? ""]: validLogText.replace('"y": 2', '"y": 3'),
     });
     const checked = await vscode.commands.executeCommand<LogsChecked>(
       "raftLab.checkLogs",
       vscode.Uri.file(folder),
     );
     assert.deepEqual(checked, { folder, files: 2, errors: 2, warnings: 0 });
-    await findings(join(folder, names[0] ?? ""), 1);
+    await waitForDiagnostics(join(folder, logFileNames[0] ?? ""), 1);
   });
 
   test("storage and state of a node are JSON, and known to the server", async function () {
     this.timeout(60_000);
     const folder = await folderWith({
-      [names[0] ?? ""]: good,
+      [logFileNames[0] ?? ""]: validLogText,
       "127.0.0.1_8000.storage": '{"term": 2, "voted_for": null}',
       "127.0.0.1_8000.state_machine": '{"x": 1}',
     });
@@ -197,7 +197,7 @@ suite("the logs of nodes", () => {
       (await show(join(folder, "127.0.0.1_8000.state_machine"))).document.languageId,
       "json",
     );
-    assert.deepEqual(codes(await findings(storage, 1)), ["storage-behind-log"]);
+    assert.deepEqual(codes(await waitForDiagnostics(storage, 1)), ["storage-behind-log"]);
   });
 
   test("names that are not ours are left alone", async () => {
@@ -230,7 +230,7 @@ suite("the logs of nodes", () => {
     for (const [name, text, language] of [
       ["127.0.0.1_8080.log", '::1 - - "GET / HTTP/1.1" 200\n', "log"],
       ["copied.txt", "$ python node.py\nLEADER => None\n", "raft-account"],
-      ["terminal.log", `$ cat 127.0.0.1_8000.log\n${good}`, "raft-account"],
+      ["terminal.log", `$ cat 127.0.0.1_8000.log\n${validLogText}`, "raft-account"],
     ] as const) {
       const { document } = await show(join(await folderWith({ [name]: text }), name));
       await until(`${name} as ${language}`, () => document.languageId === language || undefined);
@@ -243,7 +243,7 @@ suite("the logs of nodes", () => {
   test("the logs open beside the panel with their marks and links, and closing them restores the layout", async function () {
     this.timeout(60_000);
     const folder = await folderWith({
-      ...Object.fromEntries(names.map((name) => [name, good])),
+      ...Object.fromEntries(logFileNames.map((name) => [name, validLogText])),
       "127.0.0.1_8000.storage": '{"term": 9, "voted_for": null}',
       "notes.txt": "",
     });
@@ -266,7 +266,7 @@ suite("the logs of nodes", () => {
     await vscode.window.showTextDocument(notes, { viewColumn: vscode.ViewColumn.Two });
     const own = await executeCommand("vscode.getEditorLayout");
     await executeCommand("raftLab.openReplicatedLog", { all: true, folder });
-    await inFront("Raft Cluster", "notes.txt", ...names);
+    await inFront("Raft Cluster", "notes.txt", ...logFileNames);
     const uri = vscode.Uri.file(join(folder, "127.0.0.1_8000.log"));
     const link = await until("the link", async () => {
       const lenses = await executeCommand<vscode.CodeLens[]>("vscode.executeCodeLensProvider", uri);
@@ -275,7 +275,7 @@ suite("the logs of nodes", () => {
     // Each mark is a decoration before its line.
     if (hasWindow) await texts('.view-line span[class*="TextEditorDecorationType"]');
     await executeCommand(link.command, link.arguments?.[0]);
-    await inFront("Raft Cluster", "notes.txt", "127.0.0.1_8000.storage", ...names.slice(1));
+    await inFront("Raft Cluster", "notes.txt", "127.0.0.1_8000.storage", ...logFileNames.slice(1));
     await tabGroups.close(
       tabGroups.all.flatMap(({ viewColumn, tabs }) =>
         viewColumn > vscode.ViewColumn.Two ? tabs : [],
@@ -293,8 +293,8 @@ suite("the logs of nodes", () => {
   test("a log of another name is told by what is in it, if the user says so", async function () {
     this.timeout(60_000);
     const folder = await folderWith({
-      "some.log": good,
-      "other.log": good,
+      "some.log": validLogText,
+      "other.log": validLogText,
       "app.log": "started\n",
     });
     await detection("never");
@@ -317,7 +317,7 @@ suite("the logs of nodes", () => {
   });
 
   test("a choice that the user takes back is not made again", async () => {
-    const folder = await folderWith({ "back.log": good, "front.log": "x\n" });
+    const folder = await folderWith({ "back.log": validLogText, "front.log": "x\n" });
     await detection("always");
     const { document } = await show(join(folder, "back.log"));
     const language = (id: string): Promise<true> =>
@@ -335,7 +335,7 @@ suite("the logs of nodes", () => {
     this.timeout(60_000);
     if (!hasWindow) this.skip();
     await detection("ask");
-    const folder = await folderWith({ "asked.log": good });
+    const folder = await folderWith({ "asked.log": validLogText });
     await show(join(folder, "asked.log"));
     await vscode.commands.executeCommand("notifications.showList");
     const shown = await texts(".notifications-center .notification-list-item");

@@ -5,7 +5,7 @@ import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
-import { hasWindow } from "../../support/rig.ts";
+import { hasWindow } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const { executeCommand } = vscode.commands;

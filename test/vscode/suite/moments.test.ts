@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Bookmark, Reached, Simulated } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, hover, press, texts, type } from "../../support/rig.ts";
+import { click, hasWindow, hover, press, texts, type } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 // Tests bookmarks and Run Until, as programs and users call them.

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
-import { hasWindow, screenshot, texts } from "../../support/rig.ts";
+import { hasWindow, screenshot, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const message = ".notifications-center .notification-list-item-message";

@@ -6,7 +6,15 @@ import * as vscode from "vscode";
 import type { RaftLabApi, Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, viewAfter, type ClusterView } from "../../../src/trace/index.ts";
-import { click, hasWindow, press, rightClick, screenshot, texts, type } from "../../support/rig.ts";
+import {
+  click,
+  hasWindow,
+  press,
+  rightClick,
+  screenshot,
+  texts,
+  type,
+} from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 // Tests what VS Code does around the page: one panel, its keys, its menus. test/window/journey.test.ts

@@ -6,7 +6,7 @@ import { setTimeout } from "node:timers/promises";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { PictureExported } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, nameFile, rightClick } from "../../support/rig.ts";
+import { click, hasWindow, nameFile, rightClick } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const { executeCommand } = vscode.commands;

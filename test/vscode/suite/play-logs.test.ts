@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { LogsPlayed } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, screenshot, texts } from "../../support/rig.ts";
+import { click, hasWindow, screenshot, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const lines = [

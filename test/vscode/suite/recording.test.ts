@@ -13,7 +13,7 @@ import type {
 } from "../../../src/hosts/vscode/ui/api.ts";
 import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
-import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
+import { click, hasWindow, press, screenshot, texts, type } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 /** Our own lab. Its Raft breaks the rule that the environment variable `breaking` names. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { ReportWritten, Started } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, nameFile, press, texts } from "../../support/rig.ts";
+import { click, hasWindow, nameFile, press, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const { executeCommand } = vscode.commands;

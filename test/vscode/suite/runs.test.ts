@@ -11,7 +11,7 @@ import type {
   Stored,
 } from "../../../src/hosts/vscode/ui/api.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
-import { click, hasWindow, nameFile, texts } from "../../support/rig.ts";
+import { click, hasWindow, nameFile, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const { executeCommand } = vscode.commands;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite, suiteSetup, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Played, RaftLabApi, Started } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
+import { click, hasWindow, press, screenshot, texts, type } from "../../support/window-control.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
 

@@ -19,7 +19,7 @@ import {
   screenshot,
   texts,
   type,
-} from "../../support/rig.ts";
+} from "../../support/window-control.ts";
 import { sampleTour } from "../../support/sample-tour.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";

@@ -6,7 +6,7 @@ import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
 import { findPageDataInHtml } from "../../../../src/sources/saved/packed/page-data.ts";
 import { unpackTask } from "../../../../src/teaching/practice/index.ts";
 import { isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
-import { folderWith } from "../../../marking/class-with.ts";
+import { folderWith } from "../../../marking/class-fixtures.ts";
 import { customMoves, customPuzzle, practiceTask } from "../../../marking/practice-class.ts";
 
 const plain = { "raft-lab.html": "<body></body>" };

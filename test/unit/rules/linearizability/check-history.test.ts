@@ -7,7 +7,12 @@ import { isLinearizable } from "../../../../src/rules/linearizability/one-key.ts
 import { writeSpansOf } from "../../../../src/rules/linearizability/violation.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { effectOf, faults, useSingleCopy, type Load } from "../../../support/single-copy.ts";
+import {
+  applyOperation,
+  faults,
+  generateSingleCopyHistory,
+  type Workload,
+} from "../../../support/single-copy.ts";
 import { historyOf } from "./timeline.ts";
 
 const budget = { steps: 100_000 };
@@ -262,7 +267,7 @@ test("each key is checked by itself, and a violation is told with its key", () =
 function explanationAfterMuch(values: number | undefined, ...lines: readonly string[]): string {
   const load = { clients: 8, operations: 400, keys: 1, unknown: 0, ops: ["put", "get"] } as const;
   const all = values === undefined ? load : { ...load, values };
-  const sound = useSingleCopy({ ...all, seed: 1 });
+  const sound = generateSingleCopyHistory({ ...all, seed: 1 });
   const end = Math.max(...sound.map(({ call, ret }) => ret ?? call));
   const late = historyOf(...lines).map((each) => {
     return { ...each, key: "k0", call: end + each.call, ret: end + (each.ret ?? 0) };
@@ -299,7 +304,7 @@ function hasAnyOrder(left: readonly Operation[], value: string | null = null): b
   if (left.every(({ ret }) => ret === null)) return true;
   return left.some((next) => {
     if (left.some(({ ret }) => ret !== null && ret < next.call)) return false;
-    const done = effectOf(next, value);
+    const done = applyOperation(next, value);
     if (next.ret !== null && done.operation.result !== next.result) return false;
     return hasAnyOrder(
       left.filter((each) => each !== next),
@@ -317,7 +322,7 @@ function smallHistory(ops: readonly Operation["op"][]): fc.Arbitrary<readonly Op
   const said = fc
     .record({ seed: fc.nat(), fault: fc.option(fc.constantFrom(...faults)) })
     .map(({ seed, fault }) =>
-      useSingleCopy(fault === null ? { ...load, seed } : { ...load, seed, fault }),
+      generateSingleCopyHistory(fault === null ? { ...load, seed } : { ...load, seed, fault }),
     );
   return fc.oneof(said, anyHistory(ops));
 }
@@ -428,7 +433,7 @@ test("what is left out counts neither too early nor too late, if others write th
   }
 });
 
-const loads: readonly Omit<Load, "seed">[] = kinds.flatMap((ops) =>
+const loads: readonly Omit<Workload, "seed">[] = kinds.flatMap((ops) =>
   [undefined, 3].map((values) => {
     const load = { clients: 5, operations: 100, keys: 3, unknown: 0.1, ops };
     return values === undefined ? load : { ...load, values };
@@ -441,7 +446,7 @@ longTest(
   () => {
     for (const load of loads) {
       for (const seed of seeds) {
-        const verdict = checkHistory(useSingleCopy({ ...load, seed }), budget);
+        const verdict = checkHistory(generateSingleCopyHistory({ ...load, seed }), budget);
         assert.equal(verdict.kind, "linearizable", JSON.stringify({ ...load, seed }));
       }
     }
@@ -453,7 +458,10 @@ for (const fault of faults) {
     for (const load of loads) {
       const isVisible = fault !== "writes are done twice" || load.ops.includes("append");
       const found = seeds.filter((seed) => {
-        return checkHistory(useSingleCopy({ ...load, seed, fault }), budget).kind === "violation";
+        return (
+          checkHistory(generateSingleCopyHistory({ ...load, seed, fault }), budget).kind ===
+          "violation"
+        );
       });
       assert.equal(found.length > 2, isVisible, `${JSON.stringify(load)}: seeds ${found.join()}`);
     }
@@ -469,12 +477,12 @@ test("the verdict is unknown if the steps or the time do not suffice", () => {
     unknown: 0,
     ops: ["put", "get"],
   } as const;
-  const history = useSingleCopy(load);
+  const history = generateSingleCopyHistory(load);
   assert.deepEqual(checkHistory(history, { steps: 10 }), { kind: "unknown", key: "k0" });
   const isOver = () => true;
   assert.deepEqual(checkHistory(history, { ...budget, isOver }), { kind: "unknown", key: "k0" });
   let asked = 0;
   const isOverSoon = () => ++asked > 2;
-  const long = useSingleCopy({ ...load, operations: 2000 });
+  const long = generateSingleCopyHistory({ ...load, operations: 2000 });
   assert.equal(checkHistory(long, { ...budget, isOver: isOverSoon }).kind, "unknown");
 });

@@ -8,7 +8,7 @@ import {
   History,
 } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { observedRun, Observer } from "../../../support/observed-run.ts";
+import { observedRun, ObservedRunBuilder } from "../../../support/observed-run.ts";
 import { historyOf } from "./runs.ts";
 
 // The history of a recording of a student's program shows what was recorded, and guesses
@@ -124,7 +124,7 @@ test("a recording that begins in the middle of a test has its members from the s
 });
 
 test("a message that was on its way when its test ended never arrives", () => {
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   observer.begin("TestOne", 3);
   const id = observer.send("n0", "n1", { kind: "TimeoutNow", term: 1 });
   observer.begin("TestTwo", 3);
@@ -134,7 +134,7 @@ test("a message that was on its way when its test ended never arrives", () => {
 });
 
 test("a message keeps the student's field names while it is on its way", () => {
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   observer.begin("TestOne", 3);
   observer.stand("n0", 7);
   const asks = { kind: "RequestVote", term: 7, lastLogIndex: 0, lastLogTerm: 0 } as const;

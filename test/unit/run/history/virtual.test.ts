@@ -6,14 +6,14 @@ import {
   excerptOf,
   History,
 } from "../../../../src/run/history/index.ts";
-import { VirtualObserver } from "../../../support/virtual-run.ts";
+import { VirtualRunBuilder } from "../../../support/virtual-run.ts";
 import { historyOf } from "./runs.ts";
 
 // The prints and the variables of a test in virtual time.
 
 /** Node 0 counts to 1,000 in a variable, and prints each number before it assigns it. */
 const events = (() => {
-  const observer = new VirtualObserver();
+  const observer = new VirtualRunBuilder();
   observer.begin("TestCounting", 1);
   observer.assign("n0", { me: "0", count: "0" });
   for (let count = 1; count <= 1000; count++) {
@@ -73,7 +73,7 @@ test("a fork has the prints and the changes up to its moment", () => {
 });
 
 test("a node that crashes keeps its last values, and has none when it comes back", () => {
-  const observer = new VirtualObserver();
+  const observer = new VirtualRunBuilder();
   const members = observer.begin("TestCrash", 1);
   observer.assign("n0", { term: "3", votes: "2" });
   observer.assign("n0", { votes: null });

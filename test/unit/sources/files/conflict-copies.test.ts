@@ -6,7 +6,7 @@ import { findInFolder, listOtherProgramLogs } from "../../../../src/sources/file
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/text/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
-import { Sittings } from "../../../support/sittings.ts";
+import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 import { folderFor } from "../live/folders.ts";
 
 const marks = [" 2", "-COMPUTER", "-DESKTOP-4F2K9QA-2", " (Ann's conflicted copy 2026-11-25)"];
@@ -18,7 +18,7 @@ function copyOf(name: string, mark: string): string {
 
 for (const mark of marks) {
   test(`copies that end in "${mark}" change no result, and starting anew moves them`, async (t) => {
-    const lab = await Sittings.open(t, 1);
+    const lab = await RestartableCluster.open(t, 1);
     await lab.start();
     const leader = await lab.elect();
     await lab.run(1000, { kind: "crash", node: leader });

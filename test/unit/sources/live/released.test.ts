@@ -7,8 +7,8 @@ import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { inspectFolder } from "../../../../src/sources/live/index.ts";
 import { decodeTrace, Replay } from "../../../../src/trace/index.ts";
 import {
-  expectationIn,
   holdsAcknowledged,
+  readExpectation,
   type Expectation,
 } from "../../../released/expectation.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -27,7 +27,7 @@ suite("opened by this version", { concurrency: true }, () => {
   for (const name of folders) {
     longTest(`${name.replace("\\", "/")} holds all that was acknowledged`, async (context) => {
       const stored = join(released, name);
-      const expected = await expectationIn(stored);
+      const expected = await readExpectation(stored);
       const folder = join(await folderOf(context), "raft-lab");
       await cp(join(stored, "raft-lab"), folder, { recursive: true });
       // If the process was killed, its id is still in the folder. No process has an id as high as

@@ -11,11 +11,11 @@ import {
   listClusterHistoryFiles,
   openClusterHistory,
 } from "../../../../src/sources/saved/index.ts";
-import { Sittings } from "../../../support/sittings.ts";
+import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 
 /** A cluster whose next checks of its folder fail with the errors in `errors`. */
 async function running(t: TestContext, limits = {}) {
-  const lab = await Sittings.open(t, 1, limits);
+  const lab = await RestartableCluster.open(t, 1, limits);
   const errors: Error[] = [];
   const look = async (): Promise<void> => {
     const error = errors.shift();

@@ -31,7 +31,7 @@ import {
 } from "../../../../src/sources/simulator/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
-import { observedRun, Observer } from "../../../support/observed-run.ts";
+import { observedRun, ObservedRunBuilder } from "../../../support/observed-run.ts";
 import { historyOf, simulateRun } from "../../run/history/runs.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -486,7 +486,7 @@ test("an opened recording has the same events, findings and field names as the s
 
 test("a check that needs events which a recording lacks reports the recording as not checked", async (context) => {
   const path = join(await folderOf(context), "recorded.rafttrace");
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   for (const name of ["TestOne", "TestTwo"]) {
     const leader = name === "TestOne" ? "n0" : "n1";
     observer.begin(name, 3);
@@ -512,7 +512,7 @@ test("a check that needs events which a recording lacks reports the recording as
 
 test("a recording breaks one-vote-per-term only if the recorder has found two votes", async (context) => {
   const path = join(await folderOf(context), "recorded.rafttrace");
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   observer.begin("TestOne", 3);
   observer.elect("n0", 1, ["n2"]);
   // The node votes in term 2, but its reply has the term that it had before.

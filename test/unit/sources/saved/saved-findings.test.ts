@@ -6,13 +6,13 @@ import { test } from "node:test";
 import { citeRule } from "../../../../src/rules/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
-import { Observer } from "../../../support/observed-run.ts";
+import { ObservedRunBuilder } from "../../../support/observed-run.ts";
 
 test("the saved run of another program has the findings and the gaps that came after its first write", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-runs-"));
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "last.rafttrace");
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   const members = ["n0", "n1", "n2"];
   for (const node of members) observer.at(node, { kind: "appeared", members });
   observer.elect("n0", 1, ["n1", "n2"]);

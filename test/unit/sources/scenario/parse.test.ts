@@ -5,7 +5,7 @@ import { usualLimits } from "../../../../src/raft/index.ts";
 import { parseInSteps, parseScenario } from "../../../../src/sources/scenario/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
-import { processorMillis } from "../../../support/processor-time.ts";
+import { cpuMillis } from "../../../support/cpu-time.ts";
 import { problemsIn, text } from "./texts.ts";
 
 function stepsOf(steps: string): readonly object[] {
@@ -525,7 +525,7 @@ test("whatever the text is, it is read or told to be wrong, each problem within 
 });
 
 test("a text of very many lines and very deep blocks is read in no time", () => {
-  const millis = processorMillis(() => {
+  const millis = cpuMillis(() => {
     parseScenario(text("repeat 2\n".repeat(20_000)));
     parseScenario(text(`run ${"1".repeat(200_000)} ms`));
     parseScenario(text(`crash ${"n1 ".repeat(50_000)}`));

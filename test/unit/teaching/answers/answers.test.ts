@@ -18,7 +18,7 @@ import {
 import { generateQuestion } from "../../../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { processorMillis } from "../../../support/processor-time.ts";
+import { cpuMillis } from "../../../support/cpu-time.ts";
 
 const stored = await readFile("test/fixtures/practice/raft-practice.json", "utf8");
 
@@ -107,7 +107,7 @@ test("one damaged entry does not cost the others", () => {
 
 longTest("thousands of damaged entries take no more time than a few", () => {
   const text = stored.replace('"first-election"', `${"\n".repeat(200_000)}${"1,".repeat(5_000)}$&`);
-  const millis = processorMillis(() => assert.deepEqual(read(text).answers, annasAnswers()));
+  const millis = cpuMillis(() => assert.deepEqual(read(text).answers, annasAnswers()));
   assert(millis < 2_000, `${millis} ms`);
 });
 

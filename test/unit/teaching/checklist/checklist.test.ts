@@ -11,7 +11,7 @@ import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching
 import type { Checklist } from "../../../../src/views/checklist/index.ts";
 import { ListState } from "../../../../src/views/checklist/list-state.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
-import { fileOf } from "../../../marking/practice-class.ts";
+import { answersFileText } from "../../../marking/practice-class.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
@@ -399,12 +399,12 @@ longTest("practice is one step, which counts what the answers reach", async () =
     "practice: Puzzles solved: 0 of 1. Right answers: 0 of 3. [Practise]!",
   ]);
   assert.deepEqual(await stepsWith(""), ["practice: raft-practice.json is empty. [Practise]"]);
-  assert.deepEqual(await stepsWith(fileOf("Anna", { results: "+-" })), [
+  assert.deepEqual(await stepsWith(answersFileText("Anna", { results: "+-" })), [
     "practice: Puzzles solved: 1 of 1. Right answers: 1 of 3. [Practise]!",
     "report: [Write Lab Report]",
   ]);
   await writeReport({ source, folder: null, out, replaces: true, strings: {} });
-  assert.deepEqual(await stepsWith(fileOf("Anna", { results: "+-++" })), [
+  assert.deepEqual(await stepsWith(answersFileText("Anna", { results: "+-++" })), [
     "report: The report is out of date: it earns 3 of 5 points. [Update the Report]!",
   ]);
   await writeReport({ source, folder: null, out, replaces: true, strings: {} });

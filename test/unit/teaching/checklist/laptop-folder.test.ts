@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { checkOutWithCrlf } from "../../../support/crlf.ts";
-import { Sittings } from "../../../support/sittings.ts";
+import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 import { folderOf, Lab } from "../../sources/live/lab.ts";
 
 async function statusOf(folder: string) {
@@ -55,7 +55,7 @@ test("a cluster that Git has given CRLF goes on, without a notice or an error", 
 });
 
 test("a lab and its saved runs give the same points and the same report with CRLF", async (t) => {
-  const lab = await Sittings.open(t, 1);
+  const lab = await RestartableCluster.open(t, 1);
   await lab.start();
   const leader = await lab.elect();
   await lab.submit();

@@ -11,7 +11,7 @@ import {
   rowsOf,
   zipWith,
   type Contents,
-} from "../../../marking/class-with.ts";
+} from "../../../marking/class-fixtures.ts";
 
 const zip = zipWith(fullMarks);
 

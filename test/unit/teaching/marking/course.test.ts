@@ -19,7 +19,7 @@ import {
 } from "../../../../src/teaching/report/index.ts";
 import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
-import { folderWith, fullMarks, prefixed, reportWith } from "../../../marking/class-with.ts";
+import { folderWith, fullMarks, prefixed, reportWith } from "../../../marking/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 import { labStudent } from "../checklist/lab-student.ts";

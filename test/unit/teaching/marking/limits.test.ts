@@ -10,7 +10,7 @@ import {
   rowsOf,
   zipWith,
   type Contents,
-} from "../../../marking/class-with.ts";
+} from "../../../marking/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 /** The row of a submission with these files. Another submission beside it must keep its marks. */

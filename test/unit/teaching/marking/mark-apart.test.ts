@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import { markInWorker } from "../../../../src/teaching/marking/node/mark-in-worker.ts";
-import { folderWith, fullMarks } from "../../../marking/class-with.ts";
+import { folderWith, fullMarks } from "../../../marking/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const module = join(import.meta.dirname, "../../../marking/failing-thread.ts");

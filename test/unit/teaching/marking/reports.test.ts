@@ -20,7 +20,7 @@ import {
   rowsOf,
   zipWith,
   type Contents,
-} from "../../../marking/class-with.ts";
+} from "../../../marking/class-fixtures.ts";
 
 const whole = new Lab(1, lab);
 const files = Object.fromEntries(whole.files);

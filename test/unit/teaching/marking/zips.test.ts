@@ -14,7 +14,7 @@ import {
 } from "../../../../src/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
 import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
-import { zipOf, type ZipOptions, type Zipped } from "../../../support/zip-of.ts";
+import { createZip, type ZipEntry, type ZipOptions } from "../../../support/create-zip.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}\n';
@@ -26,9 +26,9 @@ async function folder(t: TestContext): Promise<string> {
 }
 
 /** The problem that is reported for a submission that is this zip. */
-async function problemOf(t: TestContext, files: readonly Zipped[], form?: ZipOptions) {
+async function problemOf(t: TestContext, files: readonly ZipEntry[], form?: ZipOptions) {
   const path = join(await folder(t), "lab.zip");
-  await writeFile(path, zipOf(files, form));
+  await writeFile(path, createZip(files, form));
   return (await markSubmission(path, defaultTask)).problem;
 }
 
@@ -46,7 +46,7 @@ test("no path leads out of a zip", async () => {
   for (const path of ["../a.log", "a/../../b.log", "/etc/a.log", "C:\\a.log", "a\\..\\..\\b.log"]) {
     assert.equal(pathInArchive(Buffer.from(path), true), undefined, path);
   }
-  const bytes = zipOf([
+  const bytes = createZip([
     { name: "../127.0.0.1_8000.log", content: entry },
     { name: "127.0.0.1_8001.log", content: entry },
   ]);
@@ -65,7 +65,7 @@ longTest("a zip cannot fill the memory", async (t) => {
   const lied = await problemOf(t, [{ name, content: large }], { saidBytes: 10 });
   assert.equal(lied, `${name} is damaged, incomplete, or not a zip.`);
   const path = join(await folder(t), "many.zip");
-  const many = zipOf([{ name, content: entry }]);
+  const many = createZip([{ name, content: entry }]);
   // The number of files is in the last 22 bytes.
   for (const offset of [14, 12])
     many.writeUInt16LE(submissionLimits.files + 1, many.length - offset);
@@ -75,8 +75,8 @@ longTest("a zip cannot fill the memory", async (t) => {
 });
 
 test("zips in zips are opened, but not for ever", async (t) => {
-  const inner = zipOf([{ name: "127.0.0.1_8000.log", content: entry }]);
-  const outer = zipOf([{ name: "one.zip", content: inner }]);
+  const inner = createZip([{ name: "127.0.0.1_8000.log", content: entry }]);
+  const outer = createZip([{ name: "one.zip", content: inner }]);
   assert.equal(await problemOf(t, [{ name: "lab.zip", content: inner }]), null);
   assert.match(
     (await problemOf(t, [{ name: "two.zip", content: outer }])) ?? "",
@@ -87,7 +87,7 @@ test("zips in zips are opened, but not for ever", async (t) => {
 test("a zip that is damaged does not hide the files beside it", async (t) => {
   const broken = { name: "screenshots.zip", content: "PK" };
   const path = join(await folder(t), "lab.zip");
-  await writeFile(path, zipOf([broken, { name: "127.0.0.1_8000.log", content: entry }]));
+  await writeFile(path, createZip([broken, { name: "127.0.0.1_8000.log", content: entry }]));
   const { problem, remarks } = await markSubmission(path, defaultTask);
   const said = "screenshots.zip is damaged, incomplete, or not a zip.";
   assert.deepEqual([problem, remarks], [null, [said]]);
@@ -98,7 +98,7 @@ test("a file in a zip can be read again by its path", async (t) => {
   const stored = { root: await folder(t), uploads: [{ name: "lab.zip", at: "" }] };
   await writeFile(
     join(stored.root, "lab.zip"),
-    zipOf([{ name: "a/127.0.0.1_8000.log", content: entry }]),
+    createZip([{ name: "a/127.0.0.1_8000.log", content: entry }]),
   );
   assert.equal(await readSubmissionFile(stored, "a/127.0.0.1_8000.log"), entry);
   await assert.rejects(readSubmissionFile(stored, "b.log"), /b\.log is no longer there/);

@@ -35,18 +35,18 @@ import { timeText } from "../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { Sittings } from "../../../support/sittings.ts";
+import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 import { blocksOf } from "./reported-run.ts";
 
 const named = (node: string) => node.replace("n", "node");
-const partsOf = async ({ folder }: Sittings) => {
+const partsOf = async ({ folder }: RestartableCluster) => {
   return (await listClusterHistoryFiles(folder)).map(({ name }) => join(folder, "kept-runs", name));
 };
 
 const full = { leader: 2, crash: 2, partition: 2, entries: 2, agree: 2, rules: 2 };
 
 /** The points that the list shows. The marks of the folder, and those of its report alone, must be the same. */
-async function pointsOf(lab: Sittings): Promise<Readonly<Record<string, number>>> {
+async function pointsOf(lab: RestartableCluster): Promise<Readonly<Record<string, number>>> {
   const { folder } = lab;
   await writeFile(join(folder, "lab.jsonc"), JSON.stringify({ points: full }));
   const page = join(folder, "lab-report.html");
@@ -73,7 +73,7 @@ async function pointsOf(lab: Sittings): Promise<Readonly<Record<string, number>>
 }
 
 /** The default lab and a partition. `between` is called after each step. */
-async function doLab(lab: Sittings, between: () => Promise<void>): Promise<string> {
+async function doLab(lab: RestartableCluster, between: () => Promise<void>): Promise<string> {
   await lab.start();
   await lab.elect();
   await between();
@@ -103,7 +103,7 @@ function assertWholeLab(text: string, crashed: string): void {
 longTest(
   "a lab with a new start after each step has its whole history, and all points",
   async (context) => {
-    const lab = await Sittings.open(context, 1);
+    const lab = await RestartableCluster.open(context, 1);
     const crashed = await doLab(lab, () => lab.stop().then(() => lab.start()));
     await lab.stop();
     const { text } = await lab.report();
@@ -117,7 +117,7 @@ longTest(
 longTest(
   "a history that outgrows its limit keeps the moments that earn points",
   async (context) => {
-    const lab = await Sittings.open(context, 2, { partBytes: 15_000, parts: 4 });
+    const lab = await RestartableCluster.open(context, 2, { partBytes: 15_000, parts: 4 });
     const work = async () => {
       for (let count = 0; count < 12; count++) await lab.submit();
     };
@@ -137,7 +137,7 @@ longTest(
 );
 
 longTest("a long rest is not written, and is no gap", async (context) => {
-  const lab = await Sittings.open(context, 3, { restEvents: 200 });
+  const lab = await RestartableCluster.open(context, 3, { restEvents: 200 });
   const sizes = async () => (await listClusterHistoryFiles(lab.folder)).map(({ bytes }) => bytes);
   const crashed = await doLab(lab, async () => {
     await lab.run(20_000);
@@ -154,7 +154,10 @@ longTest("a long rest is not written, and is no gap", async (context) => {
 });
 
 test("under load only the milestones are written, and the newest work when it is asked for", async (context) => {
-  const lab = await Sittings.open(context, 4, { partBytes: 40_000, loadMillis: 3_600_000 });
+  const lab = await RestartableCluster.open(context, 4, {
+    partBytes: 40_000,
+    loadMillis: 3_600_000,
+  });
   await lab.start();
   const crashed = await lab.elect();
   for (let count = 0; count < 30; count++) await lab.submit();
@@ -171,7 +174,7 @@ test("under load only the milestones are written, and the newest work when it is
 });
 
 test("a broken rule in a later part stays in the report", async (context) => {
-  const lab = await Sittings.open(context, 5, { partBytes: 5000, parts: 2 });
+  const lab = await RestartableCluster.open(context, 5, { partBytes: 5000, parts: 2 });
   await lab.start();
   await lab.elect();
   for (let count = 0; count < 8; count++) await lab.submit();
@@ -193,7 +196,7 @@ test("a broken rule in a later part stays in the report", async (context) => {
 });
 
 test("runs that are deleted while the cluster runs are written again", async (context) => {
-  const lab = await Sittings.open(context, 6);
+  const lab = await RestartableCluster.open(context, 6);
   await lab.start();
   await lab.elect();
   await rm(join(lab.folder, "kept-runs"), { recursive: true });
@@ -202,7 +205,7 @@ test("runs that are deleted while the cluster runs are written again", async (co
 });
 
 test("starting over takes the runs away, and those of another cluster never count", async (context) => {
-  const lab = await Sittings.open(context, 7);
+  const lab = await RestartableCluster.open(context, 7);
   await lab.start();
   await partitionAndHeal(lab);
   await lab.stop();
@@ -215,13 +218,13 @@ test("starting over takes the runs away, and those of another cluster never coun
   assert(!(await readdir(lab.folder)).includes("kept-runs"));
 });
 
-async function partitionAndHeal(lab: Sittings): Promise<void> {
+async function partitionAndHeal(lab: RestartableCluster): Promise<void> {
   await lab.run(500, { kind: "partition", groups: [["n1"], ["n2", "n3"]] });
   await lab.run(500, { kind: "healAll" });
 }
 
 test("nothing is written into a folder that another process has taken", async (context) => {
-  const lab = await Sittings.open(context, 10);
+  const lab = await RestartableCluster.open(context, 10);
   let isLost = false;
   const confirm = () =>
     isLost ? Promise.reject(new FolderLost({ kind: "taken", host: null })) : undefined;
@@ -242,7 +245,7 @@ test("nothing is written into a folder that another process has taken", async (c
 });
 
 test("a write that fails once loses nothing", async (context) => {
-  const lab = await Sittings.open(context, 11);
+  const lab = await RestartableCluster.open(context, 11);
   let failures = 0;
   // The storage asks the hold before each write, so this makes a write fail.
   const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
@@ -259,7 +262,7 @@ test("a write that fails once loses nothing", async (context) => {
 });
 
 test("an older copy of the runs in a backup takes no points away", async (context) => {
-  const lab = await Sittings.open(context, 12);
+  const lab = await RestartableCluster.open(context, 12);
   await lab.start();
   await lab.elect();
   for (const name of ["a-backup", "z-backup"]) {
@@ -272,7 +275,7 @@ test("an older copy of the runs in a backup takes no points away", async (contex
 });
 
 test("a report does not go on from one whose partition it lacks", async (context) => {
-  const lab = await Sittings.open(context, 13);
+  const lab = await RestartableCluster.open(context, 13);
   const page = async () => {
     const { source, clusterHistory, report } = await lab.report();
     const { elements } = await embedAttachments(
@@ -295,7 +298,7 @@ test("a report does not go on from one whose partition it lacks", async (context
 });
 
 /** Plays random sessions. Returns whether a file was lost or torn. */
-async function play(lab: Sittings, below: (count: number) => number): Promise<boolean> {
+async function play(lab: RestartableCluster, below: (count: number) => number): Promise<boolean> {
   for (let sessions = 1 + below(4); sessions > 0; sessions--) {
     await lab.start();
     // Some sessions end before their first election. Their nodes know nothing of the earlier commits.
@@ -329,7 +332,7 @@ async function play(lab: Sittings, below: (count: number) => number): Promise<bo
   return victim !== parts.at(-1) || !text.endsWith("\n") || (await endIsSeen(lab));
 }
 
-async function endIsSeen(lab: Sittings): Promise<boolean> {
+async function endIsSeen(lab: RestartableCluster): Promise<boolean> {
   return (await lab.report()).text.includes("missing");
 }
 
@@ -477,7 +480,7 @@ longTest(
         return Math.floor(value * count);
       };
       const limits = [{}, { restEvents: 10 }, { partBytes: 8000 }][below(3)];
-      const lab = await Sittings.open(context, seed, limits);
+      const lab = await RestartableCluster.open(context, seed, limits);
       const isDamaged = await play(lab, below);
       const { text, report, clusterHistory } = await lab.report();
       const points = await pointsOf(lab);
@@ -514,7 +517,7 @@ longTest(
 );
 
 test("a report says so if the newest run is lost, or an older one from before the runs were kept", async (context) => {
-  const lab = await Sittings.open(context, 8);
+  const lab = await RestartableCluster.open(context, 8);
   for (let count = 0; count < 3; count++) {
     await lab.start();
     await lab.elect();
@@ -531,7 +534,7 @@ test("a report says so if the newest run is lost, or an older one from before th
 });
 
 test("a crash just before a reload has its next leader in the next run", async (context) => {
-  const lab = await Sittings.open(context, 9);
+  const lab = await RestartableCluster.open(context, 9);
   await lab.start();
   const crashed = await lab.elect();
   await lab.submit();
@@ -553,7 +556,7 @@ test("a crash just before a reload has its next leader in the next run", async (
 
 for (const isCutOff of [false, true]) {
   test(`the table has the lost elections after a run that ${isCutOff ? "is cut off" : "stops"}`, async (context) => {
-    const lab = await Sittings.open(context, 9);
+    const lab = await RestartableCluster.open(context, 9);
     await lab.start();
     const crashed = await lab.elect();
     await lab.run(1, { kind: "crash", node: crashed });

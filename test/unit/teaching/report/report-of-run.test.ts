@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { observedRun, Observer } from "../../../support/observed-run.ts";
+import { observedRun, ObservedRunBuilder } from "../../../support/observed-run.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
@@ -447,7 +447,7 @@ test("a node that missed a submitted entry is shown, and not an earlier one that
 
 /** n0 crashes as leader, n1 loses term 2, and n2 wins term 3 after a pause. Later, n0 stands in term 2, too. */
 function withLateCandidate(pauseMillis: number) {
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   const ids = observer.begin("TestLate", 3);
   observer.elect("n0", 1, ["n1", "n2"]);
   observer.at("n0", { kind: "crashed", unsaved: 0, action: null });

@@ -10,7 +10,7 @@ import { scriptEndAction, TraceEncoder } from "../../../../src/trace/index.ts";
 import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
 import { NodeOutputLines } from "../../../../src/views/presenter/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { Observer } from "../../../support/observed-run.ts";
+import { ObservedRunBuilder } from "../../../support/observed-run.ts";
 
 /** Release 0.4.0 saved this run. The scripts of its two leaders end. */
 const path = "../../../released/393e0ce/3-own-nodes/raft-lab-runs/run-1/run.rafttrace";
@@ -43,7 +43,7 @@ test("a run that is saved from a moment after the end of a script can be read", 
 });
 
 test("the output of own nodes shows where a process ends and restarts, so that its bar ends", () => {
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   const members = observer.begin("TestEnds", 3);
   observer.elect("n0", 1, ["n1"]);
   observer.at("n0", { kind: "crashed", unsaved: 0, action: scriptEndAction });

@@ -6,7 +6,7 @@ import {
   markSubmission,
 } from "../../../../src/teaching/marking/index.ts";
 import { matchesMarksFilter } from "../../../../src/views/marks/filter.ts";
-import { folderWith, fullMarks } from "../../../marking/class-with.ts";
+import { folderWith, fullMarks } from "../../../marking/class-fixtures.ts";
 
 test("the page and the marking agree on who is below full marks, also with 0 points", async (t) => {
   const folder = await folderWith(t, fullMarks);

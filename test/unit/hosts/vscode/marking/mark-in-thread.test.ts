@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { markInThread } from "../../../../../src/hosts/vscode/marking/mark-in-thread.ts";
-import { folderWith, fullMarks, zipWith } from "../../../../marking/class-with.ts";
+import { folderWith, fullMarks, zipWith } from "../../../../marking/class-fixtures.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { sourceThread } from "../thread.ts";
 

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { PrintCopies } from "../../../../../src/hosts/vscode/report/node/print-copies.ts";
 import { defaultTask, markSubmission } from "../../../../../src/teaching/marking/index.ts";
 import { sanitizeReportPage } from "../../../../../src/teaching/report/index.ts";
-import { folderWith, fullMarks, reportWith } from "../../../../marking/class-with.ts";
+import { folderWith, fullMarks, reportWith } from "../../../../marking/class-fixtures.ts";
 import { until } from "../../../../support/until.ts";
 
 const page = Buffer.from("<p>A report</p>");

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { reportJob, type ReportTask } from "../../../../../src/hosts/vscode/report/report-job.ts";
 import { typedIn } from "../../../../../src/teaching/report/index.ts";
-import { folderWith } from "../../../../marking/class-with.ts";
-import { fileOf, practiceTask } from "../../../../marking/practice-class.ts";
+import { folderWith } from "../../../../marking/class-fixtures.ts";
+import { answersFileText, practiceTask } from "../../../../marking/practice-class.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { labStudent } from "../../../teaching/checklist/lab-student.ts";
 
@@ -56,7 +56,7 @@ longTest(
   async (t) => {
     const taskFolder = await folderWith(t, {
       ...practiceTask(),
-      "raft-practice.json": fileOf("Anna"),
+      "raft-practice.json": answersFileText("Anna"),
     });
     const [out, answers] = [join(taskFolder, "r.html"), join(taskFolder, "raft-practice.json")];
     const request = { source: join(kept, "raft-lab"), folder: null, out, taskFolder, strings: {} };

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { History } from "../../../../../src/run/history/index.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
-import { modeOf, setUmask, withModes } from "../../../../support/file-modes.ts";
+import { modeOf, needsFileModes, setUmask } from "../../../../support/file-modes.ts";
 import { simulateRun } from "../../../run/history/runs.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -55,7 +55,7 @@ test("the run of a cluster is kept in the storage of the extension, with the one
   assert.deepEqual(told, []);
 });
 
-test("the saved run is private, whatever the umask allows", withModes, async (context) => {
+test("the saved run is private, whatever the umask allows", needsFileModes, async (context) => {
   setUmask(context, 0);
   const { folder, keep } = await storage(context);
   const run = new History();

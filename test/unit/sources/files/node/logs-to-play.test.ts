@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/sources/files/index.ts";
 import { logsToPlay, readLineForms } from "../../../../../src/sources/files/node/index.ts";
-import { zipOf } from "../../../../support/zip-of.ts";
+import { createZip } from "../../../../support/create-zip.ts";
 import { folderFor } from "../../live/folders.ts";
 
 const { forms } = readLineForms(
@@ -37,7 +37,7 @@ test("folders that each hold one node are played as one cluster, also with compr
 
 test("the logs in an archive are played, and count for the limit", async (t) => {
   const zipWith = (times: number) =>
-    zipOf([1, 2].map((node) => ({ name: `s${node}.log`, content: wins(node).repeat(times) })));
+    createZip([1, 2].map((node) => ({ name: `s${node}.log`, content: wins(node).repeat(times) })));
   assert.deepEqual(await played(t, { "b.zip": zipWith(1) }), [
     "b.zip/s1.log",
     "b.zip/s2.log",

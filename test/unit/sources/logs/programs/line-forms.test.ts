@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { LineForm, LineMeaning } from "../../../../../src/sources/logs/programs/line-form.ts";
 import { parseLineTemplate } from "../../../../../src/sources/logs/lines/line-template.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
-import { processorMillis } from "../../../../support/processor-time.ts";
+import { cpuMillis } from "../../../../support/cpu-time.ts";
 import { formatStatementBriefly } from "../log-text.ts";
 
 function form(text: string, says: LineMeaning): LineForm {
@@ -100,7 +100,7 @@ test("no template hangs, whatever stands in it and in the line", () => {
   const lines = ["a", "1", "a1", "a ", "a.", "1a ", "1:", "a-1_", "当a"].map((text) =>
     text.repeat(50_000),
   );
-  const millis = processorMillis(() => {
+  const millis = cpuMillis(() => {
     for (const line of lines) readStatement(line, 0, line.length, forms);
   });
   const each = millis / lines.length;

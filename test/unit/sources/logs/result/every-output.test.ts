@@ -8,7 +8,7 @@ import { findInFolder } from "../../../../../src/sources/files/node/index.ts";
 import type { RunDoubt } from "../../../../../src/sources/logs/result/run-doubts.ts";
 import { leaderTablesFromLogs } from "../../../../../src/teaching/report/file-output.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
-import { commandOn, vaultLogOf } from "../../../../support/vault-logs.ts";
+import { runCommandOnFiles, vaultLogOf } from "../../../../support/vault-logs.ts";
 import { hoverText } from "../../files/lab.ts";
 import { a, b, c, describedWins, wins } from "../log-builders.ts";
 
@@ -16,8 +16,8 @@ type Files = Readonly<Record<string, string | Buffer>>;
 
 /** All that a user can see of these logs. The editor shows the first file. */
 async function outputsOf(t: TestContext, files: Files) {
-  const { printed: text, folder } = await commandOn(t, files, "leaders", ".");
-  const { printed: check } = await commandOn(t, files, "check", ".");
+  const { printed: text, folder } = await runCommandOnFiles(t, files, "leaders", ".");
+  const { printed: check } = await runCommandOnFiles(t, files, "check", ".");
   const lab = (await findInFolder(folder)).toLab();
   const [file = ""] = Object.keys(files);
   const { answer, runs } = JSON.parse(leadersJson(lab.leaderAnalyses()));
@@ -108,7 +108,7 @@ test("of incomplete logs, no output has an exact count or a leader that still le
 
 test("a named file that is not read is a doubt about the other named logs", async (t) => {
   const files = { ...twoNodes, "n3.log.xz": "packed" };
-  const { printed } = await commandOn(t, files, "leaders", ...Object.keys(files));
+  const { printed } = await runCommandOnFiles(t, files, "leaders", ...Object.keys(files));
   assert.match(printed, /^Leaders: at least 2 .*lines of n3\.log\.xz may be missing/);
 });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { commandOn } from "../../../../support/vault-logs.ts";
+import { runCommandOnFiles } from "../../../../support/vault-logs.ts";
 
 const forms = [
   { line: "{node} crowned {term}", says: "leads" },
@@ -15,7 +15,7 @@ async function leadersOf(t: TestContext, ...lines: readonly string[]): Promise<s
     "run.log": `${lines.join("\n")}\n`,
     "raft-lines.json": JSON.stringify({ lines: forms }),
   };
-  return (await commandOn(t, files, "leaders", "run.log")).printed;
+  return (await runCommandOnFiles(t, files, "leaders", "run.log")).printed;
 }
 
 test("a taught timer starts no election if the leader goes on, unless a node votes", async (t) => {

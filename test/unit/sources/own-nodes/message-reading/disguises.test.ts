@@ -2,7 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Disguise, type Variants } from "../../../../support/disguise.ts";
-import { disguisedWires, plantedRun, verdictOnTalk } from "../../../../support/disguised-talk.ts";
+import {
+  checkDisguisedTraffic,
+  disguisedWires,
+  runWithInjectedBug,
+} from "../../../../support/disguised-traffic.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { messageRun } from "../../../../support/message-runs.ts";
 
@@ -26,16 +30,16 @@ for (const wire of disguisedWires) {
     const disguise = new Disguise(0, ways);
     test(`${wire}: ${disguise.toString()} is checked in full, and has a finding only if it has a bug`, () => {
       const clean = { errors: [], hints: [], gaps: [] };
-      assert.deepEqual(verdictOnTalk(messageRun(1), wire, disguise), clean);
-      const { bug, steps } = plantedRun(1);
-      assert.equal(verdictOnTalk(steps, wire, disguise).errors[0]?.rule, bug);
+      assert.deepEqual(checkDisguisedTraffic(messageRun(1), wire, disguise), clean);
+      const { bug, steps } = runWithInjectedBug(1);
+      assert.equal(checkDisguisedTraffic(steps, wire, disguise).errors[0]?.rule, bug);
     });
   }
 
   test(`${wire}: a correct Raft gets no error in any disguise`, () => {
     for (const seed of seeds) {
       const disguise = new Disguise(seed);
-      const { errors } = verdictOnTalk(messageRun(seed), wire, disguise);
+      const { errors } = checkDisguisedTraffic(messageRun(seed), wire, disguise);
       assert.deepEqual(
         errors.map(({ text }) => text),
         [],

@@ -8,7 +8,7 @@ import { PanelSession } from "../../../../../src/views/presenter/panel/panel-ses
 import { shownRoleText } from "../../../../../src/views/panel/cluster/node-status.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
-import { observedRun, Observer } from "../../../../support/observed-run.ts";
+import { observedRun, ObservedRunBuilder } from "../../../../support/observed-run.ts";
 import { recordedSource } from "../../../../support/sources.ts";
 import { assertWellFormed } from "../../../../support/well-formed.ts";
 import { historyOf } from "../../../run/history/runs.ts";
@@ -176,7 +176,7 @@ test("the output of recorded nodes can be followed, too", () => {
 });
 
 test("entries of own nodes that no message has shown are not called a snapshot", () => {
-  const observer = new Observer();
+  const observer = new ObservedRunBuilder();
   observer.at("n0", { kind: "appeared", members: ["n0"] });
   observer.at("n0", { kind: "compacted", index: 2, term: 1, logStart: 2 });
   const about = { kind: "ownNodes", name: "lab", wire: "raftos" } as const;

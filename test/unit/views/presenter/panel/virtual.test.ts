@@ -12,7 +12,7 @@ import {
 import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
 import { listLines } from "../../../../../src/views/panel/events/print-list.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
-import { VirtualObserver, virtualRun, virtualSource } from "../../../../support/virtual-run.ts";
+import { virtualRun, VirtualRunBuilder, virtualSource } from "../../../../support/virtual-run.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/node-output/node-output-lines.ts";
 import { assertWellFormed } from "../../../../support/well-formed.ts";
 import { historyOf } from "../../../run/history/runs.ts";
@@ -56,7 +56,7 @@ const selectLeader = { kind: "select", selection: { kind: "node", node: "n0" } }
 
 /** Two nodes print 10,000 lines in turn between two events. The moment after `p0` is 5. */
 const flood = (() => {
-  const observer = new VirtualObserver();
+  const observer = new VirtualRunBuilder();
   observer.begin("TestFlood", 2);
   observer.at("n0", { kind: "termChanged", term: 1 });
   for (let at = 0; at < 10_000; at++) {
@@ -197,7 +197,7 @@ test("of a list that kept its length, only the changed items stand out", () => {
 
 test("a leader's own nextIndex and matchIndex are shown only if we know what they mean", () => {
   const peersWith = (values: Record<string, string>, shift: number | null, node = "n0") => {
-    const observer = new VirtualObserver();
+    const observer = new VirtualRunBuilder();
     observer.begin("TestPeers", 3);
     observer.elect("n0", 1, ["n1"]);
     observer.assign(node, values, shift);
@@ -239,7 +239,7 @@ test("each stop of the debugger selects its node once, and the end of the debugg
 });
 
 test("the moment of a statement has the events before it, and the tester's only if they are surely past", () => {
-  const observer = new VirtualObserver();
+  const observer = new VirtualRunBuilder();
   observer.begin("TestSteps", 2);
   const first = observer.events.length;
   observer.print("n0", "first");

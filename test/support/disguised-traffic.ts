@@ -21,7 +21,11 @@ type DisguisedWire = (typeof disguisedWires)[number];
  * `gaps` is empty only if all rules of safety have checked the whole run and could have given an error: none is
  * listed as not checked, and no assumption is left a guess.
  */
-export function verdictOnTalk(steps: readonly CallStep[], wire: DisguisedWire, disguise: Disguise) {
+export function checkDisguisedTraffic(
+  steps: readonly CallStep[],
+  wire: DisguisedWire,
+  disguise: Disguise,
+) {
   const talk = new ScriptedMessages();
   play(steps, wire, disguise, talk);
   talk.reader.end();
@@ -36,12 +40,14 @@ export function verdictOnTalk(steps: readonly CallStep[], wire: DisguisedWire, d
 const planted = new Map<MessageBug, readonly CallStep[]>();
 
 /** The bug of this seed, in the first run in which the rules see it without a disguise. */
-export function plantedRun(seed: number): { bug: MessageBug; steps: readonly CallStep[] } {
+export function runWithInjectedBug(seed: number): { bug: MessageBug; steps: readonly CallStep[] } {
   const bug = messageBugs[seed % messageBugs.length] ?? messageBugs[0];
   for (let run = 1; run <= 300; run++) {
     const steps = planted.get(bug) ?? messageRun(run, bug);
     const shows = () =>
-      verdictOnTalk(steps, "calls", new Disguise(0, {})).errors.some(({ rule }) => rule === bug);
+      checkDisguisedTraffic(steps, "calls", new Disguise(0, {})).errors.some(
+        ({ rule }) => rule === bug,
+      );
     if (!planted.has(bug) && !shows()) continue;
     planted.set(bug, steps);
     return { bug, steps };

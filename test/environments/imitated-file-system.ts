@@ -13,7 +13,7 @@ type Around = (call: () => Promise<unknown>, ...parameters: unknown[]) => Promis
  * Makes this process behave as on another computer, by wrapping `node:fs/promises`. Create it before the product
  * is imported. The synchronous functions stay as they are, so tests use those to see the truth.
  */
-export class Imitation {
+export class ImitatedFileSystem {
   readonly environment: Environment;
   /** Emits the folder of each file that an editor would be told has changed, with the file's path. */
   readonly fileEvents = new EventEmitter<Record<string, [path: string]>>();

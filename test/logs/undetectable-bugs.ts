@@ -2,7 +2,7 @@
  * The bugs that cannot be seen in the files of a cluster, by name, and the reason for each. Some files
  * would show what the bug leads to, but random runs hardly ever get that far.
  */
-export const unseen: Readonly<Record<string, string>> = {
+export const undetectableBugs: Readonly<Record<string, string>> = {
   "a vote is sent before it is saved":
     "a node's output tells a vote before it is saved, so that one is told and gone after a crash proves nothing; it is told as information",
   "sessions expire by each node's own clock":

@@ -1,7 +1,7 @@
 import { crc32, deflateRawSync } from "node:zlib";
 
 /** A file as a program puts it into a zip. */
-export interface Zipped {
+export interface ZipEntry {
   /** The name as text, or as bytes if it is not in UTF-8. */
   readonly name: string | Buffer;
   readonly content: string | Buffer;
@@ -16,7 +16,7 @@ export interface ZipOptions {
 }
 
 /** The bytes of a zip. `form` tells how the program that makes it differs from others. */
-export function zipOf(files: readonly Zipped[], form: ZipOptions = {}): Buffer {
+export function createZip(files: readonly ZipEntry[], form: ZipOptions = {}): Buffer {
   const { saysUtf8 = true, isEncrypted = false, saidBytes } = form;
   const flags = (saysUtf8 ? 0x800 : 0) | (isEncrypted ? 1 : 0);
   const bodies: Buffer[] = [];

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonKindOf, jsonPatterns } from "./json-patterns.ts";
-import type { Collected } from "./pattern.ts";
+import type { CollectedPatterns } from "./pattern.ts";
 import { sourcePatterns } from "./source-patterns.ts";
 
 const root = join(import.meta.dirname, "../..");
 
 /** Every regular expression that users install: those in the source, the grammars and the manifest. */
-export function ourPatterns(): Collected {
+export function ourPatterns(): CollectedPatterns {
   const project = join(import.meta.dirname, "tsconfig.source.json");
   const all = [sourcePatterns(root, join(root, "src"), [project]), ...jsonFiles().map(patternsIn)];
   return {
@@ -25,7 +25,7 @@ function jsonFiles(): readonly string[] {
   return ["package.json", ...folders];
 }
 
-function patternsIn(path: string): Collected {
+function patternsIn(path: string): CollectedPatterns {
   const kind = jsonKindOf(path);
   if (kind === undefined) return { patterns: [], unreadable: [path] };
   return jsonPatterns(path, kind, JSON.parse(readFileSync(join(root, path), "utf8")));

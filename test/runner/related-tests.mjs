@@ -4,7 +4,7 @@ import { root } from "../../tools/npm.mjs";
 import { testsBelow } from "./test-files.mjs";
 
 /** These tests read the whole source or all documents, so any change can break them. */
-export const testsOfTree = [
+export const wholeTreeTests = [
   "architecture",
   "documents",
   "hosts/vscode/l10n",
@@ -36,7 +36,7 @@ const foldersFor = {
  * @param {readonly string[]} changed paths from the project's folder
  * @returns {readonly string[]}
  */
-export function testsBeside(changed) {
+export function relatedTests(changed) {
   const tests = testsBelow("test/unit");
   const withTests = new Set(tests.map((test) => posix.dirname(test)));
   const folders = new Set(changed.flatMap((file) => mirrorsOf(file, withTests)));
@@ -44,7 +44,7 @@ export function testsBeside(changed) {
   const imported = new Set(changed.filter((file) => !file.endsWith("/index.ts")));
   return tests.filter(
     (test) =>
-      testsOfTree.includes(test) ||
+      wholeTreeTests.includes(test) ||
       changed.includes(test) ||
       folders.has(posix.dirname(test)) ||
       importsOf(test).some((file) => imported.has(file)),

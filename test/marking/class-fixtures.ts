@@ -5,7 +5,7 @@ import type { TestContext } from "node:test";
 import { embedFileAsHtml } from "../../src/sources/saved/index.ts";
 import type { MarkedClass } from "../../src/teaching/marking/index.ts";
 import { checksumPlaceholder } from "../../src/teaching/report/page/checksum.ts";
-import { zipOf } from "../support/zip-of.ts";
+import { createZip } from "../support/create-zip.ts";
 
 export type Contents = Readonly<Record<string, string | Buffer>>;
 
@@ -26,10 +26,10 @@ export function prefixed(start: string, files: Contents): Contents {
 }
 
 export function zipWith(files: Contents): Buffer {
-  return zipOf(Object.entries(files).map(([name, content]) => ({ name, content })));
+  return createZip(Object.entries(files).map(([name, content]) => ({ name, content })));
 }
 
-/** A page that carries these files, as a lab report does. */
+/** A page that embeds these files, as a lab report does. */
 export async function reportWith(files: Contents): Promise<string> {
   const embedded = Object.entries(files).map(([name, text]) =>
     embedFileAsHtml(name, Buffer.from(text)),

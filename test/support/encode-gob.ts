@@ -9,7 +9,7 @@ const basic = { bool: 1, int: 2, bytes: 5, string: 6, interface: 8 };
  * Encodes values as Go's `encoding/gob` does, with the types that the values suggest. An object is a struct, or a
  * map if its keys are numbers. With `isUntyped`, each value is a `map[string]interface{}`.
  */
-export function gobOf(values: readonly FieldValue[], isUntyped = false): Buffer {
+export function encodeGob(values: readonly FieldValue[], isUntyped = false): Buffer {
   const out: number[] = [];
   const send = (bytes: readonly number[]) => void out.push(...uint(bytes.length), ...bytes);
   let lastId = 64;

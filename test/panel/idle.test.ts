@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { PictureChange } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { drawn, showSample, type Preview } from "./preview.ts";
+import { showSample, waitUntilDrawn, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -94,7 +94,7 @@ async function rest(
     performance.now = () => now;
   }, millis);
   await post({ kind: "changed", change });
-  await drawn(page);
+  await waitUntilDrawn(page);
 }
 
 /** Whether the page asks for another frame, once the frame for the last update or input is drawn. */

@@ -1,12 +1,12 @@
 /** A mistake of other systems that cannot be planted here, because this design has no place for it. */
-export interface Impossible {
+export interface ImpossibleBug {
   /** Its number in the reliability research. */
   readonly id: string;
   readonly name: string;
   readonly because: string;
 }
 
-export const impossible: readonly Impossible[] = [
+export const impossibleBugs: readonly ImpossibleBug[] = [
   {
     id: "M04",
     name: "term and vote are written one after the other, the vote first",

@@ -25,7 +25,7 @@ const weather = { ...fairWeather, delay: { min: 100, max: 300 } };
 type Limits = NonNullable<ConstructorParameters<typeof ClusterHistoryStorage>[0]["limits"]>;
 
 /** A simulated cluster of three nodes that is started again and again, with the folder that a live one would have. */
-export class Sittings {
+export class RestartableCluster {
   readonly folder: string;
   /** All that happened in each run, whatever the folder has kept of it. */
   readonly runs: History[] = [];
@@ -41,11 +41,15 @@ export class Sittings {
     this.#limits = limits;
   }
 
-  static async open(context: TestContext, seed: number, limits: Limits = {}): Promise<Sittings> {
+  static async open(
+    context: TestContext,
+    seed: number,
+    limits: Limits = {},
+  ): Promise<RestartableCluster> {
     const home = await mkdtemp(join(tmpdir(), "raft-lab-sittings-"));
     context.after(() => rm(home, { recursive: true, force: true }));
     // Simulated time passes so fast that every cluster would seem to be under load.
-    return new Sittings(home, seed, { loadMillis: 0, ...limits });
+    return new RestartableCluster(home, seed, { loadMillis: 0, ...limits });
   }
 
   get history(): History {

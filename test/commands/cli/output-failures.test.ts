@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { parse } from "jsonc-parser";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
-import { folderWith, fullMarks, prefixed } from "../../marking/class-with.ts";
+import { folderWith, fullMarks, prefixed } from "../../marking/class-fixtures.ts";
 
 const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
 const node = [process.execPath, join(import.meta.dirname, "fixed-leader.ts"), "unelected"];

@@ -9,7 +9,7 @@ import { suite, test } from "node:test";
 import { listClusterHistoryFiles } from "../../src/sources/saved/index.ts";
 import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { repetition } from "../support/case-count.ts";
+import { repeatedTestOptions } from "../support/case-count.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -100,7 +100,7 @@ suite(`the lab in several sittings in VS Code ${version}`, () => {
   for (const [at, [name, accident, ...steps]] of accidents.entries()) {
     test(
       `with ${name}, the report has the whole lab and gets full marks`,
-      repetition(name !== "a reload after the crash"),
+      repeatedTestOptions(name !== "a reload after the crash"),
       async (context) => {
         const readme = await readFile(join(root, "samples/lab/README.md"), "utf8");
         const files = { "README.md": readme, ".raft-lab-start": "first" };

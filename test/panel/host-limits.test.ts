@@ -8,9 +8,9 @@ import {
   type PanelUpdate,
   type SourceInfo,
 } from "../../src/views/panel/index.ts";
-import { ofTheHost } from "../support/host-commands.ts";
+import { hostSpecificCommands } from "../support/host-commands.ts";
 import { loadSample, openSample, type Sample } from "../support/sample-pictures.ts";
-import { actAndRespond, drawn, showSample, type Preview } from "./preview.ts";
+import { actAndRespond, showSample, waitUntilDrawn, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 interface Scene {
@@ -53,21 +53,21 @@ test("with every command, the page has a button for each of the host's own; with
     const requests = (await preview.requests()).map(decodePanelRequest);
     await preview.page.close();
     const asked = new Set(requests.map((each) => each?.kind === "run" && each.command));
-    return ofTheHost.filter((command) => asked.has(command));
+    return hostSpecificCommands.filter((command) => asked.has(command));
   };
   // Only notifications, the palette and VS Code's Restricted Mode offer these.
-  const withButton = ofTheHost.filter(
+  const withButton = hostSpecificCommands.filter(
     (each) => !["showOutput", "openRun", "playLogs"].includes(each),
   );
   assert.deepEqual(await askedWith({}), withButton);
-  assert.deepEqual(await askedWith({ lacking: ofTheHost }), []);
+  assert.deepEqual(await askedWith({ lacking: hostSpecificCommands }), []);
 });
 
 async function pressEverything(preview: Preview, sample: Sample, clicks: readonly string[]) {
   const { page } = preview;
   // The inspector must ask for the variables before the user can click one.
   if (clicks.length > 0) await showSample(preview, sample);
-  else await preview.post(sample.opened).then(() => drawn(page));
+  else await preview.post(sample.opened).then(() => waitUntilDrawn(page));
   for (const selector of clicks) {
     await actAndRespond(preview, sample, () =>
       page.locator(selector).first().dispatchEvent("click"),

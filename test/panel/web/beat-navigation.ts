@@ -20,7 +20,10 @@ export async function releaseTime({ page }: Tab): Promise<void> {
 }
 
 /** Waits until the page shows one of these statuses. It looks in every frame, because a locator is too slow. */
-export function reached({ panel }: Tab, ...wanted: readonly BeatStatus[]): Promise<BeatStatus> {
+export function waitForBeatStatus(
+  { panel }: Tab,
+  ...wanted: readonly BeatStatus[]
+): Promise<BeatStatus> {
   return panel.locator(".beat-foot").evaluate(async (foot, all) => {
     for (const end = Date.now() + 30_000; ; await new Promise(requestAnimationFrame)) {
       const at = Number.parseInt(foot.querySelector(".beat-count")?.textContent ?? "") - 1;
@@ -40,12 +43,16 @@ export function leavingBeat(at: number): BeatStatus {
 }
 
 /** Leaves a beat by `act`, and skips the way to the next one by a key. The time must stand still. */
-export async function goOn(tab: Tab, from: number, act: () => Promise<void>): Promise<void> {
+export async function skipToNextBeat(
+  tab: Tab,
+  from: number,
+  act: () => Promise<void>,
+): Promise<void> {
   await act();
-  const { isThere } = await reached(tab, leavingBeat(from), atBeat(from + 1));
+  const { isThere } = await waitForBeatStatus(tab, leavingBeat(from), atBeat(from + 1));
   if (isThere) return;
   await tab.page.keyboard.press("ArrowRight");
-  await reached(tab, atBeat(from + 1));
+  await waitForBeatStatus(tab, atBeat(from + 1));
 }
 
 /** Presses a key as fast as possible, until the panel has an element with this selector. */

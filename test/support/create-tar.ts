@@ -1,5 +1,5 @@
 /** An entry of a tar archive. */
-export interface Tarred {
+export interface TarEntry {
   readonly name: string;
   readonly content: string | Buffer;
   /** "0" is a file, "2" a symbolic link, and "L" and "x" hold the name of the next entry. */
@@ -11,7 +11,7 @@ export interface Tarred {
 }
 
 /** The bytes of a tar archive in the form of POSIX. */
-export function tarOf(entries: readonly Tarred[]): Buffer {
+export function createTar(entries: readonly TarEntry[]): Buffer {
   const blocks = entries.flatMap(({ name, content, type = "0", saidBytes, patches = {} }) => {
     const [header, bytes] = [Buffer.alloc(512), Buffer.from(content)];
     const folderEnd = Buffer.byteLength(name) > 100 ? name.lastIndexOf("/") : -1;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Bug } from "./bug.ts";
 
 const root = join(import.meta.dirname, "../..");
-export const copied = [
+export const copiedPaths = [
   "src",
   "tools/fuzz",
   "tools/paper",
@@ -29,7 +29,7 @@ export const copied = [
 export const scenarioTests = "sources/scenario/scenario-files.test.ts";
 
 /** The result of the random runs in a copy. */
-export interface Watched {
+export interface RandomRunsResult {
   /** Each check that found something, and the first seed in which it did. */
   readonly first: Readonly<Record<string, number>>;
   readonly seeds: number;
@@ -37,22 +37,22 @@ export interface Watched {
 }
 
 /** A copy of the source. Bugs are planted in it, and it runs in processes of its own. */
-export class Copy {
+export class SourceCopy {
   readonly #folder: string;
 
   private constructor(folder: string) {
     this.#folder = folder;
   }
 
-  static async make(): Promise<Copy> {
+  static async make(): Promise<SourceCopy> {
     // The copy lies inside the project, so that it finds the project's packages and package.json.
     const out = join(root, "out");
     await mkdir(out, { recursive: true });
     const folder = await mkdtemp(join(out, "sabotage-"));
-    for (const part of copied) {
+    for (const part of copiedPaths) {
       await cp(join(root, part), join(folder, part), { recursive: true });
     }
-    return new Copy(folder);
+    return new SourceCopy(folder);
   }
 
   remove(): Promise<void> {
@@ -70,7 +70,7 @@ export class Copy {
   }
 
   /** Runs seeds until `check` has found something, but at most `limit` of them. */
-  runSeeds(check: string, limit: number): Promise<Watched> {
+  runSeeds(check: string, limit: number): Promise<RandomRunsResult> {
     return this.#watch([check, `${limit}`]);
   }
 
@@ -114,7 +114,7 @@ export class Copy {
     return readFile(join(this.#folder, path), "utf8");
   }
 
-  async #watch(parameters: readonly string[]): Promise<Watched> {
+  async #watch(parameters: readonly string[]): Promise<RandomRunsResult> {
     const printed = await this.run("test/sabotage/watch-bug.ts", ...parameters);
     const watched: unknown = JSON.parse(printed);
     if (!isWatched(watched)) throw new Error(`not what was asked for: ${printed.slice(0, 300)}`);
@@ -145,7 +145,7 @@ interface Ended {
   readonly printed: string;
 }
 
-function isWatched(value: unknown): value is Watched {
+function isWatched(value: unknown): value is RandomRunsResult {
   if (typeof value !== "object" || value === null) return false;
   if (!("first" in value && "seeds" in value && "events" in value)) {
     return false;

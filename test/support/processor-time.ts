@@ -1,7 +1,0 @@
-/** The processor time that some work takes, in milliseconds. Unlike real time, it holds on a busy machine. */
-export function processorMillis(work: () => void): number {
-  const start = process.cpuUsage();
-  work();
-  const { user, system } = process.cpuUsage(start);
-  return (user + system) / 1000;
-}

@@ -1,5 +1,5 @@
 import { checks } from "../src/rules/checks/index.ts";
-import { profiles, runSeed } from "../tools/fuzz/index.ts";
+import { faultProfiles, runSeed } from "../tools/fuzz/index.ts";
 import { median } from "./median.ts";
 
 export interface SimulationFigures {
@@ -25,7 +25,7 @@ export function measureSimulation(): SimulationFigures {
       const begin = process.cpuUsage();
       let events = 0;
       for (let i = 0; i < seedsOfRound; i++) {
-        const profile = profiles[i % profiles.length] ?? "mixed";
+        const profile = faultProfiles[i % faultProfiles.length] ?? "mixed";
         const seed = round * seedsOfRound + i + 1;
         const options = { profile, checks: kind === "checked" ? checks : [] };
         const report = runSeed(seed, undefined, options);

@@ -49,7 +49,7 @@ async function expectStatus(browser, expected, how, address) {
  * @param {string} address
  * @param {"first" | "later"} time
  */
-export async function checkSight(address, time) {
+export async function checkFirstScreen(address, time) {
   await inWindow(address, async (page) => {
     const webviews = page.locator('iframe.webview[src*="extensionId=raft-lab"]');
     await webviews.nth(1).waitFor({ state: "attached", timeout: timeoutMillis });

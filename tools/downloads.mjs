@@ -42,7 +42,7 @@ export async function cachedFolder(name, what, fill) {
 
 /**
  * Unpacks a package of the npm registry after comparing its checksum. The archive stays until
- * `forgetArchive`, so if the run fails later, the next one need not download it again.
+ * `deleteArchive`, so if the run fails later, the next one need not download it again.
  *
  * @param {Release} release
  * @param {string} folder
@@ -59,7 +59,7 @@ export async function unpack({ name, version, integrity }, folder) {
 }
 
 /** @param {Release} release */
-export async function forgetArchive({ name, version }) {
+export async function deleteArchive({ name, version }) {
   await rm(archiveOf(name, version), { force: true });
 }
 

@@ -115,9 +115,9 @@ async function check() {
       } finally {
         await another.stop();
       }
-      await checks.checkSight(address, "first");
+      await checks.checkFirstScreen(address, "first");
       await askForFirstScreen(lab);
-      await checks.checkSight(address, "later");
+      await checks.checkFirstScreen(address, "later");
     } finally {
       await server.stop();
     }

@@ -9,7 +9,7 @@ import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises"
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { nodeForTools } from "./bootstrap.mjs";
-import { cachedFolder, forgetArchive, unpack } from "./downloads.mjs";
+import { cachedFolder, deleteArchive, unpack } from "./downloads.mjs";
 import { installedNode, installNode } from "./node-package.mjs";
 import { cleanEnvironment, npm, runQuietly } from "./npm.mjs";
 
@@ -84,7 +84,7 @@ const quietSettings = {
 };
 
 /**
- * The built-in extensions that tests need. The others would cost each window seconds of processor time.
+ * The built-in extensions that tests need. The others would cost each window seconds of CPU time.
  * VS Code 1.100 does not know the variable that leaves them out, so it has them all.
  */
 const forTests =
@@ -126,7 +126,7 @@ async function fetchServer(release, folder) {
     await copyFile(join(import.meta.dirname, "stand-ins", standIn), join(home, "index.js"));
   }
   await shareServiceWorker(vscode);
-  await forgetArchive(release);
+  await deleteArchive(release);
 }
 
 /**

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { testsBelow, unitTests } from "../test/runner/test-files.mjs";
 import { root } from "./npm.mjs";
 import { isTapComplete, testsInTap } from "./tap.mjs";
-import { impossible, unable } from "./wine-limits.mjs";
+import { expectedFailures, skippedTestFiles } from "./wine-limits.mjs";
 import { startWine } from "./wine.mjs";
 
 /** A process that takes longer is ended. */
@@ -58,10 +58,10 @@ function chosenRuns() {
   );
   printList(
     "Not run",
-    Array.from(unable, ([file, why]) => `${file}: ${why}`),
+    Array.from(skippedTestFiles, ([file, why]) => `${file}: ${why}`),
   );
   return [editor, ...alone, ...together]
-    .map((files) => files.filter((file) => !unable.has(file)))
+    .map((files) => files.filter((file) => !skippedTestFiles.has(file)))
     .filter((files) => files.length > 0);
 }
 
@@ -119,7 +119,7 @@ async function runFiles(windows, files) {
 
 /** @param {TestResult} test */
 function isFailure({ name, ending }) {
-  return ending === "failed" && !impossible.has(name);
+  return ending === "failed" && !expectedFailures.has(name);
 }
 
 /**
@@ -131,7 +131,9 @@ function isFailure({ name, ending }) {
 async function conclude(version, tests) {
   const passed = tests.filter(({ ending }) => ending === "passed");
   const failed = tests.filter(isFailure);
-  const known = tests.filter(({ name, ending }) => ending === "failed" && impossible.has(name));
+  const known = tests.filter(
+    ({ name, ending }) => ending === "failed" && expectedFailures.has(name),
+  );
   const skipped = tests.filter(({ ending }) => ending === "skipped");
   printList(
     "Not for Windows",
@@ -139,11 +141,11 @@ async function conclude(version, tests) {
   );
   printList(
     "Wine cannot show",
-    known.map(({ name }) => `${name}: ${impossible.get(name)}`),
+    known.map(({ name }) => `${name}: ${expectedFailures.get(name)}`),
   );
   printList(
     "Wine can show by now, so that tools/wine-limits.mjs need not list it",
-    passed.flatMap(({ name }) => (impossible.has(name) ? [name] : [])),
+    passed.flatMap(({ name }) => (expectedFailures.has(name) ? [name] : [])),
   );
   console.log(
     `Node ${version} for Windows under Wine: ${passed.length} passed, ${failed.length} failed ` +

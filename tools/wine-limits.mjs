@@ -1,7 +1,7 @@
 /** The tests that fail under Wine for a cause that a real Windows does not have. */
 
 /** Test files that are not started, and why. */
-export const unable = new Map([
+export const skippedTestFiles = new Map([
   ["test/commands/package/shipped.test.ts", "it needs npm and tar for Windows"],
 ]);
 
@@ -48,6 +48,6 @@ const testsByCause = {
 };
 
 /** Tests that cannot pass, each with its cause. They still run, so that we notice when one of them passes. */
-export const impossible = new Map(
+export const expectedFailures = new Map(
   Object.entries(testsByCause).flatMap(([cause, names]) => names.map((name) => [name, cause])),
 );

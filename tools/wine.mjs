@@ -4,7 +4,7 @@ import { openSync, closeSync } from "node:fs";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cachedFolder, forgetArchive, unpack } from "./downloads.mjs";
+import { cachedFolder, deleteArchive, unpack } from "./downloads.mjs";
 import { cleanEnvironment, root, timed } from "./npm.mjs";
 import { whyMissing } from "./programs.mjs";
 
@@ -56,7 +56,7 @@ export async function nodeForWindows() {
     `Fetching Node ${release.version} for Windows`,
     async (folder) => {
       await unpack(release, folder);
-      await forgetArchive(release);
+      await deleteArchive(release);
     },
   );
   return join(home, "bin", "node.exe");

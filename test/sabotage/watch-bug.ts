@@ -5,7 +5,7 @@
  *
  * Prints one line of JSON: see Watched in source-copy.ts.
  */
-import { profiles, runSeed, type SeedReport } from "../../tools/fuzz/index.ts";
+import { faultProfiles, runSeed, type SeedReport } from "../../tools/fuzz/index.ts";
 
 /** A bug may cause messages without end. A seed without a bug has far fewer events than this. */
 const eventLimit = 200_000;
@@ -34,7 +34,9 @@ function runToItsEnd(seed: number): SeedReport | null {
       isEndless = seq >= eventLimit;
       if (isEndless) throw new Error(`more than ${eventLimit} events`);
     };
-    return runSeed(seed, listener, { profile: profiles[seed % profiles.length] ?? "mixed" });
+    return runSeed(seed, listener, {
+      profile: faultProfiles[seed % faultProfiles.length] ?? "mixed",
+    });
   } catch (error) {
     if (!isEndless) throw error;
     return null;

@@ -5,7 +5,7 @@ import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { checkClientHistory, ClientHistory } from "./client-history.ts";
 import { ReadChecker } from "./read-checker.ts";
-import { StormClients } from "./storm-clients.ts";
+import { RetryingClients } from "./retrying-clients.ts";
 
 export interface ClientsOptions {
   readonly simulator: Simulator;
@@ -24,7 +24,7 @@ export class Clients {
   readonly #random: RandomGenerator;
   readonly #act: (action: Action) => ActionId;
   /** Repeats each command until it is committed. Null if the clients of this run ask only once. */
-  readonly #patient: StormClients | null;
+  readonly #retrying: RetryingClients | null;
   readonly #reads = new ReadChecker();
   readonly #history = new ClientHistory();
   /** The command of each action. */
@@ -36,7 +36,7 @@ export class Clients {
     this.#simulator = simulator;
     this.#random = random;
     this.#act = act;
-    this.#patient = random.happens(0.6) ? new StormClients(act) : null;
+    this.#retrying = random.happens(0.6) ? new RetryingClients(act) : null;
   }
 
   /** The log index of each command that a client was told is committed. */
@@ -67,7 +67,7 @@ export class Clients {
   take(event: TraceEvent): void {
     this.#reads.take(event);
     this.#history.take(event);
-    this.#patient?.take(event);
+    this.#retrying?.take(event);
     if (event.kind !== "answered" || event.answer.kind !== "committed") return;
     const command = this.#commands.get(event.action);
     if (command !== undefined) this.#acknowledged.set(command, event.answer.index);
@@ -80,7 +80,7 @@ export class Clients {
     const count = this.#commands.size;
     const command = `{"x": ${count}, "x${count % 7}": ${count}}`;
     const id =
-      this.#patient?.submit(node, command, this.#simulator.now) ??
+      this.#retrying?.submit(node, command, this.#simulator.now) ??
       this.#act({ kind: "submit", node, command });
     this.#commands.set(id, command);
     this.#newest = command;
@@ -88,7 +88,7 @@ export class Clients {
 
   /** Clients without a response ask once more. */
   askAgain(): void {
-    for (const [id, command] of this.#patient?.askAgain(this.#simulator.now) ?? []) {
+    for (const [id, command] of this.#retrying?.askAgain(this.#simulator.now) ?? []) {
       this.#commands.set(id, command);
       this.#newest = command;
     }

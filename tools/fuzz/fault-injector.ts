@@ -2,14 +2,14 @@ import type { Action } from "../../src/cluster/index.ts";
 import { configurationAt, membersIn, type Millis, type NodeId } from "../../src/raft/index.ts";
 import type { RandomGenerator, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId } from "../../src/trace/index.ts";
-import type { Storm } from "./fuzz-config.ts";
+import type { StormFaultRates } from "./fuzz-config.ts";
 import type { FaultName } from "./fault-counts.ts";
-import { randomPartition, shuffled, type Partition, type Shape } from "./partition.ts";
+import { randomPartition, shuffled, type Partition, type PartitionShape } from "./partition.ts";
 
 /** What `FaultInjector` needs for its work. */
 export interface FaultEnvironment {
   readonly simulator: Simulator;
-  readonly storm: Storm;
+  readonly storm: StormFaultRates;
   readonly random: RandomGenerator;
   readonly act: (action: Action) => ActionId;
   /** Counts a fault that no event records. */
@@ -27,8 +27,8 @@ const farthestJump = 1000;
 
 /** Disturbs the nodes of a cluster and its network, and mends them again. */
 export class FaultInjector {
-  readonly #around: FaultEnvironment;
-  readonly #partitions: Record<Shape, number> = {
+  readonly #environment: FaultEnvironment;
+  readonly #partitions: Record<PartitionShape, number> = {
     isolated: 0,
     halves: 0,
     bridge: 0,
@@ -41,19 +41,19 @@ export class FaultInjector {
   /** When all frozen nodes run again. */
   #awakeAt: Millis = 0;
 
-  constructor(around: FaultEnvironment) {
-    this.#around = around;
-    this.#setClocks(around.storm.clockRates);
+  constructor(environment: FaultEnvironment) {
+    this.#environment = environment;
+    this.#setClocks(environment.storm.clockRates);
   }
 
   /** How often the network was partitioned, for each shape. */
-  get partitions(): Readonly<Record<Shape, number>> {
+  get partitions(): Readonly<Record<PartitionShape, number>> {
     return this.#partitions;
   }
 
   /** One turn of the storm. */
   disturb(): void {
-    const { random, storm, act } = this.#around;
+    const { random, storm, act } = this.#environment;
     if (random.happens(storm.crash)) act({ kind: "crash", node: this.#victim() });
     if (random.happens(storm.restart)) {
       const node = random.pick(this.down());
@@ -67,7 +67,7 @@ export class FaultInjector {
     if (random.happens(storm.damage)) this.#damage();
     if (random.happens(storm.blackout)) this.#blackOut();
     const { partition } = storm;
-    if ((this.#partition?.until ?? Infinity) <= this.#around.simulator.now) this.#heal();
+    if ((this.#partition?.until ?? Infinity) <= this.#environment.simulator.now) this.#heal();
     if (this.#partition === undefined && random.happens(partition)) this.#fallApart();
   }
 
@@ -75,7 +75,7 @@ export class FaultInjector {
    * Heals the network, sets the clocks about right, and restarts all nodes that can be restarted.
    */
   mend(): void {
-    const { simulator, storm } = this.#around;
+    const { simulator, storm } = this.#environment;
     this.#heal();
     const { min, max } = storm.clockRates;
     if (min < max) this.#setClocks(calmRates);
@@ -89,7 +89,7 @@ export class FaultInjector {
    * end its node.
    */
   restartAll(): void {
-    for (const node of this.down()) this.#around.act({ kind: "restart", node });
+    for (const node of this.down()) this.#environment.act({ kind: "restart", node });
   }
 
   /**
@@ -99,7 +99,7 @@ export class FaultInjector {
    * is committed.
    */
   retire(): void {
-    const { simulator, act } = this.#around;
+    const { simulator, act } = this.#environment;
     const known = simulator.members.flatMap(({ id }) => {
       const state = simulator.stateOf(id);
       const committed = state?.configurations.findLast(({ index }) => index <= state.commitIndex);
@@ -122,19 +122,19 @@ export class FaultInjector {
 
   /** Whether a node leads in the newest term that any member has. */
   hasLeader(): boolean {
-    const { simulator } = this.#around;
+    const { simulator } = this.#environment;
     const states = this.partOfIt().flatMap((id) => simulator.stateOf(id) ?? []);
     const newest = Math.max(...states.map(({ currentTerm }) => currentTerm));
     return states.some(({ role, currentTerm }) => role.kind === "leader" && currentTerm === newest);
   }
 
   anyone(): NodeId {
-    const { random, simulator } = this.#around;
+    const { random, simulator } = this.#environment;
     return random.pick(simulator.members)?.id ?? "";
   }
 
   down(): readonly NodeId[] {
-    const { simulator } = this.#around;
+    const { simulator } = this.#environment;
     const ids = simulator.members.map(({ id }) => id).filter((id) => !this.#lost.has(id));
     return ids.filter((id) => simulator.stateOf(id) === undefined);
   }
@@ -144,7 +144,7 @@ export class FaultInjector {
    * recover: a node that has left, or was never added, need not.
    */
   partOfIt(): readonly NodeId[] {
-    const { simulator } = this.#around;
+    const { simulator } = this.#environment;
     const states = simulator.members.flatMap(({ id }) => simulator.stateOf(id) ?? []);
     const [newest] = states.toSorted((one, other) => other.commitIndex - one.commitIndex);
     if (newest === undefined) return [];
@@ -154,18 +154,18 @@ export class FaultInjector {
 
   /** A node that leads or believes that it leads, or any node. */
   #victim(): NodeId {
-    const { random, storm } = this.#around;
+    const { random, storm } = this.#environment;
     const leader = random.happens(storm.aimed) ? this.#leader() : undefined;
     return leader ?? this.anyone();
   }
 
   #leader(): NodeId | undefined {
-    const { simulator } = this.#around;
+    const { simulator } = this.#environment;
     return simulator.members.find(({ id }) => simulator.stateOf(id)?.role.kind === "leader")?.id;
   }
 
   #changeMembers(): void {
-    const { random, simulator, act } = this.#around;
+    const { random, simulator, act } = this.#environment;
     if (random.happens(0.5) || simulator.members.length === 1) {
       act({ kind: "addNode", as: random.happens(0.2) ? "learner" : "voter" });
       return;
@@ -177,7 +177,7 @@ export class FaultInjector {
   }
 
   #freeze(): void {
-    const { random, simulator, storm, count } = this.#around;
+    const { random, simulator, storm, count } = this.#environment;
     const millis = random.within(storm.freezeMillis);
     simulator.injectFault(this.#victim(), { kind: "freeze", millis });
     this.#awakeAt = Math.max(this.#awakeAt, simulator.now + millis);
@@ -185,14 +185,14 @@ export class FaultInjector {
   }
 
   #jump(): void {
-    const { random, simulator, count } = this.#around;
+    const { random, simulator, count } = this.#environment;
     const by = random.within({ min: -farthestJump, max: farthestJump });
     simulator.injectFault(this.anyone(), { kind: "clockJump", by });
     count("clockJumps");
   }
 
-  #setClocks({ min, max }: Storm["clockRates"]): void {
-    const { random, simulator, count } = this.#around;
+  #setClocks({ min, max }: StormFaultRates["clockRates"]): void {
+    const { random, simulator, count } = this.#environment;
     if (min === max) return;
     for (const { id } of simulator.members) {
       simulator.injectFault(id, { kind: "clockRate", rate: random.within({ min, max }) });
@@ -205,7 +205,7 @@ export class FaultInjector {
    * can do nothing.
    */
   #damage(): void {
-    const { simulator, act } = this.#around;
+    const { simulator, act } = this.#environment;
     const { length } = simulator.members;
     if (2 * (this.#lost.size + 1) >= length) return;
     const node = this.anyone();
@@ -216,7 +216,7 @@ export class FaultInjector {
   }
 
   #blackOut(): void {
-    const { random, simulator, act } = this.#around;
+    const { random, simulator, act } = this.#environment;
     const all = simulator.members.map(({ id }) => id);
     for (const node of all) act({ kind: "crash", node });
     for (const node of shuffled(all, random)) {
@@ -226,7 +226,7 @@ export class FaultInjector {
   }
 
   #fallApart(): void {
-    const { random, simulator, storm, act } = this.#around;
+    const { random, simulator, storm, act } = this.#environment;
     const members = simulator.members.map(({ id }) => id);
     const partition = randomPartition(members, random);
     if (partition.links.length === 0) return;
@@ -238,7 +238,7 @@ export class FaultInjector {
   }
 
   #heal(): void {
-    if (this.#partition !== undefined) this.#around.act({ kind: "healAll" });
+    if (this.#partition !== undefined) this.#environment.act({ kind: "healAll" });
     this.#partition = undefined;
   }
 }

@@ -15,11 +15,11 @@ import {
 /** The settings of a run, all drawn from its seed. */
 export interface FuzzConfig {
   readonly options: SimulatorOptions;
-  readonly storm: Storm;
+  readonly storm: StormFaultRates;
 }
 
 /** How often the storm disturbs the cluster. Probabilities are for each turn of the storm. */
-export interface Storm {
+export interface StormFaultRates {
   /** How long the storm lasts. */
   readonly millis: number;
   /** The time from one turn to the next. */
@@ -55,8 +55,15 @@ export interface Storm {
 /**
  * The kind of fault that a run has most of. One kind of fault may hide a bug that another shows.
  */
-export const profiles = ["mixed", "crashes", "network", "replays", "members", "snapshots"] as const;
-export type Profile = (typeof profiles)[number];
+export const faultProfiles = [
+  "mixed",
+  "crashes",
+  "network",
+  "replays",
+  "members",
+  "snapshots",
+] as const;
+export type FaultProfile = (typeof faultProfiles)[number];
 
 /** With leases, the fastest clock may be ahead of the slowest by this part. */
 const leaseDrift = 0.2;
@@ -67,7 +74,7 @@ const sizes = [1, 2, 2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 7];
  * Draws the weather and the storm from the seed. Each kind of fault is absent from a quarter of the
  * seeds, because one fault may hide a bug that another shows (swarm testing).
  */
-export function randomFuzzConfig(seed: number, profile: Profile): FuzzConfig {
+export function randomFuzzConfig(seed: number, profile: FaultProfile): FuzzConfig {
   const random = new RandomGenerator(seed ^ 0xc11a);
   /** A random value up to `max`: usually small, and 0 in a quarter of the cases. */
   const at = (max: number): number => (random.happens(0.25) ? 0 : max * random.next() ** 2);
@@ -88,7 +95,7 @@ export function randomFuzzConfig(seed: number, profile: Profile): FuzzConfig {
     stallDelay: { min: 50, max: 800 },
     refusedWrites: at(0.005),
   };
-  const storm: Storm = {
+  const storm: StormFaultRates = {
     millis: 6000,
     turn: { min: 5, max: 60 },
     submit: 0.2 + 0.6 * random.next(),
@@ -133,11 +140,11 @@ export function randomFuzzConfig(seed: number, profile: Profile): FuzzConfig {
 /** The settings that a profile changes. */
 interface Favour {
   readonly weather?: Partial<Weather>;
-  readonly storm?: Partial<Storm>;
+  readonly storm?: Partial<StormFaultRates>;
   readonly takesSnapshots?: boolean;
 }
 
-function favourOf(profile: Profile, random: RandomGenerator): Favour {
+function favourOf(profile: FaultProfile, random: RandomGenerator): Favour {
   const some = (max: number): number => max * (0.2 + 0.8 * random.next());
   switch (profile) {
     case "mixed":

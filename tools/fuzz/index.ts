@@ -1,10 +1,10 @@
 export { checkClientHistory, ClientHistory } from "./client-history.ts";
 export {
-  profiles,
+  faultProfiles,
   randomFuzzConfig,
+  type FaultProfile,
   type FuzzConfig,
-  type Profile,
-  type Storm,
+  type StormFaultRates,
 } from "./fuzz-config.ts";
 export { FaultCounter, faultNames, noFaults, type FaultCounts } from "./fault-counts.ts";
 export { figuresLine, type Figures } from "./figures.ts";
@@ -15,4 +15,9 @@ export {
   type HistoryProblem,
 } from "./history.ts";
 export { runSeed, type SeedReport } from "./run-seed.ts";
-export { shrinkSeed, type Failing, type ShrinkOptions, type Shrunk } from "./shrink/shrink-seed.ts";
+export {
+  shrinkSeed,
+  type FailingSeed,
+  type ShrinkOptions,
+  type ShrinkResult,
+} from "./shrink/shrink-seed.ts";

@@ -1,10 +1,10 @@
 import { unreachable, type NodeId } from "../../src/raft/index.ts";
 import type { RandomGenerator } from "../../src/sources/simulator/index.ts";
 
-export const shapes = ["isolated", "halves", "bridge", "ring", "oneWay"] as const;
+export const partitionShapes = ["isolated", "halves", "bridge", "ring", "oneWay"] as const;
 
 /** How a network falls apart. */
-export type Shape = (typeof shapes)[number];
+export type PartitionShape = (typeof partitionShapes)[number];
 
 export interface Link {
   readonly from: NodeId;
@@ -12,7 +12,7 @@ export interface Link {
 }
 
 export interface Partition {
-  readonly shape: Shape;
+  readonly shape: PartitionShape;
   /** The links that are cut. */
   readonly links: readonly Link[];
   /**
@@ -24,7 +24,7 @@ export interface Partition {
 
 /** Draws a partition of the members. In a very small cluster it may cut no link. */
 export function randomPartition(members: readonly NodeId[], random: RandomGenerator): Partition {
-  const shape = random.pick(shapes) ?? "isolated";
+  const shape = random.pick(partitionShapes) ?? "isolated";
   const order = shuffled(members, random);
   const positions = new Map(order.map((node, i) => [node, i]));
   const half = Math.floor(order.length / 2);

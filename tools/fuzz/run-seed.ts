@@ -13,9 +13,9 @@ import { fairWeather, RandomGenerator, Simulator } from "../../src/sources/simul
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { Clients } from "./clients.ts";
-import { randomFuzzConfig, type Profile, type Storm } from "./fuzz-config.ts";
+import { randomFuzzConfig, type FaultProfile, type StormFaultRates } from "./fuzz-config.ts";
 import { FaultCounter, type FaultCounts } from "./fault-counts.ts";
-import type { Shape } from "./partition.ts";
+import type { PartitionShape } from "./partition.ts";
 import { FaultInjector } from "./fault-injector.ts";
 
 /** The result of one seed. */
@@ -24,7 +24,7 @@ export interface SeedReport {
   readonly size: number;
   readonly events: number;
   readonly faults: FaultCounts;
-  readonly partitions: Readonly<Record<Shape, number>>;
+  readonly partitions: Readonly<Record<PartitionShape, number>>;
   /** The findings of the checks. */
   readonly findings: readonly Finding[];
   /** What the cluster failed to do after the storm, and the wrong responses to clients. */
@@ -37,7 +37,7 @@ export interface SeedReport {
 /** Settings of a run that do not come from its seed. */
 export interface SeedOptions {
   /** `mixed` if left out. */
-  readonly profile?: Profile;
+  readonly profile?: FaultProfile;
   /**
    * No node takes snapshots, and no member is added or removed. Tests need such runs if the files
    * or logs that they write cannot show these changes.
@@ -76,7 +76,7 @@ export function runSeed(
 class Run {
   readonly #seed: number;
   readonly #random: RandomGenerator;
-  readonly #storm: Storm;
+  readonly #storm: StormFaultRates;
   readonly #simulator: Simulator;
   readonly #checker: Checker;
   readonly #counter = new FaultCounter();

@@ -9,12 +9,12 @@ import { parentPort } from "node:worker_threads";
 import { encodeEvent, traceText, type TraceEvent } from "../../src/trace/index.ts";
 import { encodeOperation } from "./history.ts";
 import { runSeed } from "./run-seed.ts";
-import { nothing, sumOf, totalsOf, type Totals } from "./totals.ts";
-import type { Profile } from "./fuzz-config.ts";
+import { emptyTotals, sumOf, totalsOf, type Totals } from "./totals.ts";
+import type { FaultProfile } from "./fuzz-config.ts";
 
 /** Some seeds to run. */
 export interface Task {
-  readonly profile: Profile;
+  readonly profile: FaultProfile;
   readonly first: number;
   readonly count: number;
   /** Where traces and histories go; null if they are not wanted. */
@@ -23,22 +23,22 @@ export interface Task {
   readonly isDigested: boolean;
 }
 
-export interface Done {
+export interface TaskResult {
   readonly totals: Totals;
   /** One digest for each seed; empty unless the task asks for digests. */
   readonly digests: readonly string[];
 }
 
-export async function runTask(task: Task): Promise<Done> {
+export async function runTask(task: Task): Promise<TaskResult> {
   const { profile, first, count } = task;
-  let totals = nothing;
+  let totals = emptyTotals;
   const digests: string[] = [];
   for (let seed = first; seed < first + count; seed++) {
     const lines: string[] = [];
     const isWritten = task.folder !== null || task.isDigested;
     const write = (event: TraceEvent): void => void lines.push(encodeEvent(event));
     const report = runSeed(seed, isWritten ? write : undefined, { profile });
-    totals = sumOf(totals, totalsOf(report, commandFor(profile, seed)));
+    totals = sumOf(totals, totalsOf(report, reproduceCommand(profile, seed)));
     const trace = isWritten ? traceText(lines) : "";
     if (task.isDigested) digests.push(createHash("sha256").update(trace).digest("hex"));
     if (task.folder === null) continue;
@@ -51,7 +51,7 @@ export async function runTask(task: Task): Promise<Done> {
 }
 
 /** The command that runs this seed again, alone. */
-export function commandFor(profile: Profile, seed: number): string {
+export function reproduceCommand(profile: FaultProfile, seed: number): string {
   const isDefault = profile === "mixed";
   return `npm run seeds -- 1 --seed ${seed}${isDefault ? "" : ` --profile ${profile}`}`;
 }

@@ -15,12 +15,12 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
-import { profiles, type Profile } from "./fuzz-config.ts";
+import { faultProfiles, type FaultProfile } from "./fuzz-config.ts";
 import { faultNames } from "./fault-counts.ts";
 import { figuresLine, type Figures } from "./figures.ts";
-import { shapes } from "./partition.ts";
-import { runTask, type Done, type Task } from "./seed-worker.ts";
-import { nothing, sumOf, uncoveredFaults } from "./totals.ts";
+import { partitionShapes } from "./partition.ts";
+import { runTask, type Task, type TaskResult } from "./seed-worker.ts";
+import { emptyTotals, sumOf, uncoveredFaults } from "./totals.ts";
 
 /** With this many seeds every fault must have happened at least once. */
 const seedsToSeeEveryFault = 400;
@@ -35,7 +35,7 @@ const started = performance.now();
 if (options.out !== null) await mkdir(options.out, { recursive: true });
 const tasks = options.profiles.flatMap((profile) => tasksOf(profile));
 const digests = tasks.map((): readonly string[] => []);
-let totals = nothing;
+let totals = emptyTotals;
 let lastReported = started;
 let next = 0;
 await Promise.all(Array.from({ length: options.threads }, work));
@@ -45,7 +45,7 @@ const missing = uncoveredFaults(totals);
 const isBlind = totals.seeds >= seedsToSeeEveryFault && missing.length > 0;
 console.log(`${totals.seeds} seeds: ${totals.events} events in ${seconds.toFixed(1)} s`);
 for (const name of faultNames) console.log(`  ${name.padEnd(20)} ${totals.faults[name]}`);
-for (const shape of shapes) {
+for (const shape of partitionShapes) {
   console.log(`  partition ${shape.padEnd(10)} ${totals.partitions[shape]}`);
 }
 if (isBlind) console.log(`never happened: ${missing.join(", ")}`);
@@ -59,7 +59,9 @@ const figures: Figures = {
   seconds: seconds.toFixed(1),
   eventsPerSecond: Math.round(totals.events / seconds),
   ...totals.faults,
-  ...Object.fromEntries(shapes.map((shape) => [`partition_${shape}`, totals.partitions[shape]])),
+  ...Object.fromEntries(
+    partitionShapes.map((shape) => [`partition_${shape}`, totals.partitions[shape]]),
+  ),
   ...(options.isDigested
     ? { digest: createHash("sha256").update(digests.flat().join()).digest("hex") }
     : {}),
@@ -70,7 +72,7 @@ if (options.json !== null) {
 console.log(figuresLine(figures));
 process.exitCode = totals.troubled.length > 0 || totals.unknown > 0 || isBlind ? 1 : 0;
 
-function tasksOf(profile: Profile): readonly Task[] {
+function tasksOf(profile: FaultProfile): readonly Task[] {
   const { first, count, out: folder, isDigested } = options;
   return Array.from({ length: Math.ceil(count / seedsAtOnce) }, (_, i) => {
     const from = first + i * seedsAtOnce;
@@ -99,10 +101,10 @@ async function work(): Promise<void> {
   await worker?.terminate();
 }
 
-async function ask(worker: Worker, task: Task): Promise<Done> {
+async function ask(worker: Worker, task: Task): Promise<TaskResult> {
   const answer = once(worker, "message");
   worker.postMessage(task);
-  const [done]: Done[] = await answer;
+  const [done]: TaskResult[] = await answer;
   if (done === undefined) throw new Error("a thread has ended without a word");
   return done;
 }
@@ -110,7 +112,7 @@ async function ask(worker: Worker, task: Task): Promise<Done> {
 interface Options {
   readonly count: number;
   readonly first: number;
-  readonly profiles: readonly Profile[];
+  readonly profiles: readonly FaultProfile[];
   readonly threads: number;
   readonly out: string | null;
   readonly isDigested: boolean;
@@ -133,8 +135,10 @@ function readArguments(): Options {
     const [count, first, threads] = [positionals[0] ?? "100", values.seed, values.threads].map(
       wholeNumber,
     );
-    const chosen = profiles.filter((name) => values.profile === "all" || values.profile === name);
-    if (chosen.length === 0) throw new Error(`a profile is all, ${profiles.join(", ")}`);
+    const chosen = faultProfiles.filter(
+      (name) => values.profile === "all" || values.profile === name,
+    );
+    if (chosen.length === 0) throw new Error(`a profile is all, ${faultProfiles.join(", ")}`);
     return {
       count: Math.max(1, count ?? 1),
       first: first ?? 1,

@@ -10,10 +10,10 @@ import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { checks } from "../../src/rules/checks/index.ts";
 import { rules, unreachable } from "../../src/raft/index.ts";
-import { profiles } from "./fuzz-config.ts";
+import { faultProfiles } from "./fuzz-config.ts";
 import { figuresLine, type Figures } from "./figures.ts";
-import type { Progress } from "./shrink/cutter.ts";
-import { shrinkSeed, type Failing, type Shrunk } from "./shrink/shrink-seed.ts";
+import type { Progress } from "./shrink/schedule-shrinker.ts";
+import { shrinkSeed, type FailingSeed, type ShrinkResult } from "./shrink/shrink-seed.ts";
 
 /** The most seeds that are tried if --seed is left out. */
 const maxSeeds = 1000;
@@ -42,7 +42,7 @@ if (json !== undefined) await writeFile(json, `${JSON.stringify(figures, undefin
 console.log(figuresLine(figures));
 process.exitCode = shrunk.kind === "scenario" ? 0 : 1;
 
-function resultOf(result: Shrunk): string {
+function resultOf(result: ShrinkResult): string {
   switch (result.kind) {
     case "scenario": {
       const { finding, events, steps } = result;
@@ -64,7 +64,7 @@ function printProgress({ nodes, stimuli, plays }: Progress): void {
 }
 
 interface Options {
-  readonly failing: Failing;
+  readonly failing: FailingSeed;
   /** The last seed to try. The search ends at the first seed that gives a scenario. */
   readonly lastSeed: number;
   readonly out: string | undefined;
@@ -86,8 +86,8 @@ function readArguments(): Options {
     const { seed: named, without, check = null, out: file, json: figuresFile } = values;
     const first = Number(named ?? "1");
     if (!Number.isSafeInteger(first)) throw new Error(`${named} is no whole number`);
-    const profile = profiles.find((name) => name === values.profile);
-    if (profile === undefined) throw new Error(`a profile is ${profiles.join(", ")}`);
+    const profile = faultProfiles.find((name) => name === values.profile);
+    if (profile === undefined) throw new Error(`a profile is ${faultProfiles.join(", ")}`);
     const ignoring = rules.map(({ id }) => id).filter((id) => without.includes(id));
     const strange = without.find((name) => !ignoring.some((id) => id === name));
     if (strange !== undefined) throw new Error(`there is no rule ${strange}`);

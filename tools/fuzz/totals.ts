@@ -1,5 +1,5 @@
 import { faultNames, noFaults, type FaultCounts, type FaultName } from "./fault-counts.ts";
-import { shapes, type Shape } from "./partition.ts";
+import { partitionShapes, type PartitionShape } from "./partition.ts";
 import type { SeedReport } from "./run-seed.ts";
 
 /** The results of many seeds, as plain data that one thread can send to another. */
@@ -7,14 +7,14 @@ export interface Totals {
   readonly seeds: number;
   readonly events: number;
   readonly faults: FaultCounts;
-  readonly partitions: Readonly<Record<Shape, number>>;
+  readonly partitions: Readonly<Record<PartitionShape, number>>;
   /** How many clients' histories could not be checked within the allowed steps. */
   readonly unknown: number;
   /** One text for each seed with problems, which says what was wrong. */
   readonly troubled: readonly string[];
 }
 
-export const nothing: Totals = {
+export const emptyTotals: Totals = {
   seeds: 0,
   events: 0,
   faults: noFaults(),
@@ -42,7 +42,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     seeds: one.seeds + other.seeds,
     events: one.events + other.events,
     faults: sums<FaultName>(faultNames, one.faults, other.faults),
-    partitions: sums<Shape>(shapes, one.partitions, other.partitions),
+    partitions: sums<PartitionShape>(partitionShapes, one.partitions, other.partitions),
     unknown: one.unknown + other.unknown,
     troubled: [...one.troubled, ...other.troubled],
   };
@@ -52,7 +52,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
 export function uncoveredFaults({ faults, partitions }: Totals): readonly string[] {
   return [
     ...faultNames.filter((name) => faults[name] === 0),
-    ...shapes.filter((shape) => partitions[shape] === 0),
+    ...partitionShapes.filter((shape) => partitions[shape] === 0),
   ];
 }
 

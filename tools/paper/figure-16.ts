@@ -1,5 +1,5 @@
 import { invariant, type Millis } from "../../src/raft/index.ts";
-import { measure, type Measured, type Series } from "./measure.ts";
+import { measure, type TrialOptions, type TrialResults } from "./measure.ts";
 import type { Conditions, Timeouts } from "./trial.ts";
 
 /** A line of Figure 16, with the values that the paper has for it. */
@@ -43,7 +43,7 @@ const lowerLines: readonly Line[] = [
   { timeouts: { min: 100, max: 200 }, median: 120, longest: null },
 ];
 
-export interface MeasuredLine extends Measured {
+export interface MeasuredLine extends TrialResults {
   readonly name: string;
   readonly paper: Line;
 }
@@ -54,7 +54,7 @@ export interface Figure16 {
   readonly lower: readonly MeasuredLine[];
 }
 
-export function measureFigure16(series: Series, conditions: Conditions): Figure16 {
+export function measureFigure16(series: TrialOptions, conditions: Conditions): Figure16 {
   const measured = (paper: Line): MeasuredLine => {
     const { min, max } = paper.timeouts;
     // Without randomness a trial may take hundreds of elections. The paper has fewer trials there,
@@ -78,7 +78,7 @@ export function allLines({ upper, lower }: Figure16): readonly MeasuredLine[] {
 }
 
 /** The line with these timeouts; it must be there. */
-export function lineOf(figure: Figure16, min: Millis, max: Millis): MeasuredLine {
+export function findMeasuredLine(figure: Figure16, min: Millis, max: Millis): MeasuredLine {
   const name = formatTimeouts({ min, max });
   const found = allLines(figure).find((line) => line.name === name);
   invariant(found !== undefined, `Figure 16 has a line for ${name}`);

@@ -11,11 +11,16 @@ import { parseArgs } from "node:util";
 import { figuresLine, type Figures } from "../fuzz/index.ts";
 import { allLines, measureFigure16 } from "./figure-16.ts";
 import { checkClaims } from "./check-claims.ts";
-import { longest, mean, median, type Series } from "./measure.ts";
-import { pageOf, type Report } from "./page.ts";
-import { pictureOf } from "./picture.ts";
+import { longest, mean, median, type TrialOptions } from "./measure.ts";
+import { renderPage, type Report } from "./page.ts";
+import { renderFigure16 } from "./picture.ts";
 import { timeText } from "./text.ts";
-import { assumed, measureJitter, measureLongest, measureVariations } from "./variations.ts";
+import {
+  assumedConditions,
+  measureJitter,
+  measureLongest,
+  measureVariations,
+} from "./variations.ts";
 
 /** With fewer trials, chance alone could push a value out of its limits. */
 const minTrials = 200;
@@ -23,7 +28,7 @@ const pictureName = "figure-16.svg";
 
 const { series, out, json } = readArguments();
 const started = performance.now();
-const figure = measureFigure16(series, assumed);
+const figure = measureFigure16(series, assumedConditions);
 const lines = allLines(figure);
 console.log("time without leader: median, in the paper, longest");
 for (const line of lines) {
@@ -40,8 +45,8 @@ const report: Report = {
 };
 
 await mkdir(out, { recursive: true });
-await writeFile(join(out, pictureName), pictureOf(figure));
-await writeFile(join(out, "README.md"), pageOf(report, pictureName));
+await writeFile(join(out, pictureName), renderFigure16(figure));
+await writeFile(join(out, "README.md"), renderPage(report, pictureName));
 
 const broken = report.verdicts.filter(({ holds }) => !holds);
 for (const { about, text, value, min, max } of broken) {
@@ -69,7 +74,7 @@ function rounded(value: number): number {
 }
 
 interface Arguments {
-  readonly series: Series;
+  readonly series: TrialOptions;
   readonly out: string;
   readonly json: string | undefined;
 }

@@ -1,18 +1,18 @@
 import type { Millis } from "../../src/raft/index.ts";
-import { allLines, lineOf, publishedMillis, type Figure16 } from "./figure-16.ts";
+import { allLines, findMeasuredLine, publishedMillis, type Figure16 } from "./figure-16.ts";
 import type { ClaimVerdict } from "./check-claims.ts";
-import { fractionOver, longest, median, type Measured, type Series } from "./measure.ts";
+import { fractionOver, longest, median, type TrialOptions, type TrialResults } from "./measure.ts";
 import { percentText, thousands, timeText } from "./text.ts";
 import { maxTrialMillis } from "./trial.ts";
 import type { Variation } from "./variations.ts";
 
 /** Everything that one run of the command has measured. */
 export interface Report {
-  readonly series: Series;
+  readonly series: TrialOptions;
   readonly figure: Figure16;
   readonly verdicts: readonly ClaimVerdict[];
   readonly variations: readonly Variation[];
-  readonly jitter: Measured;
+  readonly jitter: TrialResults;
   readonly longestOf200: readonly Millis[];
 }
 
@@ -20,9 +20,9 @@ export interface Report {
  * The text of the page beside the picture. Its figures come from the report, so they are never out
  * of date.
  */
-export function pageOf(report: Report, picture: string): string {
+export function renderPage(report: Report, picture: string): string {
   const { series, figure, verdicts, variations } = report;
-  const { trials: fewer } = lineOf(figure, 150, 150);
+  const { trials: fewer } = findMeasuredLine(figure, 150, 150);
   return `# Figure 16, measured again
 
 How long is a cluster without a leader after its leader crashes? Figure 16 of the Raft paper (§9.3) shows this for ten election timeouts. \`npm run trial -- paper\` measures it with our Raft implementation in the simulator, and writes this page.
@@ -61,7 +61,7 @@ ${aboutLongest(report)}
 }
 
 function aboutJitter({ figure, jitter }: Report): string {
-  const without = lineOf(figure, 150, 150);
+  const without = findMeasuredLine(figure, 150, 150);
   const never = 1 - without.times.length / without.trials;
   return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have no leader after ${maxTrialMillis / 1000} s, and ${percentText(1 - fractionOver(without, 10_000))} take less than 10 s. Simulated clocks are exact, unlike real ones, so the servers time out with the same gaps in every election. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
 }

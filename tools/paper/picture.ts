@@ -1,6 +1,6 @@
 import { draw, type Axis, type Curve, type Plot, type Point } from "./drawing.ts";
 import { allLines, type Figure16, type MeasuredLine } from "./figure-16.ts";
-import { longest, median, timeOf } from "./measure.ts";
+import { longest, median, quantile } from "./measure.ts";
 import { timeText } from "./text.ts";
 import { maxTrialMillis } from "./trial.ts";
 
@@ -21,7 +21,7 @@ const lowerAxis: Axis = {
  * Draws both plots of Figure 16 in the form of the paper, with the points that are known of the
  * paper's own curves.
  */
-export function pictureOf(figure: Figure16): string {
+export function renderFigure16(figure: Figure16): string {
   const last = figure.upper.length - 1;
   const upper = figure.upper.map(curveOf);
   // The last line is the same in both plots, so it looks the same.
@@ -52,7 +52,7 @@ function curveOf(line: MeasuredLine, look: number): Curve {
 /** One point for every half of a percent. The picture cannot show more. */
 function pointsOf(line: MeasuredLine): readonly Point[] {
   const parts = Array.from({ length: 201 }, (_, step) => step / 200);
-  const points = parts.map((part) => ({ time: timeOf(line, part), part }));
+  const points = parts.map((part) => ({ time: quantile(line, part), part }));
   const ended = points.filter(({ time }) => Number.isFinite(time));
   const last = ended.at(-1);
   // If some trials found no leader, the line goes on to the time at which they were stopped.

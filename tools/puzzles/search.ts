@@ -5,7 +5,7 @@ import {
   type Scenario,
 } from "../../src/sources/scenario/index.ts";
 
-export type Searched =
+export type SearchResult =
   /** No solution is shorter than this one. */
   | { readonly kind: "found"; readonly lines: readonly string[]; readonly states: number }
   /** No solution has `moves` moves or fewer. */
@@ -19,7 +19,7 @@ export type Searched =
 export function searchShortest(
   scenario: Scenario,
   limits: { readonly moves: number; readonly games: number },
-): Searched {
+): SearchResult {
   const start = gameAfter(scenario, []);
   const seen = new Set([start.key]);
   let ways = waysOn(start);

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { shrinkSeed, type Failing } from "../../../tools/fuzz/index.ts";
+import { shrinkSeed, type FailingSeed } from "../../../tools/fuzz/index.ts";
 import { reduce } from "../../../tools/fuzz/shrink/reduce.ts";
 import type { RuleId } from "../../../src/raft/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 
-const failing: Failing = { seed: 1, profile: "mixed", ignoring: [], check: null };
+const failing: FailingSeed = { seed: 1, profile: "mixed", ignoring: [], check: null };
 
 /**
  * For each rule: the check that finds its absence, and the most lines that the scenario may have.

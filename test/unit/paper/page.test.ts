@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { longTest } from "../../support/long-test.ts";
 import { measureFigure16 } from "../../../tools/paper/figure-16.ts";
 import { checkClaims } from "../../../tools/paper/check-claims.ts";
-import { pageOf, table } from "../../../tools/paper/page.ts";
-import { pictureOf } from "../../../tools/paper/picture.ts";
-import { assumed } from "../../../tools/paper/variations.ts";
+import { renderPage, table } from "../../../tools/paper/page.ts";
+import { renderFigure16 } from "../../../tools/paper/picture.ts";
+import { assumedConditions } from "../../../tools/paper/variations.ts";
 
 const series = { trials: 20, seed: 1 };
 
@@ -15,8 +15,8 @@ test("the columns of a table are as wide as their widest cell, and numbers stand
 });
 
 longTest("page and picture tell every line of what was measured", () => {
-  const figure = measureFigure16(series, assumed);
-  const page = pageOf(
+  const figure = measureFigure16(series, assumedConditions);
+  const page = renderPage(
     {
       series,
       figure,
@@ -29,7 +29,7 @@ longTest("page and picture tell every line of what was measured", () => {
     },
     "picture.svg",
   );
-  const picture = pictureOf(figure);
+  const picture = renderFigure16(figure);
   for (const { name } of [...figure.upper, ...figure.lower]) {
     assert(page.includes(`| ${name} `), `the page has no ${name}`);
     assert(picture.includes(`>${name}</text>`), `the picture has no ${name}`);

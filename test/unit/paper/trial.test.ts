@@ -2,13 +2,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mean, measure } from "../../../tools/paper/measure.ts";
 import { timeWithoutLeader, type Conditions } from "../../../tools/paper/trial.ts";
-import { assumed } from "../../../tools/paper/variations.ts";
+import { assumedConditions } from "../../../tools/paper/variations.ts";
 import { longTest } from "../../support/long-test.ts";
 
-const atOnce: Conditions = { ...assumed, delay: { min: 0, max: 0 }, write: { min: 0, max: 0 } };
+const atOnce: Conditions = {
+  ...assumedConditions,
+  delay: { min: 0, max: 0 },
+  write: { min: 0, max: 0 },
+};
 
 test("the same seed gives the same time, and another one another", () => {
-  const time = (seed: number) => timeWithoutLeader(seed, { min: 150, max: 300 }, assumed);
+  const time = (seed: number) => timeWithoutLeader(seed, { min: 150, max: 300 }, assumedConditions);
   assert.equal(time(1), time(1));
   assert.notEqual(time(1), time(2));
 });

@@ -1,6 +1,6 @@
 import type { Finding } from "../../../src/rules/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
-import { Lookout } from "./lookout.ts";
+import { FindingWatcher } from "./finding-watcher.ts";
 
 /**
  * The finding of a scenario that is like `wanted`. Null if it has none, or if one of its lines
@@ -9,12 +9,12 @@ import { Lookout } from "./lookout.ts";
 export function reproduceFinding(text: string, wanted: Finding): Finding | null {
   const parsed = parseScenario(text);
   if (parsed.kind === "problems") return null;
-  const lookout = new Lookout(wanted.code, wanted);
+  const watcher = new FindingWatcher(wanted.code, wanted);
   // The scenario now expects the finding, so the finding is no failure. Any failure comes from a
   // line.
   const scenario = { ...parsed.scenario, breaks: [wanted.code] };
-  const { failures } = runScenario(scenario, (event) => lookout.take(event));
-  return failures.length === 0 ? lookout.found : null;
+  const { failures } = runScenario(scenario, (event) => watcher.take(event));
+  return failures.length === 0 ? watcher.found : null;
 }
 
 /**

@@ -2,7 +2,7 @@ import type { NodeId } from "../../../src/raft/index.ts";
 import type { Schedule, Stimulus } from "./schedule.ts";
 
 /** The schedules that remain without one of the first nodes, and then those without two. */
-export function* schedulesOfFewer(schedule: Schedule): Generator<Schedule> {
+export function* schedulesWithFewerNodes(schedule: Schedule): Generator<Schedule> {
   const { size } = schedule.world;
   if (size < 2) return;
   for (let one = size; one >= 1; one--) yield withoutNode(schedule, one);

@@ -1,7 +1,7 @@
 import { unreachable, type NodeId } from "../../../src/raft/index.ts";
 
 /** A line of a scenario that is played by hand. docs/scenarios.md describes them. */
-export type Line =
+export type ScenarioLine =
   | { readonly verb: NodesVerb; readonly nodes: readonly NodeId[] }
   | {
       readonly verb: "deliver";
@@ -34,7 +34,7 @@ export type NodesVerb =
   | "remove"
   | "talk";
 
-export function formatLine(line: Line): string {
+export function formatLine(line: ScenarioLine): string {
   switch (line.verb) {
     case "once":
       return `sync ${line.nodes.join(" ")} once`;
@@ -64,7 +64,7 @@ export function formatLine(line: Line): string {
 }
 
 /** Joins two lines into one; undefined if they do not go together. */
-export function joined(one: Line, other: Line): Line | undefined {
+export function mergeLines(one: ScenarioLine, other: ScenarioLine): ScenarioLine | undefined {
   if (one.verb === "submit" && other.verb === "submit") {
     const isOneClient = one.node === other.node && one.as === null && other.as === null;
     return isOneClient ? { ...one, commands: [...one.commands, ...other.commands] } : undefined;

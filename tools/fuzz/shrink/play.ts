@@ -7,12 +7,12 @@ import {
   type ManualScheduler,
 } from "../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
-import { Post } from "./post.ts";
-import type { Schedule, Stimulus, StimulusId, World } from "./schedule.ts";
-import { Lookout } from "./lookout.ts";
+import { MessageRegistry } from "./message-registry.ts";
+import type { Schedule, Stimulus, StimulusId, WorldSettings } from "./schedule.ts";
+import { FindingWatcher } from "./finding-watcher.ts";
 
 /** The result of playing a schedule by hand. */
-export interface Played {
+export interface PlayResult {
   /** The stimuli that had an effect, with the times and messages of this run. */
   readonly stimuli: readonly Stimulus[];
   /** Null if the wanted finding did not appear. */
@@ -24,43 +24,43 @@ export interface Played {
  * Plays a schedule by hand until a finding like `wanted` appears. Leaves out stimuli that can no
  * longer happen because earlier stimuli are missing.
  */
-export function play(
+export function playSchedule(
   schedule: Schedule,
   wanted: Finding,
   listener: (event: TraceEvent) => void = () => {},
-): Played {
+): PlayResult {
   return new Play(schedule.world, wanted, listener).run(schedule.stimuli);
 }
 
 class Play {
   readonly #simulator: Simulator;
   readonly #hand: ManualScheduler;
-  readonly #lookout: Lookout;
-  readonly #post = new Post();
+  readonly #watcher: FindingWatcher;
+  readonly #registry = new MessageRegistry();
   #cause: StimulusId | null = null;
   #actions = 0;
   #isRefused = false;
 
-  constructor(world: World, wanted: Finding, listener: (event: TraceEvent) => void) {
+  constructor(world: WorldSettings, wanted: Finding, listener: (event: TraceEvent) => void) {
     this.#simulator = new Simulator({ ...world, weather: fairWeather, isByHand: true });
     const { manualScheduler } = this.#simulator;
     invariant(manualScheduler !== null, "who plays by hand has one");
     this.#hand = manualScheduler;
-    this.#lookout = new Lookout(wanted.code, wanted);
+    this.#watcher = new FindingWatcher(wanted.code, wanted);
     this.#simulator.subscribe((event) => {
-      this.#lookout.take(event);
-      if (event.kind === "sent") this.#post.send(event.message, this.#cause);
+      this.#watcher.take(event);
+      if (event.kind === "sent") this.#registry.send(event.message, this.#cause);
       if (event.kind === "refused") this.#isRefused = true;
       listener(event);
     });
   }
 
-  run(stimuli: readonly Stimulus[]): Played {
+  run(stimuli: readonly Stimulus[]): PlayResult {
     const simulator = this.#simulator;
     const done: Stimulus[] = [];
     simulator.runUntil(0);
     for (const stimulus of stimuli) {
-      if (this.#lookout.found !== null) break;
+      if (this.#watcher.found !== null) break;
       this.#cause = stimulus.id;
       this.#isRefused = false;
       const { now, eventCount } = simulator;
@@ -72,7 +72,7 @@ class Play {
       // without one.
       if (isTold || did.kind === "snapshot" || simulator.now > now) done.push(did);
     }
-    return { stimuli: done, finding: this.#lookout.found, events: simulator.eventCount };
+    return { stimuli: done, finding: this.#watcher.found, events: simulator.eventCount };
   }
 
   /**
@@ -91,11 +91,11 @@ class Play {
         this.#hand.finish(stimulus.node, true);
         return stimulus;
       case "deliver": {
-        const letter = this.#post.find(stimulus);
-        if (letter === undefined || !this.#isUp(stimulus.to)) return null;
-        letter.hasArrived = true;
-        this.#hand.deliverNumber(stimulus.from, stimulus.to, letter.mail.number);
-        return { ...stimulus, ...letter.mail };
+        const sentMessage = this.#registry.find(stimulus);
+        if (sentMessage === undefined || !this.#isUp(stimulus.to)) return null;
+        sentMessage.hasArrived = true;
+        this.#hand.deliverNumber(stimulus.from, stimulus.to, sentMessage.messageRef.number);
+        return { ...stimulus, ...sentMessage.messageRef };
       }
       case "submit": {
         const { node, command, session } = stimulus;

@@ -1,12 +1,12 @@
 import { paperTiming, rules, usualLimits, type RuleId } from "../../../src/raft/index.ts";
 import { book, type Finding } from "../../../src/rules/index.ts";
-import { formatLine, type Line } from "./line.ts";
-import type { World } from "./schedule.ts";
+import { formatLine, type ScenarioLine } from "./line.ts";
+import type { WorldSettings } from "./schedule.ts";
 
 /** The contents of a scenario. */
-export interface Draft {
-  readonly world: World;
-  readonly lines: readonly Line[];
+export interface ScenarioDraft {
+  readonly world: WorldSettings;
+  readonly lines: readonly ScenarioLine[];
   readonly finding: Finding;
   /** Says where the scenario comes from; becomes a comment in its text. */
   readonly origin: string;
@@ -15,7 +15,7 @@ export interface Draft {
 /**
  * The text of the scenario's file. Leaves out settings of the world that scenarios cannot express.
  */
-export function scenarioText({ world, lines, finding, origin }: Draft): string {
+export function scenarioText({ world, lines, finding, origin }: ScenarioDraft): string {
   const { ignoring = [] } = world;
   // A lesson, whose nodes ignore a rule, expects the finding. A scenario that shows a bug must not
   // expect it.
@@ -59,7 +59,7 @@ function headingsOf({
   snapshots,
   limits = usualLimits,
   ignoring = [],
-}: World): readonly string[] {
+}: WorldSettings): readonly string[] {
   const { min, max } = timing.electionTimeoutMillis;
   const beyond = { preVote, checkQuorum, lease: lease !== undefined };
   const extensions = Object.entries(beyond).flatMap(([name, isOn]) => (isOn ? [name] : []));

@@ -7,30 +7,30 @@ import type { SimulatorOptions } from "../../../src/sources/simulator/index.ts";
  * themselves.
  */
 export interface Schedule {
-  readonly world: World;
+  readonly world: WorldSettings;
   readonly stimuli: readonly Stimulus[];
 }
 
 /**
  * The settings with which the cluster began. There is no weather if a schedule is played by hand.
  */
-export type World = Omit<SimulatorOptions, "weather" | "isByHand" | "extensions"> & {
+export type WorldSettings = Omit<SimulatorOptions, "weather" | "isByHand" | "extensions"> & {
   readonly extensions: Extensions;
 };
 
 /** One thing that was done to the cluster. It keeps its id when other stimuli are left out. */
-export type Stimulus = What & { readonly id: StimulusId };
+export type Stimulus = StimulusBody & { readonly id: StimulusId };
 
 export type StimulusId = number & { readonly unit?: "deedId" };
 
-export type What =
+export type StimulusBody =
   /** Time passed until the moment `until`. That took `millis`. */
   | { readonly kind: "wait"; readonly until: Millis; readonly millis: Millis }
   /**
    * `wake`: a deadline of the node passed. `finish`: its disk or its state machine finished a task.
    */
   | { readonly kind: "wake" | "finish"; readonly node: NodeId }
-  | ({ readonly kind: "deliver" } & Mail)
+  | ({ readonly kind: "deliver" } & MessageRef)
   | { readonly kind: "crash" | "restart" | "snapshot" | "remove"; readonly node: NodeId }
   | {
       readonly kind: "submit";
@@ -46,7 +46,7 @@ export type What =
  * Describes a message so that it can be found again when many stimuli before it are left out. The
  * message then has other terms and indexes, and fewer messages were sent before it.
  */
-export interface Mail {
+export interface MessageRef {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: Message["kind"];

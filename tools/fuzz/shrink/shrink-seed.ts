@@ -1,18 +1,18 @@
 import { paperOnly, type RuleId } from "../../../src/raft/index.ts";
 import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
-import { randomFuzzConfig, type Profile } from "../fuzz-config.ts";
+import { randomFuzzConfig, type FaultProfile } from "../fuzz-config.ts";
 import { runSeed } from "../run-seed.ts";
-import { Cutter, type Progress } from "./cutter.ts";
-import { Lookout } from "./lookout.ts";
-import { extractStimuli } from "./schedule-of.ts";
-import type { World } from "./schedule.ts";
-import { writeScenario, type Written } from "./write-scenario.ts";
+import { ScheduleShrinker, type Progress } from "./schedule-shrinker.ts";
+import { FindingWatcher } from "./finding-watcher.ts";
+import { extractStimuli } from "./extract-stimuli.ts";
+import type { WorldSettings } from "./schedule.ts";
+import { writeScenario, type WrittenScenario } from "./write-scenario.ts";
 
 /** The failure that is to be shortened to a scenario. */
-export interface Failing {
+export interface FailingSeed {
   readonly seed: number;
-  readonly profile: Profile;
+  readonly profile: FaultProfile;
   /** The rules that all nodes ignore. */
   readonly ignoring: readonly RuleId[];
   /** The check that must find something; null for the first one that does. */
@@ -26,8 +26,8 @@ export interface ShrinkOptions {
   readonly onProgress?: (progress: Progress) => void;
 }
 
-export type Shrunk =
-  | (Written & {
+export type ShrinkResult =
+  | (WrittenScenario & {
       readonly kind: "scenario";
       readonly nodes: number;
       /** How many events the seed needed to reach the finding. */
@@ -46,16 +46,16 @@ export type Shrunk =
  * finding.
  */
 export function shrinkSeed(
-  failing: Failing,
+  failing: FailingSeed,
   { isFit = () => true, onProgress = () => {} }: ShrinkOptions = {},
-): Shrunk {
+): ShrinkResult {
   const { seed, profile } = failing;
   const { trace, finding, failures } = traceOf(failing);
   if (finding === null) return { kind: "unbroken", failures };
   const stimuli = extractStimuli(trace);
   const origin = `Cut down from seed ${seed}${profile === "mixed" ? "" : ` of the profile ${profile}`}.`;
   for (const world of worldsOf(failing)) {
-    const schedule = new Cutter({ world, stimuli }, finding, onProgress).cut();
+    const schedule = new ScheduleShrinker({ world, stimuli }, finding, onProgress).cut();
     const written = schedule && writeScenario(schedule, finding, origin, isFit);
     if (schedule === null || written === null) continue;
     return { kind: "scenario", ...written, nodes: schedule.world.size, events: trace.length };
@@ -76,13 +76,13 @@ interface Traced {
   readonly failures: readonly string[];
 }
 
-function traceOf({ seed, profile, ignoring, check }: Failing): Traced {
+function traceOf({ seed, profile, ignoring, check }: FailingSeed): Traced {
   const trace: TraceEvent[] = [];
-  const lookout = new Lookout(check);
-  const isEnough = (): boolean => lookout.found !== null || trace.length >= maxEvents;
+  const watcher = new FindingWatcher(check);
+  const isEnough = (): boolean => watcher.found !== null || trace.length >= maxEvents;
   const take = (event: TraceEvent): void => {
     trace.push(event);
-    lookout.take(event);
+    watcher.take(event);
     // Only an exception can end a run early.
     if (isEnough()) throw new Error("this is enough");
   };
@@ -91,7 +91,7 @@ function traceOf({ seed, profile, ignoring, check }: Failing): Traced {
     return { trace, finding: null, failures };
   } catch (error) {
     if (!isEnough()) throw error;
-    return { trace, finding: lookout.found, failures: ["it has no end"] };
+    return { trace, finding: watcher.found, failures: ["it has no end"] };
   }
 }
 
@@ -100,7 +100,7 @@ function traceOf({ seed, profile, ignoring, check }: Failing): Traced {
  * seed. If one node has to wait for a long timeout, time passes for all others, too. So the first
  * world has only the shortest timeout.
  */
-function worldsOf({ seed, profile, ignoring }: Failing): readonly World[] {
+function worldsOf({ seed, profile, ignoring }: FailingSeed): readonly WorldSettings[] {
   const { weather: _, extensions = paperOnly, ...drawn } = randomFuzzConfig(seed, profile).options;
   const world = { ...drawn, extensions, ignoring };
   const { min } = world.timing.electionTimeoutMillis;

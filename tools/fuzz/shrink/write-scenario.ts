@@ -1,12 +1,12 @@
 import type { Finding } from "../../../src/rules/index.ts";
 import { behavesAsDescribed, reproduceFinding } from "./check-scenario.ts";
-import type { Line } from "./line.ts";
-import { linesOf } from "./lines-of.ts";
+import type { ScenarioLine } from "./line.ts";
+import { toScenarioLines } from "./to-scenario-lines.ts";
 import { scenarioText } from "./scenario-text.ts";
 import type { Schedule } from "./schedule.ts";
-import { tidy } from "./tidy.ts";
+import { simplifyLines } from "./simplify-lines.ts";
 
-export interface Written {
+export interface WrittenScenario {
   readonly text: string;
   /** The finding that the scenario shows. */
   readonly finding: Finding;
@@ -25,18 +25,18 @@ export function writeScenario(
   wanted: Finding,
   origin: string,
   isFit: (text: string) => boolean,
-): Written | null {
+): WrittenScenario | null {
   let runs = 0;
-  const textOf = (lines: readonly Line[], finding = wanted): string =>
+  const textOf = (lines: readonly ScenarioLine[], finding = wanted): string =>
     scenarioText({ world, lines, finding, origin });
-  const isTrue = (lines: readonly Line[]): boolean => {
+  const isTrue = (lines: readonly ScenarioLine[]): boolean => {
     runs++;
     const text = textOf(lines);
     return reproduceFinding(text, wanted) !== null && isFit(text);
   };
-  const plain = linesOf(stimuli);
+  const plain = toScenarioLines(stimuli);
   if (!isTrue(plain)) return null;
-  const lines = tidy(plain, isTrue);
+  const lines = simplifyLines(plain, isTrue);
   const finding = reproduceFinding(textOf(lines), wanted);
   if (finding === null) return null;
   const text = textOf(lines, finding);

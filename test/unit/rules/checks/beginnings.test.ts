@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
-import { profiles, runSeed } from "../../../../tools/fuzz/index.ts";
+import { faultProfiles, runSeed } from "../../../../tools/fuzz/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
@@ -18,7 +18,7 @@ function checkedFrom(events: readonly TraceEvent[], seq: number): Checker {
 }
 
 longTest("no check finds fault with the rest of a correct run, wherever it begins", () => {
-  for (const profile of profiles) {
+  for (const profile of faultProfiles) {
     for (let seed = 1; seed <= caseCount(18); seed++) {
       const events: TraceEvent[] = [];
       runSeed(seed, (event) => events.push(event), { profile });

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Checker, checks, type Check, type EventKind } from "../../../../src/rules/checks/index.ts";
-import { profiles, runSeed } from "../../../../tools/fuzz/index.ts";
+import { faultProfiles, runSeed } from "../../../../tools/fuzz/index.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
 import {
   decodeTrace,
@@ -36,7 +36,7 @@ function poorly(check: Check): MinimalEventChecker {
   };
 }
 
-for (const profile of profiles) {
+for (const profile of faultProfiles) {
   test(`told of no more than it needs, no check gives a false positive (${profile})`, () => {
     for (let seed = 1; seed <= caseCount(8); seed++) {
       const all = checks.map(poorly);

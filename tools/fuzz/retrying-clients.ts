@@ -25,7 +25,7 @@ const maxPendingRequests = 50;
  * Clients that repeat a command until they know that it is committed. They ask the current leader,
  * even if the node that they asked first may still commit the command (dissertation §6.3).
  */
-export class StormClients {
+export class RetryingClients {
   readonly #act: (action: Action) => ActionId;
   readonly #sessions: ClientSessions;
   readonly #open = new Map<ActionId, Submission>();

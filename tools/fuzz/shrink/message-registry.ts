@@ -1,8 +1,8 @@
 import type { Message } from "../../../src/raft/index.ts";
-import type { Mail, StimulusId } from "./schedule.ts";
+import type { MessageRef, StimulusId } from "./schedule.ts";
 
-export interface Letter {
-  readonly mail: Mail;
+export interface SentMessage {
+  readonly messageRef: MessageRef;
   hasArrived: boolean;
 }
 
@@ -10,35 +10,35 @@ export interface Letter {
  * Remembers every message that was sent. Finds a message again even if messages before it are now
  * missing.
  */
-export class Post {
-  readonly #byLink = new Map<string, Letter[]>();
-  readonly #byCause = new Map<string, Letter[]>();
+export class MessageRegistry {
+  readonly #byLink = new Map<string, SentMessage[]>();
+  readonly #byCause = new Map<string, SentMessage[]>();
 
-  send({ from, to, kind: type }: Message, cause: StimulusId | null): Letter {
+  send({ from, to, kind: type }: Message, cause: StimulusId | null): SentMessage {
     const ofLink = listAt(this.#byLink, `${from} ${to}`);
     const ofCause = listAt(this.#byCause, `${cause} ${from} ${to} ${type}`);
-    const mail = { from, to, type, cause, nth: ofCause.length, number: ofLink.length + 1 };
-    const letter = { mail, hasArrived: false };
-    ofLink.push(letter);
-    ofCause.push(letter);
-    return letter;
+    const messageRef = { from, to, type, cause, nth: ofCause.length, number: ofLink.length + 1 };
+    const sentMessage = { messageRef, hasArrived: false };
+    ofLink.push(sentMessage);
+    ofCause.push(sentMessage);
+    return sentMessage;
   }
 
   /**
    * Finds the same message. If it is missing, takes another one that the same stimulus caused, or else
    * the newest of its type that is still on its way.
    */
-  find({ from, to, type, cause, nth }: Mail): Letter | undefined {
+  find({ from, to, type, cause, nth }: MessageRef): SentMessage | undefined {
     const caused = this.#byCause.get(`${cause} ${from} ${to} ${type}`) ?? [];
-    const onItsWay = (): Letter | undefined =>
+    const onItsWay = (): SentMessage | undefined =>
       this.#byLink
         .get(`${from} ${to}`)
-        ?.findLast((letter) => isOpen(letter) && letter.mail.type === type);
+        ?.findLast((sentMessage) => isOpen(sentMessage) && sentMessage.messageRef.type === type);
     return caused[nth] ?? caused.find(isOpen) ?? onItsWay();
   }
 }
 
-function isOpen({ hasArrived }: Letter): boolean {
+function isOpen({ hasArrived }: SentMessage): boolean {
   return !hasArrived;
 }
 

@@ -1,10 +1,10 @@
 import type { NodeId } from "../../../src/raft/index.ts";
-import { joined, union, type Line } from "./line.ts";
+import { mergeLines, union, type ScenarioLine } from "./line.ts";
 
 /** Whether a scenario with these lines still fails in the same way. */
-export type FailurePredicate = (lines: readonly Line[]) => boolean;
+export type FailurePredicate = (lines: readonly ScenarioLine[]) => boolean;
 
-type Lines = readonly Line[];
+type Lines = readonly ScenarioLine[];
 
 /** Other ways to write the lines that begin at `at`, the shortest first. */
 type Rewriting = (lines: Lines, at: number) => Iterable<Lines>;
@@ -15,7 +15,7 @@ const maxReplacedLines = 24;
 const rewritings: readonly Rewriting[] = [leftOut, elections, plain, together, conversations];
 
 /** Rewrites a scenario with fewer and simpler lines, as long as it still fails in the same way. */
-export function tidy(lines: Lines, isTrue: FailurePredicate): Lines {
+export function simplifyLines(lines: Lines, isTrue: FailurePredicate): Lines {
   let best = lines;
   for (let before: Lines = []; before !== best;) {
     before = best;
@@ -58,7 +58,7 @@ function* together(lines: Lines, at: number): Generator<Lines> {
   const line = lines[at];
   if (line === undefined) return;
   for (const [offset, other] of lines.slice(at + 1, at + maxReplacedLines).entries()) {
-    const both = joined(line, other);
+    const both = mergeLines(line, other);
     if (both === undefined) continue;
     const second = at + 1 + offset;
     yield lines.toSpliced(second, 1).with(at, both);

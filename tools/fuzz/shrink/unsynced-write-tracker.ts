@@ -23,7 +23,7 @@ interface Disk {
 }
 
 /** Follows the disks in a trace, to tell whether an unfinished write survived a crash. */
-export class Remains {
+export class UnsyncedWriteTracker {
   readonly #disks = new Map<NodeId, Disk>();
 
   take(event: TraceEvent): void {

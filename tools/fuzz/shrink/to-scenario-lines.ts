@@ -1,9 +1,9 @@
 import { unreachable } from "../../../src/raft/index.ts";
-import type { Line } from "./line.ts";
+import type { ScenarioLine } from "./line.ts";
 import type { Stimulus } from "./schedule.ts";
 
 /** Writes the stimuli in the language of scenarios, one line for each stimulus. */
-export function linesOf(stimuli: readonly Stimulus[]): readonly Line[] {
+export function toScenarioLines(stimuli: readonly Stimulus[]): readonly ScenarioLine[] {
   const commands = new Map<string, string>();
   const clients = new Map<string, string>();
   return stimuli.map((stimulus) => lineOf(stimulus, commands, clients));
@@ -13,7 +13,7 @@ function lineOf(
   stimulus: Stimulus,
   commands: Map<string, string>,
   clients: Map<string, string>,
-): Line {
+): ScenarioLine {
   switch (stimulus.kind) {
     case "wait":
       return { verb: "other", text: `run ${stimulus.millis} ms` };

@@ -1,8 +1,8 @@
 import type { NodeId } from "../../../src/raft/index.ts";
 import type { ClientRequest, MessageId, TraceEvent } from "../../../src/trace/index.ts";
-import { Post } from "./post.ts";
-import { Remains } from "./remains.ts";
-import type { Mail, Stimulus, StimulusId, What } from "./schedule.ts";
+import { MessageRegistry } from "./message-registry.ts";
+import { UnsyncedWriteTracker } from "./unsynced-write-tracker.ts";
+import type { MessageRef, Stimulus, StimulusBody, StimulusId } from "./schedule.ts";
 
 /**
  * Reads from a trace what was done to the nodes from outside, so that it can be done again by hand.
@@ -21,12 +21,12 @@ export function extractStimuli(
 
 class Reader {
   /** The stimuli so far. The position of a stimulus is its id. */
-  readonly #whats: What[] = [];
+  readonly #whats: StimulusBody[] = [];
   /** Stimuli that the trace shows too late, by the id of the stimulus before which they belong. */
-  readonly #before = new Map<StimulusId, What[]>();
-  readonly #post = new Post();
-  readonly #sent = new Map<MessageId, Mail>();
-  readonly #remains = new Remains();
+  readonly #before = new Map<StimulusId, StimulusBody[]>();
+  readonly #registry = new MessageRegistry();
+  readonly #sent = new Map<MessageId, MessageRef>();
+  readonly #writes = new UnsyncedWriteTracker();
   readonly #lastCrash = new Map<NodeId, StimulusId>();
   /** How many stimuli there were when a node had applied an entry, by node and index. */
   readonly #lastApplied = new Map<string, StimulusId>();
@@ -47,10 +47,13 @@ class Reader {
 
   take(event: TraceEvent): void {
     if (event.kind === "sent") {
-      this.#sent.set(event.id, this.#post.send(event.message, this.#whats.length - 1).mail);
+      this.#sent.set(
+        event.id,
+        this.#registry.send(event.message, this.#whats.length - 1).messageRef,
+      );
     } else if (event.kind === "duplicated") {
-      const mail = this.#sent.get(event.id);
-      if (mail !== undefined) this.#sent.set(event.copy, mail);
+      const messageRef = this.#sent.get(event.id);
+      if (messageRef !== undefined) this.#sent.set(event.copy, messageRef);
     } else {
       const whats = this.#whatsIn(event);
       if (whats.length > 0 && event.time > this.#time) {
@@ -66,14 +69,14 @@ class Reader {
         );
       }
     }
-    this.#remains.take(event);
+    this.#writes.take(event);
   }
 
-  #did(what: What, before: StimulusId): void {
+  #did(what: StimulusBody, before: StimulusId): void {
     this.#before.set(before, [...(this.#before.get(before) ?? []), what]);
   }
 
-  #whatsIn(event: TraceEvent): readonly What[] {
+  #whatsIn(event: TraceEvent): readonly StimulusBody[] {
     switch (event.kind) {
       case "woke":
       case "timedOut":
@@ -95,8 +98,8 @@ class Reader {
         return finishes;
       }
       case "received": {
-        const mail = this.#sent.get(event.id);
-        return mail === undefined ? [] : [{ kind: "deliver", ...mail }];
+        const messageRef = this.#sent.get(event.id);
+        return messageRef === undefined ? [] : [{ kind: "deliver", ...messageRef }];
       }
       case "crashed":
         return [{ kind: "crash", node: event.node }];
@@ -106,7 +109,7 @@ class Reader {
         // Played by hand, a crash loses the whole unfinished write. If a part of it survived in the
         // trace, the write is finished before the crash.
         const crash = this.#lastCrash.get(node);
-        if (crash !== undefined && this.#remains.holdMore(node, saved)) {
+        if (crash !== undefined && this.#writes.holdMore(node, saved)) {
           this.#did({ kind: "finish", node }, crash);
         }
         return [{ kind: "restart", node }];
@@ -126,7 +129,7 @@ class Reader {
   }
 }
 
-function submission(node: NodeId, { command, session, withheld }: ClientRequest): What {
+function submission(node: NodeId, { command, session, withheld }: ClientRequest): StimulusBody {
   if (session === undefined) return { kind: "submit", node, command, session: null };
   const { client, sequence, time } = session;
   // The trace does not tell when a session was opened, only whether it had expired.

@@ -1,10 +1,10 @@
 import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
-import { schedulesOfFewer } from "./fewer-nodes.ts";
-import { plainerWorlds } from "./plainer-worlds.ts";
-import { play } from "./play.ts";
+import { schedulesWithFewerNodes } from "./fewer-nodes.ts";
+import { worldSimplifications } from "./world-simplifications.ts";
+import { playSchedule } from "./play.ts";
 import { reduce } from "./reduce.ts";
-import { extractStimuli } from "./schedule-of.ts";
+import { extractStimuli } from "./extract-stimuli.ts";
 import type { Schedule, Stimulus } from "./schedule.ts";
 
 /** How much of a schedule is left, and after how many runs. */
@@ -15,7 +15,7 @@ export interface Progress {
 }
 
 /**
- * The cutter first tries to leave out all stimuli of one of these kinds at once. Some kinds hardly
+ * The shrinker first tries to leave out all stimuli of one of these kinds at once. Some kinds hardly
  * ever matter. Without others, many more stimuli lose their meaning.
  */
 const kinds: readonly Stimulus["kind"][] = [
@@ -29,11 +29,11 @@ const kinds: readonly Stimulus["kind"][] = [
   "submit",
 ];
 
-/** The cutter stops after this many simulated events, which take some ten seconds. */
+/** The shrinker stops after this many simulated events, which take some ten seconds. */
 const maxEvents = 3_000_000;
 
 /** Removes from a schedule the stimuli, nodes and settings that its finding does not need. */
-export class Cutter {
+export class ScheduleShrinker {
   readonly #wanted: Finding;
   readonly #onProgress: (progress: Progress) => void;
   #best: Schedule;
@@ -79,7 +79,7 @@ export class Cutter {
    */
   #leads(schedule: Schedule): boolean {
     if (this.#events > maxEvents) return false;
-    const { finding, stimuli, events } = play(schedule, this.#wanted);
+    const { finding, stimuli, events } = playSchedule(schedule, this.#wanted);
     this.#events += events;
     this.#plays++;
     if (finding !== null) this.#best = { world: schedule.world, stimuli };
@@ -97,7 +97,7 @@ export class Cutter {
   }
 
   #plainWorld(): void {
-    for (const plainer of plainerWorlds) {
+    for (const plainer of worldSimplifications) {
       const { world, stimuli } = this.#best;
       const next = plainer(world);
       if (JSON.stringify(next) !== JSON.stringify(world)) this.#leads({ world: next, stimuli });
@@ -109,13 +109,13 @@ export class Cutter {
     const { snapshots, ...world } = this.#best.world;
     if (snapshots === undefined) return false;
     const trace: TraceEvent[] = [];
-    play(this.#best, this.#wanted, (event) => trace.push(event));
+    playSchedule(this.#best, this.#wanted, (event) => trace.push(event));
     return this.#leads({ world, stimuli: extractStimuli(trace, true) });
   }
 
   #leaveOutNodes(): void {
     const isFewer = (): boolean =>
-      [...schedulesOfFewer(this.#best)].some((schedule) => this.#leads(schedule));
+      [...schedulesWithFewerNodes(this.#best)].some((schedule) => this.#leads(schedule));
     while (isFewer());
   }
 }

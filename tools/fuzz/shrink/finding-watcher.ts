@@ -6,7 +6,7 @@ import type { TraceEvent } from "../../../src/trace/index.ts";
  * Watches a trace for the first finding of one check, or of any check if `check` is null. With
  * `like`, the finding must say the same, but may be about other nodes, terms and entries.
  */
-export class Lookout {
+export class FindingWatcher {
   readonly #checker: Checker;
   #found: Finding | null = null;
 

@@ -1,11 +1,11 @@
 import { paperOnly, paperTiming, usualLimits } from "../../../src/raft/index.ts";
-import type { World } from "./schedule.ts";
+import type { WorldSettings } from "./schedule.ts";
 
 /**
  * Changes that make a world plainer: each removes an unusual setting. The ones that remove the most
  * come first.
  */
-export const plainerWorlds: readonly ((world: World) => World)[] = [
+export const worldSimplifications: readonly ((world: WorldSettings) => WorldSettings)[] = [
   ({ sessionMillis: _sessionMillis, ...others }) => others,
   ({ limits: _limits, ...others }) => others,
   withMessagesOnly,
@@ -18,7 +18,7 @@ export const plainerWorlds: readonly ((world: World) => World)[] = [
 ];
 
 /** Keeps only the limit on the entries of one message. Scenarios can express no other limit. */
-function withMessagesOnly(world: World): World {
+function withMessagesOnly(world: WorldSettings): WorldSettings {
   if (world.limits === undefined) return world;
   const { entries } = world.limits.message;
   const message = { ...usualLimits.message, entries };

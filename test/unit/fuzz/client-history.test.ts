@@ -58,7 +58,7 @@ test("a command that is committed is a put from its request to its response", ()
   assert.deepEqual(told(...lines), ["a put x 1 1-2"]);
 });
 
-test("a command without an answer may have taken effect, and one that is still to be answered", () => {
+test("a command without a response may have taken effect, and one that is still to be answered", () => {
   const lines = [n1.isAsked("a", sets(1)), isUnanswered("a"), n1.isAsked("b", sets(2))];
   assert.deepEqual(told(...lines), ["a put x 1 0-?", "b put x 2 2-?"]);
 });

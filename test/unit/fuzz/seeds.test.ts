@@ -12,7 +12,7 @@ const count = caseCount(120);
 test(`seeds ${first} to ${first + count - 1} have no finding, and see every fault`, () => {
   const faults = noFaults();
   for (let seed = first; seed < first + count; seed++) {
-    // This checker forgets old entries, as in a long run. That must not cause a false alarm.
+    // This checker forgets old entries, as in a long run. That must not cause a false positive.
     const forgetful = new Checker(checks, undefined, "everything", initialMoment, 1 + (seed % 12));
     const { findings, failures, faults: seen } = runSeed(seed, (event) => forgetful.take(event));
     const repeat = `repeat with: npm run seeds -- 1 --seed ${seed}`;

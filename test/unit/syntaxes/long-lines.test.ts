@@ -104,6 +104,6 @@ function cost(grammar: Tokenizer, line: string): number {
     min = Math.min(min, (user + system) / 1000);
   }
   // Very small costs are below what the clock and the call themselves take, so they are raised to
-  // that. Windows counts processor time in steps of 16 ms.
+  // that. Windows counts CPU time in steps of 16 ms.
   return Math.max(min, process.platform === "win32" ? 16 : 0.25);
 }

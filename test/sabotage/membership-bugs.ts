@@ -22,8 +22,8 @@ export const membershipBugs: readonly Bug[] = [
     name: "while two configurations are joint entries commit by the new one alone",
     id: "",
     file: "raft/configuration.ts",
-    find: "return outgoing.length === 0 ? majorityIndex : Math.min(majorityIndex, indexOfMajority(outgoing.map(indexOf)));",
-    replace: "return majorityIndex;",
+    find: "Math.min(majorityIndex, indexOfMajority(outgoing.map(indexOf)))",
+    replace: "majorityIndex",
     caughtBy: [
       seeds("quorum-holds-committed"),
       membership(

@@ -289,8 +289,8 @@ export const replicationBugs: readonly Bug[] = [
     name: "a leader looks for what it may commit no further than the first entry of an earlier term",
     id: "M21",
     file: "raft/replication.ts",
-    find: "const isCurrentTerm = termAt(log, newCommitIndex) === currentTerm ||",
-    replace: "const isCurrentTerm = termAt(log, commitIndex + 1) === currentTerm ||",
+    find: "termAt(log, newCommitIndex) === currentTerm ||",
+    replace: "termAt(log, commitIndex + 1) === currentTerm ||",
     caughtBy: [seeds("agreement")],
   },
 ];

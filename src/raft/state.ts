@@ -95,7 +95,15 @@ export interface LeaderRole {
   readonly reading: LeaderReadState;
 }
 
-/** What a leader knows about a peer that gets its log. */
+/**
+ * The leader's replication state for one peer. The peer is in one of three modes:
+ *
+ * - Probing (`isProbing`): at the start of a term and after a rejection, until an acknowledgement arrives.
+ * - Pipelining: new entries are sent at once, unless `underWay` has filled the flow control window.
+ * - Installing a snapshot (`installing`): no entries are sent until the peer has acknowledged the snapshot.
+ *
+ * Invariant: `matchIndex < nextIndex`. Within a term, `matchIndex` never decreases.
+ */
 export interface Progress {
   readonly peer: NodeId;
   /** The index of the next entry to send. */

@@ -25,9 +25,9 @@ export interface ThreadChannel<Message> {
   /** Aborts when the job must stop. */
   readonly signal: AbortSignal;
   send(message: Message): void;
-  /** A fast job waits for this between messages. Undefined if the listener has kept up. */
+  /** Backpressure: resolves when the send queue is empty. Undefined if it is empty already. */
   drain(): Promise<void> | undefined;
-  /** Gets the requests for the job from now on. The job must send a message before it can expect any. */
+  /** Registers the listener for requests. The job must send a message before it can expect any. */
   onRequest(listener: (request: never) => void): void;
 }
 
@@ -43,7 +43,7 @@ export interface ThreadOptions<Message> {
   readonly signal: AbortSignal;
   /** Called for each worker message, in order. Other work can run between two messages. */
   readonly onMessage?: (message: Message) => void;
-  /** Gets the function that sends a request to the job while it works. A request is plain data. */
+  /** Called once, with a function that sends a request to the job while it works. A request is plain data. */
   readonly connect?: (send: (request: unknown) => void) => void;
   /** How long a stopped job may take to clean up. After that, or by default at once, its thread is ended. */
   readonly stopTimeoutMillis?: number;
@@ -140,13 +140,13 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
   try {
     result = await (await load())(task, channel);
   } finally {
-    // An error takes another way to the listener, and could arrive before the last messages.
+    // An error reaches the parent through another channel, and could arrive before the last messages.
     await channel.allAcknowledged();
   }
   parentPort.postMessage({ kind: "result", result } satisfies ThreadMessage<never, unknown>);
 }
 
-/** The listener unpacks all messages that wait for it at once. So only this many are under way. */
+/** The parent deserializes all queued messages at once, so we limit how many are in flight. */
 const maxUnacknowledged = 4;
 
 class PortChannel implements ThreadChannel<unknown> {

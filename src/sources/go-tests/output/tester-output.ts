@@ -25,7 +25,7 @@ const unsafeWords = [
   /nil snapshot|snapshot decode|snapshot doesn't match/i,
   /not linearizable|in Append result|get wrong value/i,
   // Our own short test.
-  /: harm: /,
+  /: short test failed: /,
 ];
 
 /**

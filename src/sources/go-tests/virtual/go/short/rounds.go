@@ -87,7 +87,7 @@ func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 		}
 		raftlabPlaying.play(parts[1])
 		if violation := <-raftlabPlaying.ended; violation != "" {
-			t.Fatal("harm: " + violation + raftlabPlaying.complaint)
+			t.Fatal("short test failed: " + violation + raftlabPlaying.complaint)
 		}
 	}
 }

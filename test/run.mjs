@@ -59,7 +59,11 @@ function readArguments() {
     }
     const asked = findStageSet(values.set ?? "test");
     return names.length > 0
-      ? { set: /** @type {const} */ ("named"), stages: chosenStages(names), without: leftOut }
+      ? {
+          set: /** @type {const} */ ("named"),
+          stages: chosenStages(names, asked === "release"),
+          without: leftOut,
+        }
       : { set: asked, stages: chosenStages(asked), without: leftOut };
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);

@@ -218,9 +218,10 @@ export function findStageSet(name) {
  * The stages of a run, with the stages that they need.
  *
  * @param {SetName | readonly string[]} choice a list holds names of stages
+ * @param {boolean} isRelease whether the stages include their repetitions
  * @returns {readonly Stage[]}
  */
-export function chosenStages(choice) {
+export function chosenStages(choice, isRelease = choice === "release") {
   /** @type {(name: string) => readonly Stage[]} */
   const withEarlier = (name) => {
     const stage = everyStage.find((each) => each.name === name);
@@ -232,7 +233,7 @@ export function chosenStages(choice) {
   const names = typeof choice === "string" ? namesOf(sets[choice]) : choice;
   const chosen = new Set(names.flatMap(withEarlier));
   const stages = everyStage.filter((stage) => chosen.has(stage));
-  if (choice !== "release") return stages;
+  if (!isRelease) return stages;
   // The tests that need only Node run whole in the stage `series`.
   return stages.map((stage) => (stage.needs === undefined ? stage : whole(stage)));
 }

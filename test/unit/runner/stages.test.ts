@@ -116,3 +116,9 @@ test("the long tests that npm test leaves out are those that test:all runs", () 
   assert(filesWith("test", "none").length > 0);
   assert.deepEqual(filesWith("all", "only"), filesWith("test", "none"));
 });
+
+test("a part of a release runs its stages as the whole release does", () => {
+  const inRelease = chosenStages("release").filter(({ name }) => name === "recorder");
+  assert.deepEqual(chosenStages(["recorder"], true), inRelease);
+  assert.notDeepEqual(chosenStages(["recorder"]), inRelease);
+});

@@ -105,7 +105,7 @@ const inExtensionHost: BuildOptions = {
   target: "node20",
   // Turns import() into require(), because only require() knows the vscode module.
   supported: { "dynamic-import": false },
-  // The default entry of jsonc-parser loads its own parts in a way that no bundler can follow.
+  // The main entry of jsonc-parser loads its own parts in a way that no bundler can follow.
   alias: { "jsonc-parser": "./node_modules/jsonc-parser/lib/esm/main.js" },
   logLevel: "warning",
 };

@@ -2,7 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Workbench } from "../test/support/workbench.ts";
 
-/** Parts of one CPU core, in percent. The names of the levels are those of `Attention`. */
+/** Parts of one CPU core, in percent. The names of the levels are those of `IdleTracker`. */
 export type WindowIdleCpuFigures = Readonly<
   Record<"empty" | "lively" | "calm" | "unattended" | "closed", number>
 >;

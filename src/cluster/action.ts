@@ -34,7 +34,7 @@ export type Action =
   | { readonly kind: "healAll" }
   /**
    * Messages that are sent from now on are delayed or lost. Without delay and loss, this ends an earlier
-   * disturbance.
+   * link fault.
    */
   | ({ readonly kind: "disturb" } & Disturbance)
   /** One message that is under way gets lost, or arrives twice. */

@@ -55,7 +55,7 @@ export function guessesRemark(guesses: readonly Assumption[]): string {
   return `This depends on a guess: ${shown.replace(/\.$/, "")}`;
 }
 
-/** The sentences with which a run lists this hindrance as `missing`. */
+/** The sentences with which a run lists this reason as `missing`. */
 export function uncheckedReasonText({ text, advice }: UncheckedReason): string {
   return advice === undefined ? text : `${text} ${advice}`;
 }

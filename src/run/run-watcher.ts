@@ -99,7 +99,7 @@ export class RunWatcher {
   }
 
   /**
-   * Returns true as soon as `isSo` is true of the view. Returns false if the cluster ends or
+   * Returns true as soon as `predicate` is true of the view. Returns false if the cluster ends or
    * `signal` aborts first.
    */
   until(predicate: (view: ClusterView) => boolean, signal: AbortSignal): Promise<boolean> {

@@ -42,7 +42,7 @@ export type MessageId = number & { readonly unit?: "messageId" };
  * the cluster's clock, which runs slower or stops together with the cluster.
  *
  * The trace has every input of every node. That is enough to rebuild the whole state of each node. The
- * other events tell readers what would be hard to compute: see `observe`.
+ * other events tell readers what would be hard to compute: see `observeStateChanges`.
  */
 export type TraceEvent = NodeEvent | ClusterEvent;
 
@@ -441,7 +441,7 @@ export type ClusterHappening =
   /** The action was refused, and nothing has changed. */
   | { readonly kind: "refused"; readonly action: ActionId; readonly reason: Refusal };
 
-/** Why a message does not arrive: chance, a cut link, a receiver that is down, a broken connection. */
+/** Why a message does not arrive: random loss, a cut link, a receiver that is down, a broken connection. */
 export type DropReason = "lost" | "cut" | "down" | "disconnected";
 
 /** Why a message does not arrive. `byHand` means that a user has dropped it. */

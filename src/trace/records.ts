@@ -154,7 +154,7 @@ export class RecordReader {
     return { kind: "part" };
   }
 
-  /** Puts the parts into the record. False if a part is missing, or if the record has no location for it. */
+  /** Puts the parts into the record. False if a part is missing, or if the record has no slot for it. */
   #insertParts(record: unknown, locations: readonly PartLocation[]): boolean {
     return locations.every(([path, part]) => {
       const value = this.#parts.get(part);

@@ -3,7 +3,7 @@
  * make the expression run for ever.
  *
  * The exit code is 1 if an expression is unsafe, or cannot be read or checked, and `allowed.ts` does not
- * list it. It is also 1 if `allowedPatterns.ts` lists an expression without need.
+ * list it. It is also 1 if `allowed.ts` lists an expression without need.
  *
  * It passes over the expressions that `known-safe.txt` lists as safe, unless it gets `--all`. With `UPDATE=1` it
  * writes that list anew.

@@ -1,5 +1,5 @@
 /**
- * Translates a pattern of a grammar for JavaScript's engine, because the tool knows no other. Answers
+ * Translates a pattern of a grammar for JavaScript's engine, because the tool knows no other. Returns
  * undefined if JavaScript has no such syntax. Both engines backtrack in the same way, so what the tool
  * finds is also true of the original.
  *

@@ -112,7 +112,7 @@ async function runBug(bug: Bug): Promise<readonly Outcome[]> {
 type Result = Pick<Outcome, "caught" | "note">;
 
 /**
- * Runs one test on the bug. If the bug breaks the program before the test can check it, the bug counts as
+ * Runs one test on the bug. If the bug breaks the program before the test can catch it, the bug counts as
  * missed.
  */
 async function attempt(

@@ -1,5 +1,5 @@
 /**
- * A student does the usual lab in a real VS Code, and is interrupted. Each click is one that the list offers.
+ * A student does the default lab in a real VS Code, and is interrupted. Each click is one that the list offers.
  * RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
  */
 import assert from "node:assert/strict";

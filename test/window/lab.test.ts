@@ -1,5 +1,5 @@
 /**
- * A student does the usual lab in a real VS Code, from the first screen to the file that is handed in. The
+ * A student does the default lab in a real VS Code, from the first screen to the file that is submitted. The
  * student follows the list, and uses only the keyboard. RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
  */
 import assert from "node:assert/strict";

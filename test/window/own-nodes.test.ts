@@ -1,4 +1,4 @@
-/** A student does the usual lab with the sample in Python, in a real VS Code. The test needs Python. */
+/** A student does the default lab with the sample in Python, in a real VS Code. The test needs Python. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { copyFile, mkdir } from "node:fs/promises";
@@ -22,7 +22,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
   });
   after(() => workbench.close());
 
-  test("the usual lab with the sample gives a report with full marks", async () => {
+  test("the default lab with the sample gives a report with full marks", async () => {
     const { page } = workbench;
     const list = await workbench.checklist();
     const isDone = (id: string) =>

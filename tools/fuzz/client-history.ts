@@ -154,7 +154,7 @@ export class ClientHistory {
   }
 }
 
-/** The maximum number of search steps for one name. The clients of a usual seed need a few hundred. */
+/** The maximum number of search steps for one name. The clients of a typical seed need a few hundred. */
 const steps = 100_000;
 
 /** Checks whether a single copy of the data could have given the clients the same responses. */

@@ -49,7 +49,7 @@ export class Clients {
     return this.#acknowledged.get(this.#newest);
   }
 
-  /** The wrong responses to clients. `isJudged` is false if the search for them took too long. */
+  /** The wrong responses to clients. `isChecked` is false if the search for them took too long. */
   check(): { readonly failures: readonly string[]; readonly isChecked: boolean } {
     const verdict = checkClientHistory(this.#history);
     const wrong = verdict.kind === "violation" ? [`linearizability: ${verdict.text}`] : [];

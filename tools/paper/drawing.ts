@@ -19,7 +19,7 @@ export interface Axis {
 
 export interface Curve {
   readonly name: string;
-  /** The position of its look in `looks`. */
+  /** The index of its style in `curveStyles`. */
   readonly look: number;
   readonly points: readonly Point[];
   /** The points that are known of the paper's own curve. */

@@ -22,7 +22,7 @@ import {
   measureVariations,
 } from "./variations.ts";
 
-/** With fewer trials, chance alone could push a value out of its limits. */
+/** With fewer trials, randomness alone could push a value out of its limits. */
 const minTrials = 200;
 const pictureName = "figure-16.svg";
 

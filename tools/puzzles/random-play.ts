@@ -40,7 +40,7 @@ export async function playAtRandom(level: Level, seeds: number): Promise<RandomP
   return { wins, faults };
 }
 
-/** Chance alone seldom gets near the goal of a long puzzle. So a game begins with a part of the solution. */
+/** Random play alone seldom gets near the goal of a long puzzle. So a game begins with a part of the solution. */
 function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: string[]): void {
   for (const { text } of puzzle.solution.slice(0, random.below(puzzle.solution.length))) {
     if (game.play(text) === undefined) lines.push(text);

@@ -2,7 +2,7 @@ import type { Diagnosis, ServiceDiagnosis } from "../diagnosis.ts";
 import type { Violation } from "../violation.ts";
 import type { CounterexampleReplay, ShortTestRecord } from "./short-test-record.ts";
 
-/** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
+/** All that is known about one state of a student's lab. It is plain data, and `labResultOf` reads it. */
 export interface LabCheck {
   readonly version: 3;
   /** Changes with each edit of the code or of the tests. */

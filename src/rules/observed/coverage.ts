@@ -11,7 +11,7 @@ export const noCoverage: Coverage = {
   guesses: [],
 };
 
-/** The coverage of several tests or runs together. A rule that could not be checked in one of them counts as not checked. */
+/** The coverage of several tests or runs together. A rule that could not be checked in one of them counts as unchecked. */
 export function joinCoverage(parts: readonly Coverage[]): Coverage {
   const listed = new Set<BookRuleId>();
   const unlisted = (rules: readonly BookRuleId[]) => {

@@ -15,7 +15,7 @@ export interface RepeatedFinding {
 
 type Rules = readonly (BookRuleId | null)[];
 
-/** What a node has not saved can do harm only after the node has restarted. */
+/** What a node has not saved can cause a violation only after the node has restarted. */
 const harmfulAfterRestart: Rules = ["vote-is-saved", "entries-are-saved"];
 
 /** These rules break because another rule was broken before. */

@@ -11,11 +11,11 @@
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
 // 4. `diagnosis/witnessed-locations.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that
 //    did the jobs which the clues name (`clue-witnesses.ts`). Without lines, `diagnosis/source-locations.ts`
-//    may guess a function, or `diagnosis/replying-function-locations.ts` names the one that has answered.
+//    may guess a function, or `diagnosis/replying-function-locations.ts` names the one that has replied.
 //    `diagnosis/mistake-finder.ts` adds guesses from the source alone. They read statements in one form, whatever
 //    their layout (`lab/student-function.ts`).
 // 5. `diagnosis/diagnosis-builder.ts` makes one diagnosis for each failed test, from the finding that
-//    `rules/observed/first-cause.ts` chooses. `views/wording/format-diagnosis.ts` words it for every host.
+//    `rules/observed/first-cause.ts` chooses. `views/wording/format-diagnosis.ts` formats it for every host.
 //
 // In a lab on top of Raft, `records/request-ledger.ts` follows each call of a client to its entries. If the tester
 // fails the test, `rules/service` finds the calls that show why, and `diagnosis/service-diagnosis.ts` weighs them

@@ -327,7 +327,7 @@ function isForWinning(expectation: Expectation): expectation is WinExpectation {
   return winExpectations.some((kind) => kind === expectation.kind);
 }
 
-/** Whether chance chooses the nodes. The player could not know which ones count. */
+/** Whether the nodes are chosen at random. The player could not know which ones count. */
 function isDrawn(expectation: WinExpectation): boolean {
   if (expectation.kind === "committed" || expectation.kind === "uncommitted") return false;
   const { of, except } = expectation.on;

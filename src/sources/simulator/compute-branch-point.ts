@@ -55,7 +55,7 @@ const maxStepEvents = stateChangeKinds.size;
  * moment.
  *
  * It can take long to read all events of a run. A caller that must not block reads them in parts into a
- * `Told`, and passes it here.
+ * `NodeStateTracker`, and passes it here.
  */
 export function computeBranchPoint(
   run: ReadableHistory,

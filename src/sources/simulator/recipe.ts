@@ -57,7 +57,7 @@ export class RecipeReplayer {
   }
 
   /**
-   * Continues until the whole recipe was repeated, or until `enough` is true. Returns whether the whole
+   * Continues until the whole recipe was repeated, or until `shouldStop` is true. Returns whether the whole
    * recipe was repeated.
    */
   advance(shouldStop: () => boolean): boolean {

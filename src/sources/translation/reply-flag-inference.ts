@@ -37,7 +37,7 @@ const nearlyAlways = 4;
 
 /**
  * Finds out how the replies of one method say yes. The name of a flag suggests an assumption. If the nodes then refuse
- * at nearly every chance where they must agree, we try the other assumption, and take it if it explains the run.
+ * at nearly every opportunity where they must agree, we try the other assumption, and take it if it explains the run.
  * A broken Raft may refuse like that, too. So the paper's own name yields only to what the callers take for a yes.
  */
 export class ReplyFlagInference implements Inference {

@@ -11,7 +11,7 @@ export function matchesMarksFilter(row: MarkedRow, filter: MarksFilter): boolean
   return row.requirements.some(({ id, verdict }) => id === filter && verdict !== "met");
 }
 
-/** The same as `isFull` of the marking, which a page cannot import. */
+/** The same as `hasAllPoints` of the marking, which a page cannot import. */
 function hasFullMarks({ problem, requirements, points, most }: MarkedRow): boolean {
   if (problem !== null) return false;
   return most > 0 ? points === most : requirements.every(({ verdict }) => verdict === "met");

@@ -29,7 +29,7 @@ export interface FieldName {
   readonly repeats: number;
 }
 
-/** What a button can ask for. `installFakeDom` and `downloadPage` let the user print in their own browser. */
+/** What a button can ask for. `openPage` and `downloadPage` let the user print in their own browser. */
 export const reportActions = [
   "pdf",
   "openPage",

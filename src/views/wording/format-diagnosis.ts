@@ -51,7 +51,7 @@ export function symptomTexts({ service }: Diagnosis, t: Translate): readonly str
   return symptom === undefined ? [] : [withFullStop(t("What the clients saw: {0}", symptom))];
 }
 
-/** The requests that show a failure of a service, each with its tries below it, and what was checked. */
+/** The requests that show a failure of a service, each with its attempts below it, and what was checked. */
 export function serviceFailureTexts({ service }: Diagnosis): readonly string[] {
   const { requests = [], notes = [] } = service ?? {};
   const histories = requests.flatMap(({ text, steps }) => [

@@ -33,7 +33,7 @@ const inputs = {
 };
 
 for (const [name, files] of Object.entries(inputs)) {
-  test(`the lines of all nodes in ${name} count together, and past the limit none is judged`, async (t) => {
+  test(`the lines of all nodes in ${name} count together, and past the limit none is checked`, async (t) => {
     const folder = await folderWith(t, files);
     const within = await findInFolder(folder, { budget: new LineBudget(vaultLines.length) });
     assert.notDeepEqual(within.logs, []);

@@ -1,4 +1,4 @@
-/** Tests the front door, which the page shows to a new visitor. */
+/** Tests the landing page, which the site shows to a new visitor. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator } from "playwright-core";

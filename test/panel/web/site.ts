@@ -49,7 +49,7 @@ export function addressOf(origin: Origin, file = "raft-lab.html"): string {
 
 /**
  * A visitor with a browser profile of their own; each call of the result opens a tab. The test fails if a page
- * has an error, or asks for anything but itself. Only a visitor who `isNew` gets the front door.
+ * has an error, or asks for anything but itself. Only a visitor who `isNew` gets the landing page.
  */
 export async function visitor(
   test: TestContext,

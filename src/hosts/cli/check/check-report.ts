@@ -25,7 +25,7 @@ export interface CheckReport extends LogReadSummary {
 
 /**
  * Prints each cause and then each finding on a line, in the form of a compiler's message. Indented lines name the
- * locations that it refers to. Of printed logs, it then says what was read, and gives the result about their
+ * locations that it refers to. Of printed logs, it then says what was read, and gives the result for their
  * leaders. A summary ends the text. Unless `isWhole`, long series of one finding are folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {

@@ -160,7 +160,7 @@ export interface FormTaught {
 
 /**
  * `raftLab.checkLab`, called with `{ folder?, way?, minutes?, isShown? }`. `way` is `own`, `race` or `real`. With
- * `isShown`, it only shows the result that is kept.
+ * `isShown`, it only shows the saved result.
  */
 export interface LabChecked {
   /** Null if the lab has no result, because Go has never built its tests. */

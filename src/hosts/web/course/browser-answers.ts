@@ -59,7 +59,7 @@ export class BrowserAnswers {
   }
 
   /**
-   * Call this before the keeper's first step; `taskId` is null on a page without a task. If this address had
+   * Call this before the storage's first step; `taskId` is null on a page without a task. If this address had
    * another task before, the teacher has changed it. Then the result is what was answered to that task.
    */
   open(taskId: string | null): PracticeAnswers | undefined {

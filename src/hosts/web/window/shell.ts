@@ -22,7 +22,7 @@ export class Shell {
     outline: createContainer("outline"),
     practice: createContainer("practice"),
   };
-  /** These stand above and below the panel at the landing page, in place of the bar. */
+  /** These stand above and below the panel on the landing page, in place of the bar. */
   readonly door = {
     head: Object.assign(document.createElement("header"), { className: "door-head" }),
     ways: Object.assign(document.createElement("nav"), { className: "door-ways" }),

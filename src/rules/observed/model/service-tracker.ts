@@ -9,7 +9,7 @@ export interface ServiceState {
   lastApplied: LogIndex;
   /** The last index of the newest snapshot that the node was given or has applied; 0 if there is none. */
   snapshotIndex: LogIndex;
-  /** When `StartCallFact` last said that the node does not lead. */
+  /** When `Start` last said that the node does not lead. */
   refused?: Millis;
 }
 
@@ -17,7 +17,7 @@ export type StartCallFact = Extract<ClusterFact, { readonly kind: "started" }>;
 
 /** The services of all nodes. It takes a fact after the rules have seen it. */
 export class ServiceTracker {
-  /** The calls of `StartCallFact` that have accepted the last command, oldest first. */
+  /** The calls of `Start` that have accepted the last command, oldest first. */
   lastStarts: readonly StartCallFact[] = [];
   /** The nodes that have applied that command. */
   #done = new Set<NodeNumber>();

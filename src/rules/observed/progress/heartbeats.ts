@@ -55,7 +55,7 @@ export const leaderSendsHeartbeats = stallDetector(
     if (wait !== undefined && isWaitingTheCause) {
       const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election`;
       const cause = `it waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off`;
-      // Unless heartbeats come often enough at other times, the open call may be chance.
+      // Unless heartbeats come often enough at other times, the open call may be a coincidence.
       const comeOftenEnough = interval !== undefined && interval <= maxIntervalMillis;
       const why = comeOftenEnough
         ? { cause }

@@ -35,7 +35,7 @@ function lastIndexIn({ call: { request } }: Append): LogIndex {
   return request.prevLogIndex === undefined ? 0 : request.prevLogIndex + request.entries.length;
 }
 
-/** `StartCallFact` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
+/** `Start` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
 export const startedEntryIsSent = stallDetector(
   "started-entry-is-sent",
   ["success", "entries"],

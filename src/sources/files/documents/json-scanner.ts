@@ -24,7 +24,7 @@ export type JsonScanResult =
     }
   /** The text ended inside a value that was correct so far. */
   | { readonly kind: "cut" }
-  /** JSON does not allow the character at this slot. */
+  /** JSON does not allow the character at this offset. */
   | { readonly kind: "bad"; readonly at: number };
 
 const space = 0x20;

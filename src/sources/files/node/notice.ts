@@ -13,7 +13,7 @@ export type FileNotice =
   | { readonly kind: "unreadable"; readonly error: string }
   /** The folder has more than `limit` files. Only the first ones are read, and this one is not. */
   | { readonly kind: "tooMany"; readonly limit: number }
-  /** This file is a copy of `instead`, which is read in its location. */
+  /** This file is a copy of `instead`, which is read in its place. */
   | { readonly kind: "copy"; readonly instead: string }
   | { readonly kind: "utf16" }
   /** The file has changed while the editor had unsaved edits of it. */

@@ -1,6 +1,6 @@
 /**
  * The part of the Go recorder that watches how the service uses a node: `Start`, snapshots, and the channel
- * on which the node applies. It is appended to `goRecorder`, and `service-records.ts` reads what it writes.
+ * on which the node applies. It is appended to `goRecorder`, and `records.ts` reads what it writes.
  *
  * A node is known by its persister, because the tester gives it a new one at each restart. A snapshot is
  * recorded by its size and its checksum only.

@@ -14,7 +14,7 @@ export interface SearchWorkerTask extends SeedEnvironment {
   readonly plan: Share | Once;
 }
 
-/** The worker's seeds are `first + lane`, then `workerCount` more each time. It ends with the first that fails. */
+/** The worker's seeds are `first + worker`, then `workerCount` more each time. It ends with the first that fails. */
 interface Share {
   readonly kind: "share";
   readonly worker: number;

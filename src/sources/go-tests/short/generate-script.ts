@@ -21,7 +21,7 @@ export function generateScript(number: number, scope: ScriptScope): FaultScript 
   return example === undefined ? generator.whole() : generator.varied(example);
 }
 
-/** A script that is the same as `played` up to this moment, and has its next faults right then. */
+/** A script that is the same as the played one up to this moment, and has its next faults right then. */
 export function generateTargetedScript(
   { script, trace }: PlayedRound,
   moment: Millis,

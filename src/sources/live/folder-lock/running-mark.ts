@@ -40,7 +40,7 @@ export interface RunningMark {
  */
 export const staleMillis = 60_000;
 
-/** How long a process waits for a response before it takes the folder, see `answers`. */
+/** How long a process waits for a response before it takes the folder, see `pingHolder`. */
 export const responseTimeoutMillis = 6000;
 
 /** How often it asks in this time. */

@@ -74,7 +74,7 @@ export function encodeChanges(changes: readonly Change[], firstNumber: number): 
 /** One step of `encodeChangesInSteps` makes about this many characters. */
 const stepCharacters = 64 * 1024;
 
-/** Like `encodeChanges`, in short steps. A usual write needs only one. */
+/** Like `encodeChanges`, in short steps. A typical write needs only one. */
 export function* encodeChangesInSteps(
   changes: readonly Change[],
   firstNumber: number,

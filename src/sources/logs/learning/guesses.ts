@@ -183,7 +183,7 @@ function* rankedWins(
       (each) => pairedShare(pairWithNearestLines(lines, each.lines, -2 * soon)) >= 0.9,
     );
     const hasNode = lines.every((line) => line.hasNode);
-    // Many terms with several winners are rather clusters that write into one log. A sure line would report them.
+    // Many terms with several winners are rather clusters that write into one log. A sure line would cause a false positive.
     const isAlone = alone >= 0.6 || (lines.length <= 10 && (fit >= 0.5 || hasStood));
     const isBorneOut = isSaid ? isAlone && once >= 0.25 : fit >= 0.85 && lines.length > 1;
     const isSure = hasNode && isBorneOut;

@@ -23,7 +23,7 @@ export interface PrintedLine {
   readonly message: string;
 }
 
-/** Takes apart a line that `unwrapped` has returned. */
+/** Takes apart a line that `unwrapJsonLine` has returned. */
 export function parsePrintedLine(line: string): PrintedLine {
   const prefix = parseLinePrefix(line);
   const own = line.slice(prefix.end).trim();

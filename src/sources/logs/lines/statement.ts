@@ -139,7 +139,7 @@ export function newerTermReason(node: string): Pick<FormerLeader, "why" | "depos
   return { why: `${node} had a newer term`, deposedBy: node };
 }
 
-/** What a program complains of, and what may cost a leader its leadership. */
+/** What a program complains of, and what may cost a node its leadership. */
 export interface NodeHealthWarning {
   readonly symptom: "slowDisk" | "lateHeartbeat" | "slowLoop" | "lostConnection" | "silence";
   /** The node that is not reached or not heard; null if the line names none. */

@@ -73,7 +73,7 @@ export function parseTimestampAt(line: string, at: number): ParsedTimestamp | nu
   if (!/^(?:\d|[A-Za-z]{3,4}\.?,? |[IWEF]\d{4}|[ +]{1,6}\d)/.test(text)) return null;
   const found = timeAtStart(text) ?? otherDate(text) ?? timeOfDay(text) ?? countedTime(text);
   if (found === null) return null;
-  // Go prints a `time.ExpectationWindow` with the name of its zone and a second clock.
+  // Go prints a `time.Time` with the name of its zone and a second clock.
   const [more = ""] = /^ [A-Z]{3,4} m=[+-][\d.]{1,20}/.exec(line.slice(at + found.end)) ?? [];
   return { time: found.time, offset: found.offset, end: at + found.end + more.length };
 }

@@ -230,7 +230,7 @@ function* analysisOf(
   );
   const seen = searchIntervals(searches, cluster, history, finder.nodeCount);
   const intervals = [...changes, ...seen]
-    // Beside the time in which the only node was down, a short spell says nothing.
+    // Beside the time in which the only node was down, a short interval says nothing.
     .filter(({ millis }) => restart === undefined || millis >= notableLeaderlessMillis)
     .toSorted((one, other) => one.from - other.from);
   const mayHideIntervals =

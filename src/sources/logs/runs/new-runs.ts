@@ -7,7 +7,7 @@ import { isFreshStart, statementsPerStep, termOf, type NodeStatement } from "./n
 import { kindsRequiringLeader, maxInitialTerm } from "./term-continuity.ts";
 
 // A program that is started again appends to its log, and its nodes have the same names as before. A wrong
-// merge reports a correct program, and a wrong split hides two leaders. So a run ends only if the terms begin
+// merge blames a correct program, and a wrong split hides two leaders. So a run ends only if the terms begin
 // again, a second sign confirms it, and no node goes on with its old term.
 
 /** Without a line for so long, the program may have been ended. */

@@ -111,7 +111,7 @@ async function runCalm(context: SeriesContext, seconds: number): Promise<void> {
   const probe = async () => (await clients.confirm()) && clients.readBack();
   await Promise.all([probe(), context.until(() => false, 1000 * seconds)]);
   if (control.isScripted !== true || first === null) return;
-  // The lab is about the election after the leader's end. Chance must not decide whether it fits into the time.
+  // The lab is about the election after the leader's end. Randomness must not decide whether it fits into the time.
   if (control.isUp(first) || !context.hasMajority) return;
   const next = await context.awaitLeader(` after ${context.nameOf(first)} had ended`, first);
   if (next !== undefined) await context.until(() => !control.isUp(next), scriptTimeout);
@@ -130,7 +130,7 @@ async function runFaults(context: SeriesContext, seconds: number | undefined): P
     context.remarks.add(`The ${seconds} s ran out before the last steps of the test with faults.`);
     return false;
   };
-  // Chance must not decide whether a script stores its first entry before the first fault.
+  // Randomness must not decide whether a script stores its first entry before the first fault.
   const hasWritten = () => control.members.some(({ id }) => context.messages.acceptedFrom(id) > 0);
   if (control.isScripted === true)
     await context.until(hasWritten, Math.min(scriptTimeout, allowed));

@@ -40,7 +40,7 @@ export interface MarkingWorkerOptions {
 }
 
 /**
- * Marks submissions in a thread, and calls `hear` with each result, in order. No `catch` helps against a
+ * Marks submissions in a thread, and calls `onResult` with each result, in order. No `catch` helps against a
  * submission that fills the memory or never ends. Here it ends only the thread: it gets a row with the
  * reason, and a new thread marks the rest.
  */

@@ -1,4 +1,4 @@
-/** A piece of an HTML text. `start` and `end` are its location there. */
+/** A piece of an HTML text. `start` and `end` are its offsets there. */
 export type HtmlToken = { readonly start: number; readonly end: number } & (
   | { readonly kind: "text" }
   | OpeningTag

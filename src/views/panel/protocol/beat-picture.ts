@@ -1,7 +1,7 @@
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import type { JourneyEnd } from "../../../run/history/index.ts";
 
-/** What a lesson, the tour or the web page's front door says at the moment shown. */
+/** What a lesson, the tour or the web host's landing page says at the moment shown. */
 export interface BeatPicture {
   /** `paper` is the lesson that repeats the tour in the paper's words. */
   readonly of: "lesson" | "tour" | "paper" | "door";

@@ -43,7 +43,7 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly reach: Bug["reach"];
   /** What our short test has seen it do. It is told before the fact. */
   readonly violation: FormattedCounterexample | null;
-  /** Whether a step of `harm` shows the fact and the location. */
+  /** Whether a step of `violation` shows the fact and the location. */
   readonly isMarked: boolean;
   /** Empty if only the violation is known. */
   readonly fact: string;

@@ -33,7 +33,7 @@ export interface FormattedLabResult {
   readonly summary: string;
   /** What the runs do and do not show. */
   readonly limits: readonly string[];
-  /** What to do about the tests without a result, or before handing in; otherwise empty. */
+  /** What to do about the tests without a result, or before submitting; otherwise empty. */
   readonly last: string;
 }
 

@@ -1,4 +1,4 @@
-// Says why a node did something. The reasons are data (`trace/reasons`). `long` words them for the panel and
+// Says why a node did something. The reasons are data (`trace/reasons`). `long` formats them for the panel and
 // the report, and `short` for the board of a puzzle or a question.
 export { stepTexts } from "./long/explain-step.ts";
 export {

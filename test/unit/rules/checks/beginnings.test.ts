@@ -29,7 +29,7 @@ longTest("no check finds fault with the rest of a correct run, wherever it begin
   }
 });
 
-test("a check that goes by what was before says that it cannot check the rest", () => {
+test("a check that goes by what was before says that it cannot decide the rest", () => {
   const events: TraceEvent[] = [];
   runSeed(1, (event) => events.push(event));
   const { verdicts } = checkedFrom(events, 100);

@@ -48,7 +48,7 @@ test("a part passes only if each test has run, and each failure is excused by a 
   });
 });
 
-test("a part is reported only for what a run has shown, and holds if all its tests have only passed", () => {
+test("a part is blamed only for what a run has shown, and holds if all its tests have only passed", () => {
   always(({ runs, stopped, formatted }) => {
     for (const { name, state, tests } of formatted.parts) {
       const own = gradedIn(runs, name);

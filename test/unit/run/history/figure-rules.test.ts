@@ -33,7 +33,7 @@ function isOfSnapshot({ seq }: TraceEvent, history: History): boolean {
   );
 }
 
-/** The rules that were certainly followed, judged by the event alone. */
+/** The rules that were certainly followed, going by the event alone. */
 function sureRules(event: TraceEvent, history: History): readonly FigureRule[] {
   if (event.node === null || isOfSnapshot(event, history)) return [];
   const role = history.moment(event.seq).view.nodes.get(event.node)?.role;

@@ -179,7 +179,7 @@ async function breakAll(world: World): Promise<Readonly<Record<ActionId, readonl
   const came: Record<ActionId, string[]> = {};
   for (const event of world.events) {
     if (!("action" in event) || event.action === null || event.action === undefined) continue;
-    // Chance decides how often these actions are repeated, so they are left out.
+    // These actions are repeated a random number of times, so they are left out.
     if (/ \d+$/.test(event.action)) continue;
     (came[event.action] ??= []).push(event.kind);
   }

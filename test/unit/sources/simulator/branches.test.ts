@@ -54,7 +54,7 @@ longTest("a simulation goes on with a run whose beginning is no longer known", (
 });
 
 /**
- * Runs a cluster of three in which `trouble` happens after a while. Returns the simulation that
+ * Runs a cluster of three in which `fault` happens after a while. Returns the simulation that
  * goes on from there.
  */
 function goneOn(fault: (simulator: Simulator) => void): {

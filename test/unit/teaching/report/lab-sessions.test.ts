@@ -247,7 +247,7 @@ test("nothing is written into a folder that another process has taken", async (c
 test("a write that fails once loses nothing", async (context) => {
   const lab = await RestartableCluster.open(context, 11);
   let failures = 0;
-  // The storage asks the hold before each write, so this makes a write fail.
+  // The storage asks the lease before each write, so this makes a write fail.
   const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
   setFolderLease(lab.folder, { confirm, look: async () => {}, listener: noopFolderListener });
   context.after(() => setFolderLease(lab.folder, undefined));

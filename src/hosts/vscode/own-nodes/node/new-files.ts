@@ -7,7 +7,7 @@ import { setupName } from "../../../../sources/own-nodes/index.ts";
 
 const sampleName = "raft-sample";
 
-/** Copies the sample into a new folder of `parent`, and answers the paths of its two files. */
+/** Copies the sample into a new folder of `parent`, and returns the paths of its two files. */
 export async function copySample(
   from: string,
   parent: string,

@@ -225,7 +225,7 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
   </g>`;
 }
 
-/** At the front door, the cluster runs, and the visitor may crash and restart any node. */
+/** On the landing page, the cluster runs, and the visitor may crash and restart any node. */
 function clickOn(
   { id, life }: NodePicture,
   isInvited: boolean,

@@ -30,7 +30,7 @@ import { replaceIdsWithNames, type FormatContext } from "../../sentences/index.t
  * Explains what a node did with an input: which rules decided it, and why, in the order in which they
  * did.
  *
- * The result is computed from the states before and after the step, as in `observe`, because the
+ * The result is computed from the states before and after the step, as in `observeStateChanges`, because the
  * algorithm itself reports nothing. Routine steps have no explanation, for example a heartbeat that
  * changes nothing. Every refusal has one. So has every step that changes the term, the vote, the role or
  * the commit index, or that removes entries.

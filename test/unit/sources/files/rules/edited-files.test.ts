@@ -72,7 +72,7 @@ test("a problem speaks of raftos only in files that may be its own", () => {
   assert.doesNotMatch(textOf({}, one.log, '{"term": 1, "command": {}}\n\n'), /raftos/i);
 });
 
-test("nonsense instead of any line of a node's output gets a warning there", () => {
+test("nonsense in place of any line of a node's output gets a warning there", () => {
   const lines = outputOf("leader", "crashed", "started with 2 entries").split("\n");
   for (const [at, line] of lines.slice(0, -1).entries()) {
     for (const nonsense of ["asdf", "two\nlines", line.replace("term ", "term x")]) {

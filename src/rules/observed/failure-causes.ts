@@ -1,7 +1,7 @@
 import type { Millis } from "../../raft/index.ts";
 import type { Finding } from "../finding.ts";
 import { findFatalFault, findStallHint, firstCause, isOnlySymptom } from "./first-cause.ts";
-import type { NodeNumber, TesterComplaint } from "./model/indexed-log.ts";
+import type { NodeNumber, TesterComplaint } from "./model/facts.ts";
 
 /** Unfinished code has several bugs, and the earliest one is often not the one that has stopped the test. */
 export interface FailureCauses {

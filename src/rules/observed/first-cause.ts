@@ -1,7 +1,7 @@
 import type { Millis } from "../../raft/index.ts";
 import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
-import type { NodeNumber } from "./model/indexed-log.ts";
+import type { NodeNumber } from "./model/facts.ts";
 import { progressTimeoutMillis } from "./model/recent-calls.ts";
 import { observedDetectors } from "./observed-checker.ts";
 import { isWrongMajorityCount } from "./replication/early-commit.ts";

@@ -11,7 +11,7 @@ export type {
   SnapshotDigest,
   TesterComplaint,
   UntimedFact,
-} from "./model/indexed-log.ts";
+} from "./model/facts.ts";
 export type {
   ActivityCounts,
   AssumptionName,

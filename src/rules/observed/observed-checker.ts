@@ -21,7 +21,7 @@ import {
 import { formatObservedFinding, withRemark } from "./finding-parts.ts";
 import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
 import { ActivityCounter } from "./model/activity-counter.ts";
-import type { ClusterFact } from "./model/indexed-log.ts";
+import type { ClusterFact } from "./model/facts.ts";
 import { AssumptionTracker } from "./model/assumption-tracker.ts";
 import type { DetectorNeeds } from "./model/detector-needs.ts";
 import { ObservedCluster, type NodeLogLookup } from "./model/observed-cluster.ts";

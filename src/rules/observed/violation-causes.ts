@@ -1,7 +1,7 @@
 import { unreachable, type Millis } from "../../raft/index.ts";
 import type { Finding } from "../finding.ts";
 import type { ViolationKind } from "../violation.ts";
-import type { NodeNumber } from "./model/indexed-log.ts";
+import type { NodeNumber } from "./model/facts.ts";
 import { selectFailureCauses, type FailureCauses } from "./failure-causes.ts";
 
 /** Chooses among the findings of a run that has ended in a violation. `restarts` has the time of each node's last restart. */

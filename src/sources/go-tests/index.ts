@@ -31,7 +31,7 @@
 // Debug This Moment begins in `hosts/vscode/recording/debug-commands.ts`.
 //
 // A recorder for another course is a new folder beside this one: a `RunSource` of the kind `recording` that
-// produces facts (`rules/observed/model/indexed-log.ts`). `Conventions` makes requests, replies and saved states from
+// produces facts (`rules/observed/model/facts.ts`). `Conventions` makes requests, replies and saved states from
 // the student's fields, and `records/gob.ts` reads Go's encoding. Give each fact first to a `TraceWriter`, then
 // with its event to an `ObservedChecker`, as `recording/recording-reader.ts` does. For lines and diagnoses,
 // export `diagnosis/` and `lab/student-code.ts` from here. The detectors of progress and of applied entries

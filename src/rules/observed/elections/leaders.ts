@@ -5,7 +5,7 @@ import type { MistakeDescription } from "../model/mistake-description.ts";
 import { callInFact, requestsGrantedBy } from "../model/calls.ts";
 import { callerClue, possibleCause, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import { variableWriteClue, type MissedStepDown } from "../model/node-variables.ts";

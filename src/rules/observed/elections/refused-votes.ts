@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import { callInFact, type CallOf } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import { logEndText } from "../model/sent-value-text.ts";

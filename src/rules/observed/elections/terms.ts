@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
 import { handlerClue, persistenceAdvice, possibleCause, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 

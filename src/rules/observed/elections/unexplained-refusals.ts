@@ -3,7 +3,7 @@ import type { PossibleCause } from "../../finding.ts";
 import { callInFact, type CallOf } from "../model/calls.ts";
 import { handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedLogEnd } from "../model/placed-log.ts";

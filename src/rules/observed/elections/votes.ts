@@ -5,7 +5,7 @@ import type { MistakeDescription } from "../model/mistake-description.ts";
 import { callInFact, type CallOf } from "../model/calls.ts";
 import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedLogEnd } from "../model/placed-log.ts";

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Call, ClusterFact, NodeNumber } from "./indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import type { ActivityCounts } from "./assumptions.ts";
 
 export const noActivity: ActivityCounts = {

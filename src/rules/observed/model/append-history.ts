@@ -1,5 +1,5 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
-import type { Call } from "./indexed-log.ts";
+import type { Call } from "./facts.ts";
 import { lastIndexOfSlice, type LogSlice, type RebuiltLog } from "./rebuilt-log.ts";
 
 /** A request that a follower has handled, and the index at which it mattered. */

@@ -1,6 +1,6 @@
 import { classifyFinding, type FindingDecision, type UncheckedReason } from "../../verdict.ts";
 import { callInFact, isHeartbeat } from "./calls.ts";
-import type { Call, ClusterFact } from "./indexed-log.ts";
+import type { Call, ClusterFact } from "./facts.ts";
 import type { DetectorNeeds } from "./detector-needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 import type {

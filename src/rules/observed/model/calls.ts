@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import type { Call, ClusterFact, Request } from "./indexed-log.ts";
+import type { Call, ClusterFact, Request } from "./facts.ts";
 
 /** A call with a request of this kind. */
 export type CallOf<K extends Request["kind"]> = Call & {

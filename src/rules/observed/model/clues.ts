@@ -1,5 +1,5 @@
 import type { Clue, IndexVariable, PossibleCause } from "../../finding.ts";
-import type { Call } from "./indexed-log.ts";
+import type { Call } from "./facts.ts";
 
 type Variables = readonly IndexVariable[];
 

@@ -1,4 +1,4 @@
-import type { ClusterFact, TesterComplaint } from "./indexed-log.ts";
+import type { ClusterFact, TesterComplaint } from "./facts.ts";
 import type { CheckedVariable } from "./node-variables.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 import type { ActivityCounts, AssumptionName, FactSubject } from "./assumptions.ts";

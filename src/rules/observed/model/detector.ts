@@ -2,7 +2,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { RuleFoundIn } from "../../book.ts";
 import type { Certainty } from "../../finding.ts";
 import type { MistakeDescription } from "./mistake-description.ts";
-import type { Call, ClusterFact, NodeNumber } from "./indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import type { DetectorNeeds } from "./detector-needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 

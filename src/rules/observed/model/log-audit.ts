@@ -2,7 +2,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { AppliedCommands } from "./applied-commands.ts";
 import { isHeartbeat } from "./calls.ts";
-import type { Call, ClusterFact, NodeNumber, PersistedState } from "./indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { ShiftedEntryTracker } from "./shifted-entry-tracker.ts";
 import {
   appendedAgain,

@@ -5,7 +5,7 @@ import type { MistakeDescription } from "./mistake-description.ts";
 import type { AppendHistory, HandledAppend } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
 import { callerClue, handlerClue, possibleCause, restartClues } from "./clues.ts";
-import type { Call, NodeNumber, PersistedState } from "./indexed-log.ts";
+import type { Call, NodeNumber, PersistedState } from "./facts.ts";
 import { lastIndexOf } from "./placed-log.ts";
 import {
   logEndText,

@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
-import type { ClusterFact, NodeNumber, ObservedVariables } from "./indexed-log.ts";
+import type { ClusterFact, NodeNumber, ObservedVariables } from "./facts.ts";
 import { createBoundedMap } from "./create-bounded-map.ts";
 
 export type CheckedVariable = "role" | "currentTerm" | "votedFor" | "commitIndex" | "matchIndex";

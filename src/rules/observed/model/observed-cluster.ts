@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import { callInFact } from "./calls.ts";
-import type { Call, ClusterFact, NodeNumber, PersistedState } from "./indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { MaxByKey } from "./max-by-key.ts";
 import { LogAudit } from "./log-audit.ts";
 import { NodeVariables } from "./node-variables.ts";

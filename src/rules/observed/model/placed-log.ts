@@ -1,5 +1,5 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import type { IndexedLog } from "./indexed-log.ts";
+import type { IndexedLog } from "./facts.ts";
 import type { LogEnd } from "./rebuilt-log.ts";
 
 export function lastIndexOf({ start, entries }: IndexedLog): LogIndex {

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { AppendHistory } from "./append-history.ts";
-import type { Call, ClusterFact, NodeNumber } from "./indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import { lastIndexOfSlice, RebuiltLog, type LogEnd, type LogSlice } from "./rebuilt-log.ts";
 
 /** The log of one node, and the messages that may still change it. */

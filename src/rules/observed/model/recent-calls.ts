@@ -1,6 +1,6 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
 import type { CallOf } from "./calls.ts";
-import type { Call, ClusterFact, NodeNumber, Request } from "./indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber, Request } from "./facts.ts";
 
 /** A call with the times of its steps. A time is undefined until the step happens. */
 export interface ObservedExchange<OwnCall = Call> {

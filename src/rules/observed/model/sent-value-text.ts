@@ -1,4 +1,4 @@
-import type { Call, SentValues } from "./indexed-log.ts";
+import type { Call, SentValues } from "./facts.ts";
 import type { LogEnd } from "./rebuilt-log.ts";
 
 type Field = keyof SentValues;

@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import type { ClusterFact, NodeNumber, SnapshotDigest } from "./indexed-log.ts";
+import type { ClusterFact, NodeNumber, SnapshotDigest } from "./facts.ts";
 import { createBoundedMap } from "./create-bounded-map.ts";
 
 /** What the service above a node has got from it and given to it, since the node started. */

@@ -1,5 +1,5 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import type { Call } from "./indexed-log.ts";
+import type { Call } from "./facts.ts";
 import { hasCommand, misplacedEntry, type RevealedLogMistake } from "./log-mistakes.ts";
 import type { LogSlice, RebuiltLog } from "./rebuilt-log.ts";
 

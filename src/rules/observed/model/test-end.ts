@@ -1,4 +1,4 @@
-import type { ClusterFact, TesterComplaint } from "./indexed-log.ts";
+import type { ClusterFact, TesterComplaint } from "./facts.ts";
 import type { ProgramFault } from "./program-faults.ts";
 
 export function faultsIn<Kind extends ProgramFault["kind"]>(fact: ClusterFact, kind: Kind) {

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { RpcWaitFault } from "../model/program-faults.ts";

@@ -1,5 +1,5 @@
 import type { Clue } from "../../finding.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import type { ProgramLine } from "../model/program-faults.ts";
 
 export interface BlamedLine extends ProgramLine {

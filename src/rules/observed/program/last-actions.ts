@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 
 const maxEvents = 3;
 

@@ -1,7 +1,7 @@
 import type { Term } from "../../../raft/index.ts";
 import { callInFact } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import { hasTesterComplaint } from "../model/test-end.ts";
 

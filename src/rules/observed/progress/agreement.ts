@@ -2,7 +2,7 @@ import { addToGroup } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex } from "../../../raft/index.ts";
 import { callInFact } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
 import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";

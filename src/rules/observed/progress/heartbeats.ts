@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { possibleCause } from "../model/clues.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-calls.ts";
 import {

@@ -1,7 +1,7 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
 import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { ClusterFact } from "../model/indexed-log.ts";
+import type { ClusterFact } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { callsByTerm, durationText } from "./stall.ts";

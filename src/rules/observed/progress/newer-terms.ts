@@ -1,5 +1,5 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
 import { callsByTerm, stallDetector, type CallsInTerm } from "./stall.ts";
 

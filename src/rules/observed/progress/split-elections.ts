@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import { callInFact } from "../model/calls.ts";
 import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import { hasTesterComplaint } from "../model/test-end.ts";
 

@@ -2,7 +2,7 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import type { PossibleCause } from "../../finding.ts";
 import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/indexed-log.ts";
+import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { AssumptionName } from "../model/assumptions.ts";

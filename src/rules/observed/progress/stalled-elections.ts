@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Millis } from "../../../raft/index.ts";
 import { callerClue, possibleCause, replyClue } from "../model/clues.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isMoreUpToDate } from "../model/rebuilt-log.ts";
 import {

@@ -3,7 +3,7 @@ import type { PossibleCause } from "../../finding.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
 import { isHeartbeat } from "../model/calls.ts";
 import { callerClue, handlerClue, possibleCause, replyClue } from "../model/clues.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/sent-value-text.ts";
 import {

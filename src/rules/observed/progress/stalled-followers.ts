@@ -2,7 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
 import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/sent-value-text.ts";
 import { progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";

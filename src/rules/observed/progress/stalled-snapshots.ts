@@ -1,4 +1,4 @@
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/sent-value-text.ts";
 import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";

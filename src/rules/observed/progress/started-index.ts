@@ -3,7 +3,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber, TesterComplaint } from "../model/indexed-log.ts";
+import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
 import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";

@@ -4,7 +4,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { Cause } from "../../diagnosis.ts";
 import { indexedAppendIn, isHeartbeat } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";

@@ -6,7 +6,7 @@ import {
   requestsGrantedBy,
   type IndexedAppend,
 } from "../model/calls.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 
 /** A success, or a leader's own request, that shows that the node's log reaches `end`. */

@@ -1,7 +1,7 @@
 import { callInFact, indexedAppendIn } from "../model/calls.ts";
 import { persistenceAdvice, possibleCause, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact } from "../model/indexed-log.ts";
+import type { Call, ClusterFact } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { loggedEntryText } from "../model/sent-value-text.ts";

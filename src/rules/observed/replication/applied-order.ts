@@ -5,7 +5,7 @@ import type { MistakeDescription } from "../model/mistake-description.ts";
 import { callInFact } from "../model/calls.ts";
 import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding, ReportFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/indexed-log.ts";
+import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { needsWithoutMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";

@@ -7,7 +7,7 @@ import {
   type IndexedAppend,
 } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { needsReplicaCounts } from "../model/detector-needs.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";

@@ -3,7 +3,7 @@ import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { callInFact, indexedAppendIn, isIndexedAppend, type CallOf } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
 import { needsMessages } from "../model/detector-needs.ts";

@@ -9,7 +9,7 @@ import {
 } from "../model/calls.ts";
 import { possibleCause, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { needsReplicaCounts } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";

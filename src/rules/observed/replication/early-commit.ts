@@ -2,7 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
 import type { Finding, PossibleCause } from "../../finding.ts";
 import { possibleCause, replyClue } from "../model/clues.ts";
-import type { Call } from "../model/indexed-log.ts";
+import type { Call } from "../model/facts.ts";
 
 // A leader commits too early if its matchIndex is too high, or if it counts wrongly. Its messages are the same
 // in both cases. Only its variables tell the two apart.

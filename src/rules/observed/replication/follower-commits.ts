@@ -2,7 +2,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 import { indexedAppendIn, isHeartbeat, type IndexedAppend } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/indexed-log.ts";
+import type { NodeNumber } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";

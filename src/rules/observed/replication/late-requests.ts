@@ -2,7 +2,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 import { indexedAppendIn } from "../model/calls.ts";
 import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call } from "../model/indexed-log.ts";
+import type { Call } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import { AcknowledgedLogs } from "./acknowledged-logs.ts";
 

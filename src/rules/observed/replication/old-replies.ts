@@ -9,7 +9,7 @@ import {
 } from "../model/calls.ts";
 import { possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";

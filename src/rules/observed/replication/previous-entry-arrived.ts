@@ -2,7 +2,7 @@ import type { LogIndex, Term } from "../../../raft/index.ts";
 import { indexedAppendIn, isHeartbeat } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 
 /**

@@ -3,7 +3,7 @@ import { BoundedMap } from "../../checks/index.ts";
 import { indexedAppendIn } from "../model/calls.ts";
 import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
 import { needsMessages, needsWithoutMessages } from "../model/detector-needs.ts";
 import { createBoundedMap } from "../model/create-bounded-map.ts";

@@ -3,7 +3,7 @@ import type { Entry, LogIndex } from "../../../raft/index.ts";
 import { indexedAppendIn, isHeartbeat, type IndexedAppend } from "../model/calls.ts";
 import { handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, IndexedLog, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, IndexedLog, NodeNumber } from "../model/facts.ts";
 import { hasCommand, isSameCommand } from "../model/log-mistakes.ts";
 import { needsSavedLogs } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";

@@ -3,7 +3,7 @@ import { BoundedMap } from "../../checks/index.ts";
 import { callInFact, type CallOf } from "../model/calls.ts";
 import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/sent-value-text.ts";

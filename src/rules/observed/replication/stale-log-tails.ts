@@ -1,6 +1,6 @@
 import { callInFact, type CallOf } from "../model/calls.ts";
 import type { ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedLogEnd } from "../model/placed-log.ts";
 

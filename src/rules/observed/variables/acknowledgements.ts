@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { isHeartbeat, isIndexedAppend } from "../model/calls.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 

@@ -2,7 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { callInFact } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { needsMessages, needsReplicaCounts } from "../model/detector-needs.ts";
 import { variableWriteClue } from "../model/node-variables.ts";

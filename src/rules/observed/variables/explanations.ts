@@ -1,6 +1,6 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber, ObservedVariables } from "../model/indexed-log.ts";
+import type { NodeNumber, ObservedVariables } from "../model/facts.ts";
 import { endsWithComplaint, needsWithoutMessages } from "../model/detector-needs.ts";
 import { indexText, variableWriteClue } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";

@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
 import { replyClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { needsReplicaCounts } from "../model/detector-needs.ts";
 import { indexText, variableWriteClue } from "../model/node-variables.ts";
 import { Acknowledgements, lastAcknowledgedIndex } from "./acknowledgements.ts";

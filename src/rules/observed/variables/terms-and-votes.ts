@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/indexed-log.ts";
+import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import { variableWriteClue } from "../model/node-variables.ts";
 

@@ -6,7 +6,7 @@ import type { ObservedDetector } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { endsWithComplaint, needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedLogEnd } from "../model/placed-log.ts";
+import { savedLogEnd } from "../model/indexed-log.ts";
 import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 import { hasTesterComplaint } from "../model/test-end.ts";
 

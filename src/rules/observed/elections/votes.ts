@@ -8,7 +8,7 @@ import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedLogEnd } from "../model/placed-log.ts";
+import { savedLogEnd } from "../model/indexed-log.ts";
 import { sentFieldText } from "../model/sent-value-text.ts";
 import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
 

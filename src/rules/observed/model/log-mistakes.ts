@@ -6,7 +6,7 @@ import type { AppendHistory, HandledAppend } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
 import { callerClue, handlerClue, possibleCause, restartClues } from "./clues.ts";
 import type { Call, NodeNumber, PersistedState } from "./facts.ts";
-import { lastIndexOf } from "./placed-log.ts";
+import { lastIndexOf } from "./indexed-log.ts";
 import {
   logEndText,
   loggedEntryText,

@@ -10,7 +10,7 @@ import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { MaxByKey } from "../model/max-by-key.ts";
 import { needsReplicaCounts } from "../model/detector-needs.ts";
-import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
+import { lastIndexOf, savedTermAt } from "../model/indexed-log.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { createBoundedMap } from "../model/create-bounded-map.ts";
 import { earlyCommitText, highMatchIndexCause, wrongMajorityCountCause } from "./early-commit.ts";

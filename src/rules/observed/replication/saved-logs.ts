@@ -7,7 +7,7 @@ import type { Call, ClusterFact, IndexedLog, NodeNumber } from "../model/facts.t
 import { hasCommand, isSameCommand } from "../model/log-mistakes.ts";
 import { needsSavedLogs } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
+import { lastIndexOf, savedTermAt } from "../model/indexed-log.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { watchStaleLogTails } from "./stale-log-tails.ts";
 

@@ -2,7 +2,7 @@ import { callInFact, type CallOf } from "../model/calls.ts";
 import type { ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedLogEnd } from "../model/placed-log.ts";
+import { savedLogEnd } from "../model/indexed-log.ts";
 
 /**
  * Figure 13, steps 6 and 7: entries stay behind a snapshot only if the log has the snapshot's last entry. Terms never

@@ -7,7 +7,7 @@ import { MaxByKey } from "../model/max-by-key.ts";
 import { needsMessages, needsReplicaCounts } from "../model/detector-needs.ts";
 import { variableWriteClue } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { savedTermAt } from "../model/placed-log.ts";
+import { savedTermAt } from "../model/indexed-log.ts";
 import { highMatchIndexCause, wrongMajorityCountCause } from "../replication/early-commit.ts";
 import { Acknowledgements } from "./acknowledgements.ts";
 

@@ -388,7 +388,7 @@ test("a table whose columns are unknown is not read, and says so", async (t) => 
 
 test("a row that does not fit the header is left out, and its line is named", async (t) => {
   const result = await resultOn(t, { "e.csv": `${inspector(vaultLines)}\nTotal,16\n` });
-  assert.match(result, /n2 leads[\s\S]*left out 1 row .* in line 19\./);
+  assert.match(result, /n2 leads[\s\S]*skipped 1 row .* in line 19\./);
 });
 
 test("the rows that a program prints itself are no export, because their other fields matter", async () => {

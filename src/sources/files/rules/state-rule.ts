@@ -151,7 +151,7 @@ export function* checkStateMachineFile(
         ? undefined
         : findAppliedCountRange(object.members, other.shape.entries);
     if (appliedRange === undefined) continue;
-    related.push(relatedLine(other, appliedRange.max - 1, explanation(other, appliedRange, view)));
+    related.push(relatedLine(other, appliedRange.max - 1, originText(other, appliedRange, view)));
   }
   const entries = counted(log.shape.entries.length, "entry", "entries");
   const others = otherLogsText(
@@ -279,7 +279,7 @@ function rangeAtEnd(text: string): TextRange {
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function explanation(log: LogDocument, { min, max }: AppliedCountRange, view: FolderView): string {
+function originText(log: LogDocument, { min, max }: AppliedCountRange, view: FolderView): string {
   const node = formatNodeOfFile(view, log);
   const last = log.shape.firstIndex + max - 1;
   return min === max

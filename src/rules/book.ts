@@ -165,7 +165,7 @@ const safety = {
   },
   "progress-in-order": {
     claim:
-      "A follower acknowledges only entries that are in the leader's log, and the leader resumes sending after the last acknowledged entry.",
+      "A follower acknowledges only entries that are in the leader's log, and the leader keeps nextIndex above the last acknowledged index.",
     section: "§5.3",
     otherwise:
       "A leader counts the replicas of an entry from its followers' replies. If it miscounts, it sends the same entries forever, or commits an entry that too few nodes hold.",
@@ -180,7 +180,7 @@ const safety = {
   },
   "acknowledged-is-committed": {
     claim:
-      "A client is told that its command is committed only after the command has been committed at the reported index.",
+      "A node acknowledges a client's command only once it is committed, and reports the index at which it was committed.",
     section: "§8",
     otherwise:
       "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
@@ -294,7 +294,7 @@ const conduct = {
     claim: "A candidate counts a vote only in the term in which it was requested.",
     section: "§5.2",
     otherwise:
-      "Those voters have not voted in the newer term yet, so they could elect a second leader in it.",
+      "A candidate could win with votes from an earlier term, while the same voters elect a second leader in its term.",
     foundIn: ["files"],
   },
   "old-terms-are-refused": {
@@ -363,7 +363,7 @@ const conduct = {
   },
   "match-index-is-acknowledged": {
     claim:
-      "A leader advances matchIndex to an uncommitted entry only after the follower has acknowledged that entry in the current term.",
+      "Where matchIndex could commit a new entry, a leader raises it only as far as the follower has acknowledged in the current term.",
     section: "Figure 2",
     otherwise:
       "The leader counts a replica that may not exist, and may never send the entry that the follower lacks.",
@@ -437,7 +437,7 @@ const conduct = {
     foundIn: ["observed"],
   },
   "leader-accepts-commands": {
-    claim: "Start accepts a command on the leader, and refuses it on every other node.",
+    claim: "The Start method accepts a command on the leader, and refuses it on every other node.",
     section: "",
     otherwise: "No command reaches the leader's log, so none is committed.",
     foundIn: ["observed"],
@@ -494,7 +494,7 @@ const progress = {
   },
   "calls-return": {
     claim:
-      "A service replies to each client call once its entry is applied, or can no longer be committed.",
+      "A service replies to each client call once the call's entry either is applied or can no longer be committed.",
     section: "§8",
     otherwise:
       "The client waits forever instead of getting its result or retrying at the new leader.",
@@ -543,7 +543,7 @@ const progress = {
     claim: "A node that refuses its vote does not reset its election timer.",
     section: "Figure 2",
     otherwise:
-      "Candidates with old logs keep the only node that can win from starting an election.",
+      "Candidates with old logs keep resetting the timers, so the only node that can win never starts an election.",
     foundIn: ["observed"],
   },
   "timeout-starts-election": {
@@ -641,7 +641,7 @@ const progress = {
   },
   "call-fits-handler": {
     claim:
-      "A call passes the type of arguments that its handler takes, and a pointer to the reply.",
+      "An RPC's arguments have the type that its handler expects, and its reply is passed as a pointer.",
     section: "",
     otherwise: "The lab's network ends the program at the first such call.",
     foundIn: ["observed"],
@@ -727,7 +727,7 @@ const form = {
     printedAs: { files: { code: "malformed-line" } },
   },
   "entry-not-in-wal": {
-    claim: "A log file has only entries that its node has saved.",
+    claim: "Every entry in a log file was first saved in the node's write-ahead log.",
     section: "",
     otherwise: "The file shows an entry that the cluster does not have.",
     foundIn: ["files"],

@@ -2,23 +2,18 @@ import { TabInputWebview, window, type Tab } from "vscode";
 import { panelView } from "../ui/manifest.ts";
 
 /**
- * The tabs of cluster panels that were open behind another editor when the window was closed. VS Code hands
- * such a panel over only when the user looks at it. If a new panel opens before, there are two tabs with one
- * name.
+ * Closes the cluster panels that were behind another editor when the window was closed. VS Code restores such a
+ * panel only when the user looks at it. If a new panel opens before that, there are two tabs with one name.
+ *
+ * VS Code 1.100 replaces all tab objects when a tab opens, so we cannot remember the old tabs. The new panel is
+ * the one in front. If none is in front, we cannot tell them apart, and close nothing.
  */
-export function leftoverPanelTabs(): readonly Tab[] {
-  const tabs = window.tabGroups.all.flatMap((group) => group.tabs);
-  return tabs.filter(isPanelTab);
+export async function closeLeftoverPanelTabs(): Promise<void> {
+  const tabs = window.tabGroups.all.flatMap((group) => group.tabs).filter(isPanelTab);
+  const hidden = tabs.filter(({ isActive }) => !isActive);
+  if (hidden.length > 0 && hidden.length < tabs.length) await window.tabGroups.close(hidden, true);
 }
 
 export function isPanelTab({ input }: Tab): boolean {
   return input instanceof TabInputWebview && input.viewType.endsWith(panelView);
-}
-
-/** Closes those of the tabs that the user does not look at. */
-export async function closeHiddenTabs(tabs: readonly Tab[]): Promise<void> {
-  await window.tabGroups.close(
-    tabs.filter(({ isActive }) => !isActive),
-    true,
-  );
 }

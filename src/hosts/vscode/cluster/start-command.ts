@@ -28,7 +28,7 @@ import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { folderFailureText } from "./folder-failure.ts";
 import { refuseFolderInUse, stopForOtherWindow } from "./folder-in-use.ts";
-import { closeHiddenTabs, leftoverPanelTabs } from "./leftover-tabs.ts";
+import { closeLeftoverPanelTabs } from "./leftover-tabs.ts";
 import {
   notify,
   refuse,
@@ -109,7 +109,6 @@ async function startAndShow(
   context: WindowContext,
 ): Promise<Started | Refused | undefined> {
   const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false, keepsCrashes } = plan;
-  const leftoverTabs = context.panel.isOpen ? [] : leftoverPanelTabs();
   const isFirst = context.lab.run === undefined;
   const started = await start(context, folder, {
     size,
@@ -142,7 +141,7 @@ async function startAndShow(
     const restart: NotificationButton = { label, command: "raftLab.restartNode", argument: name };
     notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
   }
-  if (context.panel.isOpen) await closeHiddenTabs(leftoverTabs);
+  if (context.panel.isOpen) await closeLeftoverPanelTabs();
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
   if (wasAsked && isFirst) await context.nodes.show();

@@ -131,7 +131,7 @@ function rateOf(
 }
 
 async function simulation(): Promise<void> {
-  console.log("simulated events for a second of the processor, in the storms of seeds");
+  console.log("simulated events per CPU second, in the storms of seeds");
   const { checked, unchecked, findings } = measureSimulation();
   printFigure("simulation_checked", checked);
   printFigure("simulation_unchecked", unchecked);
@@ -282,9 +282,7 @@ async function runs(): Promise<void> {
 }
 
 async function recorder(): Promise<void> {
-  console.log(
-    "seconds of the processor and megabytes held to read what a student's nodes have sent",
-  );
+  console.log("CPU seconds and megabytes held to read what a student's nodes have sent");
   const measured = await measureRecorder(recordingSizes);
   if (measured === undefined) {
     console.log("NOT MEASURED: there is no Go on this machine");

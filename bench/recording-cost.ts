@@ -52,7 +52,7 @@ try {
       require("node:fs").writeFileSync(__filename + ".out", String((user + system) / 1e6));
     });`,
   );
-  console.log("seconds of the processor");
+  console.log("CPU seconds");
   printRow("round", ["plain", "recorded", "start", "reading", "program ×", "in all ×"]);
   const rounds: Round[] = [];
   while (rounds.length < Number(values.rounds)) {

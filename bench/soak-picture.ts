@@ -39,7 +39,7 @@ export function drawSoak(samples: readonly Sample[], maxHeap: number): string {
       min: 10,
     },
     {
-      title: "Longest slice, in milliseconds of the thread's own processor time; dashed: the goal",
+      title: "Longest slice, in milliseconds of the thread's own CPU time; dashed: the goal",
       curves: [{ colour: "#1f5fd0", of: ({ maxSlice }) => maxSlice }],
       min: maxSliceMillis,
       limit: maxSliceMillis,

@@ -100,12 +100,12 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
       console.log(`  ${name.padEnd(14)}${ratio.toFixed(1).padStart(5)} times: ${counts}`);
     }
   }
-  console.log("times as many runs as the plain test in the same processor time, by the median");
+  console.log("times as many runs as the plain test in the same CPU time, by the median");
   for (const [name, all] of ratios) console.log(`${median(all).toFixed(1)} ${name}`);
 }
 
 async function tabulate(solutions: readonly Solution[], seeds: number): Promise<void> {
-  console.log("seconds of the processor for one run (part of the plain test), and failed runs");
+  console.log("CPU seconds for one run (part of the plain test), and failed runs");
   for (const solution of solutions) {
     const { number, lab, own, others } = solution;
     await warmUp([own, ...others], own.tests[0] ?? "");

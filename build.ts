@@ -71,7 +71,7 @@ const holdForeignCode: Plugin = {
       const contents = `export const shimText = async () => ${JSON.stringify(text)};`;
       return { ...(await inPlaceOf(path, contents)), watchFiles: [shim] };
     });
-    setup.onLoad({ filter: /[/\\]lab[/\\]parser-code\.ts$/ }, ({ path }) => {
+    setup.onLoad({ filter: /[/\\]lab[/\\]parser-wasm\.ts$/ }, ({ path }) => {
       const contents = `import runtime from "web-tree-sitter/web-tree-sitter.wasm";
         import grammar from "tree-sitter-go/tree-sitter-go.wasm";
         export const loadParserWasm = async () => ({ runtime, grammar });`;
@@ -108,6 +108,8 @@ const inExtensionHost: BuildOptions = {
   // The main entry of jsonc-parser loads its own parts in a way that no bundler can follow.
   alias: { "jsonc-parser": "./node_modules/jsonc-parser/lib/esm/main.js" },
   logLevel: "warning",
+  // A module that finds files through `import.meta` must be replaced by one that embeds them.
+  logOverride: { "empty-import-meta": "error" },
 };
 
 const icons = "node_modules/@vscode/codicons";

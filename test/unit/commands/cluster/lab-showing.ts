@@ -101,7 +101,7 @@ export function labShowing(shows: PanelContent, isVisible = true) {
     focusReturned: nothing,
     refresh: nothing,
     show: nothing,
-    explore: (other: undefined) => void (panel.otherRun = other),
+    showOtherRun: (other: undefined) => void (panel.otherRun = other),
   };
   const lab = {
     state: { kind: "running" },

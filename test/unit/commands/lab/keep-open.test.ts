@@ -16,7 +16,10 @@ async function opened(...tests: readonly string[]) {
   const runs = new OpenRuns();
   const all = await Promise.all(tests.map(recorded));
   for (const [at, run] of all.entries()) addToOpenRuns(tests[at] ?? "", run, runs);
-  const panel = { otherRun: all.at(-1), explore: (other?: Run) => void (panel.otherRun = other) };
+  const panel = {
+    otherRun: all.at(-1),
+    showOtherRun: (other?: Run) => void (panel.otherRun = other),
+  };
   const close = (lab: object = {}) => {
     Reflect.apply(closeRun, undefined, [{ lab: { runs, ...lab }, panel }]);
     return runs.all.find(({ run }) => run === panel.otherRun)?.name;

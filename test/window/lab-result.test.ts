@@ -144,7 +144,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
   });
 
   test(
-    "after each fix and a reload, the answer is old, and the next check says which bug is gone",
+    "after each fix and a reload, the result is old, and the next check says which bug is gone",
     inRelease,
     async () => {
       await mend(bugs.slice(1));
@@ -175,7 +175,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
     await page.locator(".tab", { hasText: "Check My Lab" }).click();
   });
 
-  test("when all holds, the result offers -race and real time", inRelease, async () => {
+  test("when all parts pass, the result offers -race and real time", inRelease, async () => {
     await mend([]);
     await stopAt(/2A, 2B, 2C and 2D pass\.\s+No bug was found\./, []);
     const result = await workbench.labResult();

@@ -30,6 +30,10 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       const settings = { "files.autoSave": "off" };
       const laptop = { width: 1366, height: 768, fileEvents };
       workbench = await Workbench.open({ version, isNewUser: true, settings, files, ...laptop });
+      // This version asks in a dialog as soon as a folder opens. The newest one starts in Restricted Mode.
+      if (version === "1.100") {
+        await workbench.page.getByRole("button", { name: "No, I don't trust" }).click({ timeout });
+      }
     });
     after(() => workbench.close());
 

@@ -8,6 +8,8 @@ export const skippedTestFiles = new Map([
 const testsByCause = {
   "Wine makes no links, not even junctions": [
     "a folder that is a link is refused",
+    "files, folders and links are told apart on a plain disk",
+    "files, folders and links are told apart in OneDrive",
     "the next folder removes that of a process that is gone, and no other",
     "a window that is asked stops its cluster, saves its run before it gives up the folder, and says why",
     "a user can stop the cluster of another window, or learns what to do; a program is only refused",

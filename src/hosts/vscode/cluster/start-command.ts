@@ -109,6 +109,7 @@ async function startAndShow(
   context: WindowContext,
 ): Promise<Started | Refused | undefined> {
   const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false, keepsCrashes } = plan;
+  const hadPanel = context.panel.isOpen;
   const isFirst = context.lab.run === undefined;
   const started = await start(context, folder, {
     size,
@@ -141,7 +142,7 @@ async function startAndShow(
     const restart: NotificationButton = { label, command: "raftLab.restartNode", argument: name };
     notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
   }
-  if (context.panel.isOpen) await closeLeftoverPanelTabs();
+  if (!hadPanel && context.panel.isOpen) await closeLeftoverPanelTabs();
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
   if (wasAsked && isFirst) await context.nodes.show();

@@ -33,8 +33,8 @@ async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promi
   const { host, lab } = shared;
   context.after(() => rm(root, { recursive: true }));
   Object.assign(vscode.Uri, {
-    joinPath: (base: { readonly fsPath: string }, ...windowContext: readonly string[]) => {
-      return { fsPath: join(base.fsPath, ...windowContext) };
+    joinPath: (base: { readonly fsPath: string }, ...segments: readonly string[]) => {
+      return { fsPath: join(base.fsPath, ...segments) };
     },
   });
   Object.assign(vscode.workspace, {
@@ -57,7 +57,6 @@ async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promi
     lastRun: { settled: () => saved },
     extension: { globalState: { get: nothing, update: nothing } },
   };
-  Object.assign(vscode.window.tabGroups, { close: nothing });
   const start = (argument?: unknown): Promise<unknown> =>
     Reflect.apply(startCluster, undefined, [argument, windowContext]);
   /** Takes the lab's folder as another window does. That one sees it at another path. */

@@ -74,9 +74,9 @@ function linesOf(
     if (role === null) {
       return [{ ...about, date: "", time: "", status: "", text: line }];
     }
-    const [date = "", , , ...format] = line.split(" | ");
+    const [date = "", , , ...fields] = line.split(" | ");
     const status = t("term {0}, {1}", term ?? "?", role);
-    return [{ ...about, date, time: date.slice(11), status, text: format.join(" | ") }];
+    return [{ ...about, date, time: date.slice(11), status, text: fields.join(" | ") }];
   });
 }
 

@@ -68,8 +68,8 @@ test("the next day, before a cluster is started, the files of the last one are o
   const opened: string[] = [];
   Object.assign(vscode.Uri, {
     file: (path: string) => path,
-    joinPath: (base: { readonly fsPath: string }, ...windowContext: readonly string[]) => {
-      return { fsPath: join(base.fsPath, ...windowContext) };
+    joinPath: (base: { readonly fsPath: string }, ...segments: readonly string[]) => {
+      return { fsPath: join(base.fsPath, ...segments) };
     },
   });
   const lines: number[] = [];

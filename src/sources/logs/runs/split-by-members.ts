@@ -31,7 +31,9 @@ export function splitByMembers(
 
 /** True if no other node in the world has this name: it is an address, or an id of etcd. */
 export function isGloballyUniqueName(node: string): boolean {
-  return /[.:]/.test(node) || /^[\da-f]{9,16}$/.test(node);
+  // A node that prints no name is named by its file's path. A dot or a drive in its folder does not make it an address.
+  const name = node.includes("://") ? node : (node.split(/[/\\]/).at(-1) ?? "");
+  return /[.:]/.test(name) || /^[\da-f]{9,16}$/.test(node);
 }
 
 /** Names that are linked, directly or through others. */

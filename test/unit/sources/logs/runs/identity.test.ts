@@ -63,3 +63,16 @@ test("an excerpt that begins in a handover lists the old leader once, whichever 
     assert.deepEqual(leadersIn([...lines, ...wins(0.01, b, 4, c)]), [`${a} 3`, `${b} 4`]);
   }
 });
+
+for (const folder of ["logs/", "../logs/", "v1.2/", "C:\\logs\\"]) {
+  test(`nodes that are known only by their files are one cluster in ${folder}`, () => {
+    const files = [2, 3, 4].map((term) => [
+      `${folder}srv${term}.log`,
+      [
+        `heartbeat timeout reached, starting election: last-leader-addr=192.0.2.${term - 1}:4647`,
+        `election won: term=${term} tally=2`,
+      ].map((text) => consul(10 * term, text)),
+    ]);
+    assert.equal(leaderHistoriesIn(logsOf(Object.fromEntries(files))).length, 1);
+  });
+}

@@ -64,7 +64,7 @@ function spawned(...args: readonly string[]): Promise<Ended> {
   return new Promise((resolve) => {
     const options = { timeout: 60_000, maxBuffer: 1e8 };
     execFile(process.execPath, [program, ...args], options, (error, out, err) => {
-      resolve({ code: error === null ? 0 : Number(error.code), out, err });
+      resolve({ code: error === null ? 0 : Number(error.code ?? NaN), out, err });
     });
   });
 }

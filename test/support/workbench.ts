@@ -285,12 +285,16 @@ export class Workbench {
 
   /** Opens a file of the workspace with Quick Open. The title of its tab is the file's name, or `title`. */
   async openFile(name: string, title = basename(name)): Promise<void> {
-    const last = basename(name);
-    // Uses the whole path, because the server of 1.100 has no program that searches for file names.
-    await this.#pick("Control+p", join(this.workspace, name), last);
-    await this.page
-      .locator(".editor-group-container.active > .title", { hasText: title })
-      .waitFor({ timeout: timeoutMillis });
+    const tab = this.page.locator(".editor-group-container.active > .title", { hasText: title });
+    // Quick Open first lists the recent files, and replaces them with the results, so a click can miss its row.
+    await until(`${name} to open`, async () => {
+      // Uses the whole path, because the server of 1.100 has no program that searches for file names.
+      await this.#pick("Control+p", join(this.workspace, name), basename(name));
+      return await tab.waitFor({ timeout: timeoutMillis / 2 }).then(
+        () => true,
+        () => undefined,
+      );
+    });
   }
 
   /** Changes the theme as a user does, and waits until the workbench shows it. */

@@ -320,9 +320,7 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
     const result = await searched(spinning, election, 40);
     assert(result.kind === "realTime", JSON.stringify(result));
     assert.deepEqual([result.run, result.isOnce], [`^(${election})$`, true]);
-    // A signal stops the goroutine at any instruction. For the first one of the inner loop (line 425), Go reports
-    // the line of the instruction before it, which belongs to the outer loop (line 424).
-    assert.match(result.virtual.notices[0]?.text ?? "", /in tick \(raft\.go:42[45]\) never waits/);
+    assert.match(result.virtual.notices[0]?.text ?? "", /in tick \(raft\.go:425\) never waits/);
   });
 
   test("after a seed with such a loop, the run has only the test in real time", async () => {

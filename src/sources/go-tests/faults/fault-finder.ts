@@ -170,7 +170,7 @@ export class FaultFinder {
   }
 
   #loopIn(frames: readonly StackFrame[]): EndlessLoop | undefined {
-    const own = this.#code.own(frames);
+    const own = this.#code.own(frames).map((frame) => this.#code.withEmptyLoopLine(frame));
     const [top] = own;
     if (top === undefined) return undefined;
     // The goroutine may have been stopped in an inner loop, or in a helper that the loop calls.
@@ -269,8 +269,8 @@ const maxHelperLines = 12;
 const maxHelpers = 3;
 
 /**
- * If a goroutine was stopped at the very beginning of a loop, Go names a line before that loop. Returns the line
- * that is meant. `loops` end at or after `line`, and are in the order in which they begin.
+ * Go's compiler assigns some instructions of a loop, such as reloading a parameter, to a line before the loop.
+ * Returns the line that is meant. `loops` end at or after `line`, and are in the order in which they begin.
  */
 function lineWithinLoops(line: number, loops: readonly Loop[]): number {
   let within = Math.max(line, loops[0]?.head.line ?? 0);

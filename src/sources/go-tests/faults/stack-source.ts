@@ -120,6 +120,17 @@ export class StackSource {
     });
   }
 
+  /** Go's compiler assigns the jump of an empty `for {}` to line 1. Returns the frame with the loop's real line. */
+  withEmptyLoopLine(frame: StackFrame): StackFrame {
+    if (frame.line !== 1) return frame;
+    const names = frame.name.split(".");
+    const loop = this.#fileOf(frame)
+      ?.functions.filter(({ name }) => names.includes(name))
+      .flatMap(({ node }) => nodesWithin(node))
+      .find((node) => node.type === "for_statement" && /^for(?: true)?\{\}$/.test(codeOf(node)));
+    return loop === undefined ? frame : { ...frame, line: loop.line };
+  }
+
   /** The lock that the frame's line takes. */
   lockTakenBy(frame: StackFrame): string | undefined {
     const location = this.#locationOf(frame);

@@ -103,6 +103,14 @@ func (rf *Raft) spin() { // spin
 	}
 }
 
+func (rf *Raft) idle() {
+	for !rf.killed() {
+		time.Sleep(time.Second)
+	}
+	for { // idling
+	}
+}
+
 func (rf *Raft) campaign() {
 	for {
 		rf.mu.Lock()
@@ -511,6 +519,13 @@ test("an endless loop is found from an inner loop with a range, and from the lin
   assert.deepEqual(cluesAt("termAt index"), ["index"]);
   assert.deepEqual(cluesAt("spin rounds"), ["spinning"]);
   assert.deepEqual(cluesAt("spin spin"), ["spinning"]);
+});
+
+test("an empty loop is found although Go reports line 1 for it", () => {
+  const report = standstill("endless loop: it runs", ["idle idling"]).replace(/go:\d+/, "go:1");
+  for (const source of [raft, raft.replace("for { // idling", "for true { // idling")]) {
+    assert.deepEqual(checked([report], { source }).clues, ["idling"]);
+  }
 });
 
 test("a loop in the tester's code is not blamed on the student", () => {

@@ -82,6 +82,12 @@ func TestBusyLoop(t *testing.T) {
 	mu.Unlock()
 }
 
+func TestEmptyLoop(t *testing.T) {
+	t.Log("before the loop")
+	for { // the empty loop
+	}
+}
+
 func TestLongAfterCrash(t *testing.T) {
 	c := makeCluster(t, 3, true, false)
 	c.stop()
@@ -228,6 +234,13 @@ test("a loop that never waits ends the test, and is told with its line", async (
   assert.equal(exitCode, 1);
   assert.match(text, /^(?:a node|node \d) never waits: Start \(raft\.go\) keeps running/);
   assert.match(lines?.[0] ?? "", /^for broken == "never-waits"/);
+});
+
+test("the stack of a preempted loop does not point at the statement before the loop", async () => {
+  const { output } = await record(1, { name: "TestEmptyLoop" });
+  const line = ownTests.split("\n").findIndex((each) => each.endsWith("// the empty loop")) + 1;
+  // The loop has two instructions. Go's compiler assigns the second one to line 1.
+  assert.match(output, new RegExp(`TestEmptyLoop\\(.*\\n.*own_test\\.go:(?:${line}|1) `));
 });
 
 test("a loop that locks but never sleeps is named, and its test goes on", async () => {

@@ -96,6 +96,27 @@ test("a Go that would still choose the key by chance is refused", async () => {
   await assert.rejects(patched({ ...keyInMaps, [maps]: "" }), new MissingAnchor("runtime/alg.go"));
 });
 
+test("if the runtime defines the generator of math/rand, as in Go 1.20 and 1.21, only ours remains", async () => {
+  const [stubs, random] = ["runtime/stubs.go", "math/rand/rand.go"];
+  const files = await patched({
+    ...keyInRuntime,
+    [stubs]: `${unmoved[stubs]}//go:linkname rand_fastrand64 math/rand.fastrand64\n`,
+    [random]: "//go:linkname fastrand64\nfunc fastrand64() uint64\n",
+  });
+  assert.match(files.get(random) ?? "", /^func fastrand64\(\) uint64 \{ .*RaftLabMathRandom/m);
+  assert.doesNotMatch(files.get(stubs) ?? assert.fail("not patched"), /go:linkname/);
+});
+
+test("the correction of stack traces before Go 1.21 does not change a seed's mark", async () => {
+  const traceback = "runtime/traceback.go";
+  const files = await patched({
+    ...keyInRuntime,
+    [traceback]: "if frame.pc > f.entry() && !waspanic {}\n",
+  });
+  assert.match(files.get(traceback) ?? "", /funcID_asyncPreempt/);
+  assert.equal(patchIdentityText(files), patchIdentityText(await patched(keyInRuntime)));
+});
+
 test("the patch of a Go before 1.27 stays as it was released, so its seeds keep their mark", async () => {
   const text = patchIdentityText(await patched(keyInRuntime));
   assert.equal(

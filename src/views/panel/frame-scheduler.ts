@@ -20,7 +20,7 @@ const frameCount = 9;
  * graphics card needs almost two cores to draw every frame. The editor and the cluster would then wait.
  */
 export class FrameScheduler {
-  readonly #screen: FrameSource;
+  readonly #source: FrameSource;
   readonly #draw: () => void;
   /** How long each of the newest frames took for script, layout and paint. */
   readonly #costs = Array.from({ length: frameCount }, () => 0);
@@ -32,25 +32,25 @@ export class FrameScheduler {
   #isAskedInPause = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(screen: FrameSource, draw: () => void) {
-    this.#screen = screen;
+  constructor(source: FrameSource, draw: () => void) {
+    this.#source = source;
     this.#draw = draw;
   }
 
   /** Draws in the next frame. Use this to respond to the user. */
   drawNext(): void {
-    if (this.#isDue || this.#screen.isHidden()) return;
+    if (this.#isDue || this.#source.isHidden()) return;
     this.#isDue = true;
     let begun = 0;
-    this.#screen.nextFrame(
+    this.#source.nextFrame(
       () => {
-        begun = this.#screen.now();
+        begun = this.#source.now();
         this.#isDue = false;
         this.#isPausing = true;
         this.#isAskedInPause = false;
         this.#draw();
       },
-      () => this.#pauseAfter(this.#screen.now() - begun),
+      () => this.#pauseAfter(this.#source.now() - begun),
     );
   }
 

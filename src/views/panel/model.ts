@@ -241,8 +241,8 @@ function timelineAfter(before: TimelinePicture, change: TimelineChange): Timelin
   const { start, forgotten, end, leaders = [], marks = [], lanes = {} } = change;
   const chapters = change.chapters ?? before.chapters;
   const all = { ...before.lanes };
-  for (const [id, stretches] of Object.entries(lanes)) {
-    all[id] = since(start, [...(all[id] ?? []), ...stretches]);
+  for (const [id, roleSpans] of Object.entries(lanes)) {
+    all[id] = since(start, [...(all[id] ?? []), ...roleSpans]);
   }
   return {
     start,

@@ -14,7 +14,7 @@ export interface PageLayout {
   /** The rows of the log table are as low as their cells allow. */
   readonly isLow: boolean;
   readonly inspector: InspectorPosition;
-  /** The height of the ring and the log table, if the plan sets it. In a column, that of the ring. */
+  /** The height of the ring and the log table, if the layout sets it. In a column, that of the ring. */
   readonly pictureHeight?: number;
   /** If the ring is above the log table: the height of the events or the inspector below them. */
   readonly belowHeight?: number;
@@ -116,8 +116,8 @@ export function computePageLayout(room: PageLayoutOptions): PageLayout {
       inspector: "rail",
     };
   }
-  const plan = withoutInspector(room);
-  return hasSelection ? withInspector(plan, room) : plan;
+  const layout = withoutInspector(room);
+  return hasSelection ? withInspector(layout, room) : layout;
 }
 
 function withoutInspector(room: PageLayoutOptions): PageLayout {
@@ -136,23 +136,23 @@ function withoutInspector(room: PageLayoutOptions): PageLayout {
 }
 
 /** The inspector takes the place of the events, and moves the other parts as little as possible. */
-function withInspector(plan: PageLayout, room: PageLayoutOptions): PageLayout {
-  const forRing = plan.ring === "above" ? heightOfRing(room.nodes).min - lowerBeside : 0;
+function withInspector(layout: PageLayout, room: PageLayoutOptions): PageLayout {
+  const forRing = layout.ring === "above" ? heightOfRing(room.nodes).min - lowerBeside : 0;
   const needed = minInspector + (room.showsDetails ? inspectorTabs : 0);
   const free = (saving: Saving) => heightBelowTable(room, saving) - forRing;
-  const lower = { ...plan, isLow: true };
-  const lowestPlan = { ...lower, hasLanes: false };
-  const roomy = [plan, lower, lowestPlan].find((each) => free(each) >= needed);
+  const lower = { ...layout, isLow: true };
+  const lowestLayout = { ...lower, hasLanes: false };
+  const roomy = [layout, lower, lowestLayout].find((each) => free(each) >= needed);
   if (roomy !== undefined) {
-    const inspector = plan.ring === "beside" ? "events" : "below";
-    const belowHeight = Math.max(needed, plan.belowHeight ?? 0);
-    const hasLegend = plan.hasLegend && plan.ring === "beside";
+    const inspector = layout.ring === "beside" ? "events" : "below";
+    const belowHeight = Math.max(needed, layout.belowHeight ?? 0);
+    const hasLegend = layout.hasLegend && layout.ring === "beside";
     return { ...roomy, hasLegend, hasEvents: false, inspector, belowHeight };
   }
-  const minWidth = plan.ring === "beside" ? minForBoth + inspectorColumnWidth : minForRail;
-  if (room.width >= minWidth) return { ...plan, inspector: "rail" };
-  if (plan.ring !== "none") return { ...plan, hasEvents: false, inspector: "table" };
-  return { ...plan, ...lowest(room.nodes), hasEvents: false, inspector: "below" };
+  const minWidth = layout.ring === "beside" ? minForBoth + inspectorColumnWidth : minForRail;
+  if (room.width >= minWidth) return { ...layout, inspector: "rail" };
+  if (layout.ring !== "none") return { ...layout, hasEvents: false, inspector: "table" };
+  return { ...layout, ...lowest(room.nodes), hasEvents: false, inspector: "below" };
 }
 
 /** A text above the picture leaves the first screen to a low ring and low rows. Else the ring has its full size. */
@@ -175,13 +175,13 @@ function slide(room: PageLayoutOptions): PageLayout {
   const hasLanes = room.isLog === true || (room.showsDetails && isHigh);
   const saving = hasLanes ? savings[0] : savings[2];
   const isBeside = room.width >= minForBoth && room.nodes <= maxNodesInRing;
-  const plan = (isBeside ? beside(room) : (above(room) ?? narrow(room))) ?? withoutRing(room);
+  const layout = (isBeside ? beside(room) : (above(room) ?? narrow(room))) ?? withoutRing(room);
   const fits =
-    plan.ring === "beside" && heightWithout(room, saving) >= heightOfLogTable(room, false);
+    layout.ring === "beside" && heightWithout(room, saving) >= heightOfLogTable(room, false);
   const bare = { hasLegend: false, hasEvents: false, belowHeight: 0 } as const;
-  if (room.hasBeats !== true) return { ...plan, ...(fits && saving), ...bare };
-  const isLow = room.height < heightOfLogTable(room, false) || plan.ring !== "beside";
-  return { ...plan, ...withoutTimeline, isLow, ...bare };
+  if (room.hasBeats !== true) return { ...layout, ...(fits && saving), ...bare };
+  const isLow = room.height < heightOfLogTable(room, false) || layout.ring !== "beside";
+  return { ...layout, ...withoutTimeline, isLow, ...bare };
 }
 
 /** A beat with a focus shows only the part that it speaks of. */
@@ -297,10 +297,10 @@ function beside(room: PageLayoutOptions): PageLayout | undefined {
 
 /** In a narrow page, a lesson gives its room to the ring and the logs, and not to the lanes and the events. */
 function forLesson(room: PageLayoutOptions): PageLayout | undefined {
-  const plan = beside(room);
+  const layout = beside(room);
   const below = heightBelowTable(room, savings[2]);
-  if (plan === undefined || below < 0 || (plan.hasLanes && !plan.isLow)) return plan;
-  return { ...plan, ...savings[2], hasEvents: below >= minDetailedEvents };
+  if (layout === undefined || below < 0 || (layout.hasLanes && !layout.isLow)) return layout;
+  return { ...layout, ...savings[2], hasEvents: below >= minDetailedEvents };
 }
 
 /** The prints and the variables get their room first. What is left goes to the timeline, the ring and the lanes. */

@@ -69,8 +69,8 @@ export function placeMessageTokens(
   environment: Environment,
 ): ReadonlyMap<string, MessageToken> {
   const wanted = links.toReversed().flatMap(({ arrow, keys }) =>
-    keys.slice(-perLink).map((key, position) => {
-      return { key, arrow, others: position === 0 ? Math.max(0, keys.length - perLink) : 0 };
+    keys.slice(-perLink).map((key, index) => {
+      return { key, arrow, others: index === 0 ? Math.max(0, keys.length - perLink) : 0 };
     }),
   );
   const withLength = (isLong: (others: number) => boolean) =>

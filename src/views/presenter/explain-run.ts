@@ -130,7 +130,7 @@ function diagnosedText(
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
   const formatLocations = ({ places }: Cause) =>
     listOf(places.map((location) => formatSourceLocation(location, t)));
-  const section = (label: string, mistake: Cause, paper = "") => {
+  const formatCause = (label: string, mistake: Cause, paper = "") => {
     const [fact = "", ...reasons] = causeTexts(mistake, t);
     return [
       `**${label}** ${escapeInline(fact + paper)}`,
@@ -138,7 +138,7 @@ function diagnosedText(
       ...formatLocations(mistake),
     ];
   };
-  const second = earlier === undefined ? [] : section(earlierCauseLabel(earlier, t), earlier);
+  const second = earlier === undefined ? [] : formatCause(earlierCauseLabel(earlier, t), earlier);
   const facts = listOf(evidenceTexts(diagnosis, t));
   const calls = [
     ...violationTexts(diagnosis, t),
@@ -157,7 +157,7 @@ function diagnosedText(
   const paper = cause.section === "" ? "" : ` (${t("Raft paper {0}", cause.section)})`;
   const whose =
     (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, t);
-  return [how, ...section(whose, cause, paper), ...ending, ...second, ...evidence];
+  return [how, ...formatCause(whose, cause, paper), ...ending, ...second, ...evidence];
 }
 
 function othersText(others: readonly Diagnosis[], { t }: FormatContext): readonly string[] {

@@ -37,7 +37,7 @@ export function lineRows(model: OpenNodeOutputModel, arrangement: OutputArrangem
   const columns = { nodes: nodes.map(({ id }) => id), closeMillis, before };
   const isMerged = arrangement === "merged";
   const rows = isMerged ? mergedRows(lines, columns) : sideBySideRows(lines, columns);
-  const around: RowContext = {
+  const context: RowContext = {
     t: createTranslator(model.strings),
     isMerged,
     moment,
@@ -48,7 +48,7 @@ export function lineRows(model: OpenNodeOutputModel, arrangement: OutputArrangem
   return repeat(
     rows,
     ({ key }) => `${arrangement} ${key}`,
-    (row) => guard([signatureOf(row, around)], () => rowOf(row, around)),
+    (row) => guard([signatureOf(row, context)], () => rowOf(row, context)),
   );
 }
 
@@ -66,17 +66,17 @@ function stateOf({ seq }: NumberedLine, moment: number | null, now: number | nul
   return seq === now ? "is-now" : "";
 }
 
-function rowOf({ time, cells }: Row, around: RowContext): TemplateResult {
+function rowOf({ time, cells }: Row, context: RowContext): TemplateResult {
   return html`<div class=${time === null ? "row" : "row begins"} role="row">
     <div class="time" role="gridcell">${time === null ? nothing : bareTimeText(time)}</div>
-    ${cells.map((cell) => cellOf(cell, around))}
+    ${cells.map((cell) => cellOf(cell, context))}
   </div>`;
 }
 
 /** The lines of a node in one row. If other nodes have more lines there, the room below stays empty. */
-function cellOf({ node, lines, lane }: Cell, around: RowContext): TemplateResult {
+function cellOf({ node, lines, lane }: Cell, context: RowContext): TemplateResult {
   return html`<div class="cell" role="gridcell">
-    ${lines.map((line) => lineOf(node, line, around))}
+    ${lines.map((line) => lineOf(node, line, context))}
     <div class=${`rest ${lookOf(lane)}`}></div>
   </div>`;
 }
@@ -88,9 +88,9 @@ function lookOf(lane: NodeAfterLine | null): string {
 function lineOf(
   node: NodeId,
   { line, lane, isNewTerm }: LineInColumn,
-  around: RowContext,
+  context: RowContext,
 ): TemplateResult {
-  const { moment, now, t, isMerged, nodes } = around;
+  const { moment, now, t, isMerged, nodes } = context;
   const state = stateOf(line, moment, now);
   const name = nodes.get(node) ?? node;
   const role = formatRoleOrDown(line.role, t);
@@ -108,7 +108,7 @@ function lineOf(
     <span class="visually-hidden">${head}</span>
     ${isMerged ? html`<span class="name" aria-hidden="true">${name}</span>` : nothing}
     <i class=${icon === null ? "sign" : `sign codicon codicon-${icon}`} aria-hidden="true"></i>
-    <span class="words"><span class="text">${line.text}</span>${whoOf(line, around)}</span>
+    <span class="words"><span class="text">${line.text}</span>${whoOf(line, context)}</span>
     ${isNewTerm ? html`<span class="term-chip" aria-hidden="true">t${line.term}</span>` : nothing}
   </div>`;
 }

@@ -182,16 +182,16 @@ function majorityNotes(
   t: Translate,
 ): readonly string[] {
   const configuration = configurationOf(picture);
-  const stranded = describeIsolatedLeader(leader, picture, t);
+  const isolation = describeIsolatedLeader(leader, picture, t);
   const joint = isJoint(configuration)
     ? t("The membership is changing: majorities of both the old and the new members are needed.")
     : "";
-  if (stranded === "") return [describeCrashTolerance(picture, t), joint];
+  if (isolation === "") return [describeCrashTolerance(picture, t), joint];
   const succession =
     tolerableFailures(picture, configuration) < 0
       ? t("No other node can reach a majority.")
       : t("The others can elect another leader.");
-  return [stranded, succession, joint];
+  return [isolation, succession, joint];
 }
 
 /** Names the candidates of the newest term and counts their votes, or says why no node can win. */

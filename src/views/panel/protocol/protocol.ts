@@ -317,7 +317,7 @@ export interface TimelinePicture {
   readonly leaders: readonly LeaderSpan[];
   /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
   readonly marks: readonly MarkPicture[];
-  /** The stretches of each node, oldest first. Each one lasts until the next begins. */
+  /** The role spans of each node, oldest first. Each one lasts until the next begins. */
   readonly lanes: Readonly<Record<NodeId, readonly RoleSpan[]>>;
   /** The tests of a recording, oldest first. */
   readonly chapters?: readonly TestSpan[];

@@ -176,37 +176,37 @@ export function ticksIn({ from, to }: TimeSpan, width: number, apart: number): r
   return Array.from({ length: count }, (_, at) => (first + at) * step);
 }
 
-/** The part of a stretch that lies within the visible time. */
+/** The part of a role span that lies within the visible time. */
 export interface LanePiece extends TimeSpan {
   readonly what: RoleSpan["what"];
   readonly term: number;
-  /** The stretch begins within the visible time. */
+  /** The role span begins within the visible time. */
   readonly hasStart: boolean;
-  /** The stretch begins within the visible time, and the one before it had another term. */
+  /** The role span begins within the visible time, and the one before it had another term. */
   readonly isNewTerm: boolean;
 }
 
 export function lanePieces(
-  stretches: readonly RoleSpan[],
+  roleSpans: readonly RoleSpan[],
   { from, to }: TimeSpan,
 ): readonly LanePiece[] {
   const first = Math.max(
     0,
-    stretches.findLastIndex((stretch) => stretch.from <= from),
+    roleSpans.findLastIndex((roleSpan) => roleSpan.from <= from),
   );
   const pieces: LanePiece[] = [];
-  for (let at = first; at < stretches.length; at++) {
-    const stretch = stretches[at];
-    if (stretch === undefined || stretch.from >= to) break;
-    const { what, term } = stretch;
-    const end = stretches[at + 1]?.from ?? to;
+  for (let at = first; at < roleSpans.length; at++) {
+    const roleSpan = roleSpans[at];
+    if (roleSpan === undefined || roleSpan.from >= to) break;
+    const { what, term } = roleSpan;
+    const end = roleSpans[at + 1]?.from ?? to;
     pieces.push({
-      from: Math.max(from, stretch.from),
+      from: Math.max(from, roleSpan.from),
       to: Math.min(to, end),
       what,
       term,
-      hasStart: stretch.from > from,
-      isNewTerm: stretch.from > from && stretches[at - 1]?.term !== term,
+      hasStart: roleSpan.from > from,
+      isNewTerm: roleSpan.from > from && roleSpans[at - 1]?.term !== term,
     });
   }
   return pieces;

@@ -36,7 +36,7 @@ export class StageView implements View {
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
   readonly #resizeObserver: ResizeObserver;
-  /** The parts above the picture. The plan is made for the height that they leave. */
+  /** The parts above the picture. The layout is made for the height that they leave. */
   readonly #headers: readonly HTMLElement[];
   #model: PanelModel | null = null;
   #layout: PageLayout | null = null;
@@ -117,7 +117,7 @@ export class StageView implements View {
       this.element.classList.toggle("is-guided", focus !== null);
       this.element.classList.toggle("has-details", model.showsDetails);
       this.element.classList.toggle("is-past", picture.clock.position === "past");
-      // A new plan need not change the size of any region, so the observer may miss it.
+      // A new layout need not change the size of any region, so the observer may miss it.
       if (this.#updateLayout()) this.#resizeParts();
     }
     for (const part of this.#parts) part.draw(model, time);
@@ -140,15 +140,15 @@ export class StageView implements View {
   }
 
   /**
-   * Puts each part where it fits. Makes a new plan only if the available room has changed. Returns whether
-   * there is a new plan.
+   * Puts each part where it fits. Makes a new layout only if the available room has changed. Returns whether
+   * there is a new layout.
    */
   #updateLayout(): boolean {
     const picture = this.#model?.picture;
     if (picture == null || this.#headerSize.height === 0) return false;
     const { width, height: taken } = this.#headerSize;
     const nodes = picture.members.length;
-    const load = timelineContentSize(picture);
+    const contentSize = timelineContentSize(picture);
     const room = {
       width,
       height: this.#height - taken,
@@ -163,8 +163,8 @@ export class StageView implements View {
       isSlide: isSlide(),
       focus: picture.beat?.focus ?? null,
       timeline: {
-        lanes: timelineDimensions(load, width, false).height + 1,
-        run: timelineDimensions(load, width, true).height + 1,
+        lanes: timelineDimensions(contentSize, width, false).height + 1,
+        run: timelineDimensions(contentSize, width, true).height + 1,
       },
     };
     const layoutKey = JSON.stringify(room);
@@ -197,7 +197,7 @@ export class StageView implements View {
     const { clientWidth: width, clientHeight: height } = this.element;
     const taken = this.#headers.reduce((sum, head) => sum + head.offsetHeight, 0);
     const before = this.#headerSize;
-    // The plan stays the same if the sentence above is one line shorter for a while.
+    // The layout stays the same if the sentence above is one line shorter for a while.
     const isLineLess =
       before.width === width && taken < before.height && taken > before.height - 25;
     this.#headerSize = { width, height: isLineLess ? before.height : taken };

@@ -37,9 +37,9 @@ export function laneNotes(context: TimelineLanesContext, t: Translate): SVGEleme
   const element = svg("g", {});
   const { picture, shape, window } = context;
   const known = { from: window.from, to: Math.min(window.to, picture.timeline.end + 1) };
-  for (const [position, { id }] of picture.nodes.entries()) {
+  for (const [index, { id }] of picture.nodes.entries()) {
     const pieces = lanePieces(picture.timeline.lanes[id] ?? [], known);
-    const y = laneY(shape, position);
+    const y = laneY(shape, index);
     const notes = notesOf(pieces, context, t);
     for (const [at, { x, above, texts }] of notes.entries()) {
       const room = (notes[at + 1]?.x ?? shape.right + 10) - x - 4;

@@ -17,7 +17,7 @@ export function keepingFocus(
   const active = document.activeElement;
   const line = active?.closest("[data-line]");
   const group = active?.closest("[data-group]");
-  const position = group && line ? linesOf(group).findIndex((each) => each === line) : 0;
+  const index = group && line ? linesOf(group).findIndex((each) => each === line) : 0;
   const hadFocus = main.contains(active);
   const names = [active, line].map((element) => element?.getAttribute("data-name"));
   draw();
@@ -32,7 +32,7 @@ export function keepingFocus(
     named(names[0]) ??
     lines.find((each) => each.matches(".is-new")) ??
     named(names[1]) ??
-    lines[position] ??
+    lines[index] ??
     lines.at(-1) ??
     sameGroup ??
     named("title");

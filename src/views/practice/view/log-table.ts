@@ -157,11 +157,11 @@ function entryView(node: BoardNode, index: number, width: number, t: Translate):
     >`;
   const size = { width, height: designed, hasCommand: width > 44 };
   const isCommitted = isCommittedOn(node, index);
-  const texts = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
+  const label = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
     .filter((part) => part !== "")
     .join(", ");
-  return html`<span class="entry" role="img" aria-label=${texts}
-    >${entryIconView(entry, isCommitted, size, texts)}</span
+  return html`<span class="entry" role="img" aria-label=${label}
+    >${entryIconView(entry, isCommitted, size, label)}</span
   >`;
 }
 

@@ -49,7 +49,7 @@ export class NodeOutputSession {
   /** The line in the middle of those that the page shows; null if the page follows the newest line. */
   #centreLine: number | null = null;
   #moment: number | null = null;
-  #metadata = "";
+  #sentMetadataJson = "";
 
   constructor(options: NodeOutputSessionOptions) {
     this.#options = options;
@@ -86,8 +86,8 @@ export class NodeOutputSession {
     this.#sent = { from: sent.from, to };
     const metadata = this.#metadataAt(seq);
     const text = JSON.stringify(metadata);
-    if (to === sent.to && text === this.#metadata) return undefined;
-    this.#metadata = text;
+    if (to === sent.to && text === this.#sentMetadataJson) return undefined;
+    this.#sentMetadataJson = text;
     return { kind: "changed", metadata, lines: lines.between(sent.to, to) };
   }
 
@@ -115,7 +115,7 @@ export class NodeOutputSession {
     const from = Math.max(lines.start, to - lineLimits.usually);
     this.#sent = { from, to };
     const metadata = this.#metadataAt(seq);
-    this.#metadata = JSON.stringify(metadata);
+    this.#sentMetadataJson = JSON.stringify(metadata);
     const { strings = {} } = this.#options;
     const [found, before] = [lines.between(from, to), lines.lastBefore(from)];
     return { kind: "opened", metadata, lines: found, before, strings };

@@ -6,7 +6,7 @@ import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
 import { entryText, messageLabel, type FormatContext } from "../../wording/sentences/index.ts";
 
 /**
- * Of the messages that were sent since the last update, at most this many are told, the newest
+ * Of the messages that were sent since the last update, at most this many are reported, the newest
  * ones.
  */
 const maxFlightsPerUpdate = 400;

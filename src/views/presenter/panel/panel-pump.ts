@@ -40,8 +40,8 @@ export interface PanelPumpOptions extends Omit<
 export class PanelPump extends UpdatePump<PanelUpdate> {
   constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
     let lastTickAt = page.now();
-    let lastChangeAt = lastTickAt;
-    const isQuiet = () => lastTickAt - lastChangeAt >= quietAfterMillis;
+    let lastActivityAt = lastTickAt;
+    const isQuiet = () => lastTickAt - lastActivityAt >= quietAfterMillis;
     const next = (session: PumpedSession, isRequested: boolean) => {
       const time = page.now();
       if (!isRequested && session.runs && isQuiet() && time - lastTickAt < clockOnlyMillis)
@@ -49,7 +49,7 @@ export class PanelPump extends UpdatePump<PanelUpdate> {
       if (session.isPlaying) session.tick(Math.min(time - lastTickAt, maxTickMillis));
       lastTickAt = time;
       const update = session.nextUpdate();
-      if (session.isPlaying || !session.runs || hasChanges(update)) lastChangeAt = time;
+      if (session.isPlaying || !session.runs || hasNewEvents(update)) lastActivityAt = time;
       return update;
     };
     const subject = () => {
@@ -69,6 +69,6 @@ export class PanelPump extends UpdatePump<PanelUpdate> {
   }
 }
 
-function hasChanges(update: PanelUpdate | undefined): boolean {
+function hasNewEvents(update: PanelUpdate | undefined): boolean {
   return update !== undefined && (update.kind !== "changed" || update.change.events !== undefined);
 }

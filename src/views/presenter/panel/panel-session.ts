@@ -103,7 +103,7 @@ const defaultColumns = 40;
 
 /**
  * What one panel shows of a history: the moment, the selection, and what the panel has been
- * told. This class uses neither VS Code nor the page itself.
+ * sent. This class uses neither VS Code nor the page itself.
  */
 export class PanelSession {
   /** The moments of this run that the user has marked. */
@@ -124,7 +124,7 @@ export class PanelSession {
   readonly #sent = new ChangeTracker<SmallParts>();
   #window: LogTableWindow = { first: null, columns: defaultColumns };
   #selection: Selection | null = null;
-  /** True from `select` until the page has told its own selection. */
+  /** True from `select` until the page has reported its own selection. */
   #isSelectionNew = false;
   /** The node that the page shows while nothing is selected. */
   #inspected: Selection | null = null;
@@ -133,7 +133,7 @@ export class PanelSession {
   #debugging: DebuggingPicture | undefined;
   /** The last moment that the panel was sent; undefined if the panel needs the whole picture. */
   #lastSentMoment: Moment | undefined;
-  /** The question whose future the panel was not told. */
+  /** The question whose future the panel was not sent. */
   #lastHorizon: Beat | undefined;
   #jumps = 0;
   #findingCount = 0;

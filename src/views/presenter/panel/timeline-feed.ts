@@ -7,7 +7,7 @@ import {
   type FormatContext,
 } from "../../wording/sentences/index.ts";
 
-/** If there are more marks of one kind, or more stretches of one node, some are left out. */
+/** If there are more marks of one kind, or more role spans of one node, some are left out. */
 const maxMarks = 300;
 const maxRoleSpans = 400;
 
@@ -140,7 +140,7 @@ function downsample<Item>(
 }
 
 /**
- * If there are many stretches, leaves out those that are too short to be seen. The last one is
+ * If there are many role spans, leaves out those that are too short to be seen. The last one is
  * always kept.
  */
 function visibleRoleSpans(

@@ -41,7 +41,7 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   /** Whether the bug is new, or still fails after an edit; empty in the first check. */
   readonly age: string;
   readonly reach: Bug["reach"];
-  /** What our short test has seen it do. It is told before the fact. */
+  /** What our short test has seen it do. It is shown before the fact. */
   readonly violation: FormattedCounterexample | null;
   /** Whether a step of `violation` shows the fact and the location. */
   readonly isMarked: boolean;
@@ -136,11 +136,11 @@ function factBehindViolation({ cause }: Bug, fact: string, t: Translate): string
 
 function riskText(bug: Bug, t: Translate): string {
   const { cause, reach, isEarlier } = bug;
-  const hasCausedViolation =
+  const hasCausedFailure =
     reach === "fails" ||
     violationOfBug(bug) !== undefined ||
     (bug.kind === "course" && bug.failure.isRefused && !isEarlier);
-  const rule = cause === null || hasCausedViolation ? null : ruleOfExported(cause);
+  const rule = cause === null || hasCausedFailure ? null : ruleOfExported(cause);
   return rule === null
     ? ""
     : t("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);

@@ -5,21 +5,21 @@ import type { FormatContext } from "./format-context.ts";
 
 /** What must happen next, as sentences. `at` is the time, if it is already known. */
 export function forecastTexts(
-  coming: readonly Prediction[],
+  predictions: readonly Prediction[],
   format: FormatContext,
 ): readonly ForecastSentence[] {
-  return coming.flatMap((each) => textsOf(each, format));
+  return predictions.flatMap((each) => textsOf(each, format));
 }
 
-function textsOf(coming: Prediction, format: FormatContext): readonly ForecastSentence[] {
+function textsOf(prediction: Prediction, format: FormatContext): readonly ForecastSentence[] {
   const { t, nameOf } = format;
-  switch (coming.kind) {
+  switch (prediction.kind) {
     case "down":
-      return [line("§5.5", t("{0} stays down until it is restarted.", nameOf(coming.node)))];
+      return [line("§5.5", t("{0} stays down until it is restarted.", nameOf(prediction.node)))];
     case "arrives":
-      return [arrivalText(coming, format)];
+      return [arrivalText(prediction, format)];
     case "renewed": {
-      const { node, arrival } = coming;
+      const { node, arrival } = prediction;
       const text = t(
         "{0} hears from {1} and resets its election timer.",
         nameOf(node),
@@ -28,7 +28,7 @@ function textsOf(coming: Prediction, format: FormatContext): readonly ForecastSe
       return [line("§5.2", text, arrival.at)];
     }
     case "stands": {
-      const { node, term, at, asks } = coming;
+      const { node, term, at, asks } = prediction;
       const text = asks
         ? t("{0} asks who would vote for it, unless it hears from a leader first.", nameOf(node))
         : t(
@@ -39,21 +39,23 @@ function textsOf(coming: Prediction, format: FormatContext): readonly ForecastSe
       return [line(asks ? "dissertation §9.6" : "§5.2", text, at)];
     }
     case "learns":
-      return [line("§6", t("{0} never becomes a candidate: it has no vote.", nameOf(coming.node)))];
+      return [
+        line("§6", t("{0} never becomes a candidate: it has no vote.", nameOf(prediction.node))),
+      ];
     case "needsVotes":
-      return [line("§5.2", votesText(coming.node, coming.missing, format))];
+      return [line("§5.2", votesText(prediction.node, prediction.missing, format))];
     case "cannotWin": {
       const text = t(
         "{0} can no longer win term {1}: too few nodes can still vote for it.",
-        nameOf(coming.node),
-        coming.term,
+        nameOf(prediction.node),
+        prediction.term,
       );
       return [line("§5.2", text)];
     }
     case "needsCopies":
-      return copiesTexts(coming, format);
+      return copiesTexts(prediction, format);
     case "needsOwnEntry": {
-      const { leader, first, term } = coming;
+      const { leader, first, term } = prediction;
       const text = t(
         "Entry {0} is from an earlier term, so it commits only with the first entry that {1} appends in term {2}.",
         first,
@@ -63,33 +65,33 @@ function textsOf(coming: Prediction, format: FormatContext): readonly ForecastSe
       return [line("§5.4.2", text)];
     }
     case "cutOff":
-      return cutOffTexts(coming, format);
+      return cutOffTexts(prediction, format);
     case "outdated": {
       const text = t(
         "{0} stays leader until it learns that another node is in term {1}.",
-        nameOf(coming.leader),
-        coming.term,
+        nameOf(prediction.leader),
+        prediction.term,
       );
       return [line("§5.1", text)];
     }
     case "idle":
       return [line("§5.3", t("Nothing, until a client sends a request or a node or link fails."))];
     case "needsNodes":
-      return [line("§5.1", namesOrCount(coming.count, format))];
+      return [line("§5.1", neededNodesText(prediction.count, format))];
     case "apart":
       return [line("§5.1", t("Nothing: no node can reach a majority until links are healed."))];
     case "final":
-      return finalTexts(coming.index, coming.unaware, format);
+      return finalTexts(prediction.index, prediction.unaware, format);
     case "replaced": {
       const text = t(
         "It will be replaced once {0} replicates its own entry {1}.",
-        nameOf(coming.leader),
-        coming.index,
+        nameOf(prediction.leader),
+        prediction.index,
       );
       return [line("§5.3", text)];
     }
     default:
-      return unreachable(coming);
+      return unreachable(prediction);
   }
 }
 
@@ -199,7 +201,7 @@ function cutOffTexts(
   return [line("§5.3", text), line("dissertation §6.2", then)];
 }
 
-function namesOrCount(
+function neededNodesText(
   count: Extract<Prediction, { readonly kind: "needsNodes" }>["count"],
   { t }: FormatContext,
 ): string {

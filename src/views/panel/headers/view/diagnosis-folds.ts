@@ -88,7 +88,7 @@ const calls: FoldOf = (diagnosis, context) => {
       ${text}
       ${(seq !== undefined && momentLink({ seq, cause: null }, t("Show"), context)) || nothing}
     </li>`;
-  const stories = service.requests.map(
+  const histories = service.requests.map(
     ({ text, steps }) =>
       html`<div>
         <b>${text}</b>
@@ -97,7 +97,7 @@ const calls: FoldOf = (diagnosis, context) => {
         </ul>
       </div>`,
   );
-  const content = html`${paragraphs(symptomTexts(diagnosis, t))} ${stories}
+  const content = html`${paragraphs(symptomTexts(diagnosis, t))} ${histories}
   ${service.notes.map((text) => html`<p class="muted">${text}</p>`)}`;
   return { name: "calls", title: serviceFailureHeading(diagnosis, t), content };
 };

@@ -41,7 +41,7 @@ export function savedRunHeader(
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
 function renderLogResult(
-  answer: readonly string[],
+  lines: readonly string[],
   { logFiles = [] }: SourceInfo,
   t: Translate,
   { send }: ViewContext,
@@ -63,7 +63,7 @@ function renderLogResult(
     ></a>`;
   };
   return html`<div class="log-answer" role="group" tabindex="0" aria-label=${t("Summary")}>
-    ${answer.map((line) => {
+    ${lines.map((line) => {
       const end = line.indexOf(":") + 1;
       const parts = splitAtLogReferences(line.slice(end), logFiles).map(shown);
       return html`<p><b>${line.slice(0, end)}</b>${parts}</p>`;
@@ -168,7 +168,7 @@ function unrecorded(t: Translate, of: RunOrigin | null): TemplateResult | null {
 
 /** Says which values are missing, so that nobody takes this for a mistake of the program. */
 export function unrecordedText(of: RunOrigin | null, t: Translate): string | undefined {
-  // Only the timers are missing, and the head needs its room for the seed.
+  // Only the timers are missing, and the header needs its room for the seed.
   if (virtualSeedOf(of) !== undefined) return undefined;
   return of?.kind === "logs"
     ? t("The panel shows only what appears in the logs.")

@@ -6,7 +6,7 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 
 interface LogTable {
   readonly model: () => LogTableModel | null;
-  /** Row -1 holds the heads of the columns; position -1 is the label of a row. */
+  /** Row -1 holds the heads of the columns; column -1 is the label of a row. */
   readonly elementAt: (row: number, at: number) => SVGElement | undefined;
   readonly scrollTo: (index: LogIndex) => void;
   readonly select: ViewContext["select"];

@@ -131,7 +131,7 @@ export class LogTableView implements View {
     setTimeout(() => this.#makeReadable(), before === null ? 0 : readableMillis);
   }
 
-  /** The element at a position. Row -1 holds the heads of the columns; position -1 is the label of a row. */
+  /** The element at a position. Row -1 holds the heads of the columns; column -1 is the label of a row. */
   #elementAt(row: number, at: number): SVGElement | undefined {
     if (row < 0) return this.#heads.get(at)?.element;
     const key = this.#context?.model.rows[row]?.key;

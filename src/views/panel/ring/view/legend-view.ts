@@ -131,7 +131,7 @@ function nodes(
   const down = downLegendText(source, t);
   const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
   const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
-  const meanings: readonly (readonly [isShown: boolean, ...LegendItem])[] = [
+  const items: readonly (readonly [isShown: boolean, ...LegendItem])[] = [
     [has("follower"), t("follower"), sign({})],
     [has("candidate"), t("candidate"), sign({ role: "candidate" })],
     [has("leader"), t("leader"), sign({ role: "leader" })],
@@ -139,7 +139,7 @@ function nodes(
     [isUnknown, t("role unknown"), doubt(false)],
     [isHearsay, t("known only from other nodes' lines"), doubt(true)],
   ];
-  return meanings.filter(([isShown]) => isShown).map(([, ...meaning]) => meaning);
+  return items.filter(([isShown]) => isShown).map(([, ...item]) => item);
 }
 
 function nodeSign(look: NodeLook): SVGElement {

@@ -158,7 +158,7 @@ function piecesOf(id: string, { picture, window }: TimelineLanesContext): readon
 function termLabels(context: TimelineLanesContext): readonly (readonly [string, Label])[] {
   const { picture, shape, scale } = context;
   if (shape.isDense || shape.isPaper === true) return [];
-  return picture.nodes.flatMap(({ id, logged }, position) => {
+  return picture.nodes.flatMap(({ id, logged }, index) => {
     const wide = piecesOf(id, context).filter(
       ({ from, to }) => scale.at(Math.min(to, picture.timeline.end)) - scale.at(from) > 16,
     );
@@ -166,7 +166,7 @@ function termLabels(context: TimelineLanesContext): readonly (readonly [string, 
       // In a played log, the piece with which a term begins is nearly always too short for its number.
       const isFirst = logged === undefined ? isNewTerm : wide[at - 1]?.term !== term;
       if (!isFirst || term === 0 || what === "down") return [];
-      return [[`${id} ${term} ${from}`, { term, x: scale.at(from), y: laneY(shape, position) }]];
+      return [[`${id} ${term} ${from}`, { term, x: scale.at(from), y: laneY(shape, index) }]];
     });
   });
 }
@@ -213,13 +213,13 @@ class Lane {
 
   draw(
     node: NodePicture,
-    position: number,
+    index: number,
     name: string,
     isLeader: boolean,
     context: TimelineLanesContext,
   ): void {
     const { shape } = context;
-    const y = laneY(shape, position);
+    const y = laneY(shape, index);
     move(this.element, 0, y);
     setAttributes(this.element, {
       class: node.logged?.isHearsay === true ? "is-without-log" : null,

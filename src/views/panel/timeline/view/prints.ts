@@ -74,9 +74,9 @@ function placed(
   { picture, shape, window, scale }: TimelineLanesContext,
 ): Placed[] {
   return inLanes.flatMap((mark) => {
-    const position = picture.nodes.findIndex(({ id }) => id === mark.node);
-    if (position === -1 || mark.time < window.from || mark.time > window.to) return [];
-    return [{ mark, x: scale.at(mark.time), y: laneY(shape, position) + below }];
+    const index = picture.nodes.findIndex(({ id }) => id === mark.node);
+    if (index === -1 || mark.time < window.from || mark.time > window.to) return [];
+    return [{ mark, x: scale.at(mark.time), y: laneY(shape, index) + below }];
   });
 }
 

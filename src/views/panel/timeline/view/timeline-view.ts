@@ -60,13 +60,13 @@ export class TimelineView implements View {
   readonly #svg = svg("svg", { role: "slider", tabindex: 0, class: "timeline-picture" });
   readonly #clip = svg("rect", { y: 0 });
   readonly #gaps = new TimelineGaps();
-  readonly #run = new TimelineOverview(this.#gaps.element);
+  readonly #overview = new TimelineOverview(this.#gaps.element);
   readonly #lanes = new TimelineLanes();
   readonly #legend = new TimelineLegend();
   readonly #live = html("button", "timeline-live");
   readonly #prints: TimelinePrints;
-  readonly #flags: TimelineBookmarks;
-  readonly #handling: TimelineInputHandler;
+  readonly #bookmarks: TimelineBookmarks;
+  readonly #input: TimelineInputHandler;
   #width = 0;
   #isNarrow = false;
   #zoom: Zoom | null = null;
@@ -79,15 +79,15 @@ export class TimelineView implements View {
     const clip = svg("clipPath", { id: "timeline-clip" }, this.#clip);
     this.#svg.append(hatchPatterns(timelineHatch, 2.4), svg("defs", {}, clip));
     this.#prints = new TimelinePrints(send);
-    this.#svg.append(this.#run.element, this.#prints.element, this.#lanes.element);
-    this.#flags = new TimelineBookmarks({ send });
-    this.element.append(this.#svg, this.#flags.element, this.#live, this.#legend.element);
+    this.#svg.append(this.#overview.element, this.#prints.element, this.#lanes.element);
+    this.#bookmarks = new TimelineBookmarks({ send });
+    this.element.append(this.#svg, this.#bookmarks.element, this.#live, this.#legend.element);
     this.#live.addEventListener("click", () => send({ kind: "run", command: "goLive" }));
-    this.#handling = new TimelineInputHandler(this.#svg, send, {
+    this.#input = new TimelineInputHandler(this.#svg, send, {
       context: () => this.#drawn?.run ?? null,
       lanes: () => this.#drawn?.lanes ?? null,
-      marks: () => this.#run.marks,
-      markNear: (x) => this.#run.markNear(x),
+      marks: () => this.#overview.marks,
+      markNear: (x) => this.#overview.markNear(x),
       printNear: (x, y) => this.#prints.near(x, y),
       zoom: () => this.#zoom,
       setZoom: (zoom) => {
@@ -113,7 +113,7 @@ export class TimelineView implements View {
     const { picture } = model;
     if (picture === null || this.#width <= 0) return;
     this.#last = { model, time };
-    const shown = this.#handling.timeAt(picture) ?? time;
+    const shown = this.#input.timeAt(picture) ?? time;
     const whole = wholeSpan(picture.timeline, picture);
     const isLog = isLogPlayback(picture.source);
     if (model.run !== this.#shownRun && (isLog || this.#zoom?.isUnlimited === true))
@@ -123,7 +123,7 @@ export class TimelineView implements View {
     const clock = { position: picture.clock.position, time: shown };
     const before = this.#clock === null ? old : resumeFollowingPlayhead(old, this.#clock, clock);
     this.#clock = clock;
-    const zoom = this.#handling.isDragging
+    const zoom = this.#input.isDragging
       ? before
       : zoomFollowingPlayhead(
           before,
@@ -137,7 +137,7 @@ export class TimelineView implements View {
     const drawn = this.#drawn;
     if (drawn === null) return;
     const hasPlayhead = drawn.lanes !== null || picture.clock.position === "past";
-    if (isDue || hasPlayhead) this.#run.tick(drawn.run, shown);
+    if (isDue || hasPlayhead) this.#overview.tick(drawn.run, shown);
     if (drawn.lanes !== null) this.#lanes.tick(drawn.lanes, shown);
     this.#announce(picture, shown);
   }
@@ -179,7 +179,7 @@ export class TimelineView implements View {
     t: Translate,
   ): Pick<TimelineOverviewContext, "whole" | "bands" | "scale"> {
     // The bar must not move under the pointer.
-    if (this.#handling.isDragging && this.#drawn !== null) return this.#drawn.run;
+    if (this.#input.isDragging && this.#drawn !== null) return this.#drawn.run;
     const { left, right, isNarrow } = shape;
     const { timeline, clock } = picture;
     const whole = isNarrow ? elapsedSpan(timeline, clock) : wholeSpan(timeline, picture);
@@ -223,8 +223,8 @@ export class TimelineView implements View {
       "aria-orientation": "horizontal",
     });
     setAttributes(this.#clip, { x: left, width: Math.max(0, right - left), height });
-    this.#run.draw(run);
-    this.#flags.draw(run);
+    this.#overview.draw(run);
+    this.#bookmarks.draw(run);
     setVisible(this.#lanes.element, lanes !== null);
     setVisible(this.#legend.element, lanes !== null);
     if (lanes !== null) {

@@ -116,10 +116,10 @@ export class StatusView implements View {
       this.#openFold = name;
       if (this.#last !== null) this.#drawModel(this.#last);
     };
-    const scene = { ...this.#context, picture, t };
+    const context = { ...this.#context, picture, t };
     render(
-      template`${runSwitcher(runs, t, scene)}
-        ${diagnosisHeader(diagnosis, { name: this.#openFold, open }, scene)} ${refusalLine(refusal)}`,
+      template`${runSwitcher(runs, t, context)}
+        ${diagnosisHeader(diagnosis, { name: this.#openFold, open }, context)} ${refusalLine(refusal)}`,
       this.#shown,
     );
   }
@@ -141,7 +141,7 @@ export class StatusView implements View {
     this.#drawn = key;
     const mayBreakRules = source.isObserved || source.without.length > 0;
     render(
-      template`${runSwitcher(runs, t, this.#context)} ${this.#head(picture, t)}
+      template`${runSwitcher(runs, t, this.#context)} ${this.#header(picture, t)}
         <div class="headline" ?data-fixed=${source.hasControl} ?data-tall=${mayBreakRules}>
           <div class="say">${titleLine(headline, t)} ${notesLine(headline, refusal, event)}</div>
           <div class="chips">${this.#chips(picture, t)}</div>
@@ -153,7 +153,7 @@ export class StatusView implements View {
   }
 
   /** Describes the run, unless it is the user's own cluster. */
-  #head(picture: PanelPicture, t: Translate): TemplateResult | null {
+  #header(picture: PanelPicture, t: Translate): TemplateResult | null {
     const { source, runs } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
     if (file !== undefined) return savedRunHeader(source, file, t, this.#context);

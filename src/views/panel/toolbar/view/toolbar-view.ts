@@ -17,7 +17,7 @@ import { SubmitBox } from "./submit-box.ts";
 /** The widths of the toolbar's padding with its menu button, and of the way back to a diagnosis. */
 const [frameWidth, backActionWidth] = [56, 130];
 
-/** The commands of the default lab as buttons, and all others in a menu. */
+/** The commands of a typical lab as buttons, and all others in a menu. */
 export class ToolbarView implements View {
   readonly element = html("div", "toolbar");
   readonly #send: ViewContext["send"];

@@ -29,7 +29,7 @@ export function explainReadRequest(
   ids: readonly string[],
 ): readonly Explanation[] {
   const { after } = step;
-  if (after.role.kind === "leader") return [leadersResponse(step, ids)];
+  if (after.role.kind === "leader") return [explainLeaderRead(step, ids)];
   const leader = leaderOf(after);
   const text =
     from !== after.id || leader === null
@@ -39,7 +39,7 @@ export function explainReadRequest(
 }
 
 /** Explains why a leader answers a read at once, or why it waits. */
-function leadersResponse({ after }: NodeStep, ids: readonly string[]): Explanation {
+function explainLeaderRead({ after }: NodeStep, ids: readonly string[]): Explanation {
   const { id, currentTerm } = after;
   const read = pendingOf(after).find((each) => ids.includes(each.id));
   if (read === undefined)

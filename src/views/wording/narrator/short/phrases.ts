@@ -73,9 +73,9 @@ export function formatEntryWithIndex(
   { index, entry }: { readonly index: LogIndex; readonly entry: Entry },
   t: Translate,
 ): string {
-  const position = formatRangeWithTerms(index, [entry], t);
+  const entryName = formatRangeWithTerms(index, [entry], t);
   const command = entry.kind === "command" ? formatShortEntry(entry, index) : "";
-  return command === "" ? position : `${position} (${command})`;
+  return command === "" ? entryName : `${entryName} (${command})`;
 }
 
 /** What a read has returned: `x is 1`. */

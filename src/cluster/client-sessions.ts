@@ -29,11 +29,11 @@ export class ClientSessions {
   readonly #free: { readonly session: ClientSession; readonly since: Millis }[] = [];
 
   /**
-   * `nameOne` returns a name that no client has had before. `logTime` returns the time of the log, as far as
+   * `newClientName` returns a name that no client has had before. `logTime` returns the time of the log, as far as
    * the program knows it. A program that cannot know it returns 0, and learns the time from the first response.
    */
-  constructor(nameOne: () => string, logTime: () => Millis) {
-    this.#newClientName = nameOne;
+  constructor(newClientName: () => string, logTime: () => Millis) {
+    this.#newClientName = newClientName;
     this.#logTime = logTime;
   }
 

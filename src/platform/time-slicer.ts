@@ -19,15 +19,15 @@ function nextTurn(act: () => void): void {
  * Cuts long work into slices, such as reading a hundred thousand records. Between two slices, the
  * extension host can do its other work.
  *
- *     if (pace.isOver) await pace.rest();
+ *     if (slicer.isOver) await slicer.rest();
  */
 export class TimeSlicer {
   readonly #throwIfCancelled: () => void;
   #deadline = performance.now() + firstSliceMillis;
 
-  /** `goesOn` is called after each slice. It throws if the work is no longer needed. */
-  constructor(goesOn: () => void = () => {}) {
-    this.#throwIfCancelled = goesOn;
+  /** `throwIfCancelled` is called after each slice. It throws if the work is no longer needed. */
+  constructor(throwIfCancelled: () => void = () => {}) {
+    this.#throwIfCancelled = throwIfCancelled;
   }
 
   /** Whether this slice has lasted long enough. */

@@ -137,7 +137,7 @@ export type RuleId = Rule["id"];
 
 /**
  * Whether the node follows every rule. Only then can it rely on the properties of Figure 3, and take a
- * violation for a bug. A node that ignores a rule carries on as Figure 2 says, so that users see the violation.
+ * violation for a bug. A node that ignores a rule carries on as Figure 2 says, so that users see the damage.
  */
 export function followsAllRules({ ignoring }: { readonly ignoring: readonly RuleId[] }): boolean {
   return ignoring.length === 0;

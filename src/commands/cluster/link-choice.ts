@@ -61,14 +61,16 @@ function statusText(
   { t }: Host,
 ): string {
   const { view } = watch;
-  const ways = linkDirections({ from, to });
-  const cut = ways.filter((direction) => view.cutLinks.has(linkName(direction.from, direction.to)));
+  const directions = linkDirections({ from, to });
+  const cut = directions.filter((direction) =>
+    view.cutLinks.has(linkName(direction.from, direction.to)),
+  );
   const [only] = cut;
   if (cut.length === 2) return t("cut");
   if (only !== undefined) {
     return t("cut from {0} to {1}", format.nameOf(only.from), format.nameOf(only.to));
   }
-  const hasLinkFault = ways.some((direction) => {
+  const hasLinkFault = directions.some((direction) => {
     const found = findLinkFault(view, direction.from, direction.to);
     return found !== undefined && (found.delay.max > 0 || found.loss > 0);
   });

@@ -269,12 +269,12 @@ function reportSubmitResult(
         );
       }
       const label = host.t("Submit to {0}", format.nameOf(leaderId));
-      const statusText = host.t(
+      const message = host.t(
         "{0} is not the leader; {1} is.",
         format.nameOf(node),
         format.nameOf(leaderId),
       );
-      return host.refuse(statusText, resubmitAction(label, { ...typed, node: leaderId }));
+      return host.refuse(message, resubmitAction(label, { ...typed, node: leaderId }));
     }
     case "replaced":
       return host.refuse(

@@ -13,15 +13,15 @@ interface ScenarioItem<Listed> extends PickItem {
 }
 
 /**
- * Lets the user choose one of their own scenarios, or one that Raft Lab has brought. Returns null if they
+ * Lets the user choose one of their own scenarios, or one that comes with Raft Lab. Returns null if they
  * want to look for another file. The lesson in the paper's words has no file, so it is started here.
  */
 export async function pickScenario<Listed extends OfferedScenario>(
   own: readonly Listed[],
-  brought: readonly Listed[],
+  bundled: readonly Listed[],
   host: Host,
 ): Promise<Listed | null | undefined> {
-  const { lessons, figures, rules, events, tests } = scenarioGroups(brought);
+  const { lessons, figures, rules, events, tests } = scenarioGroups(bundled);
   const paper = {
     label: host.t("The same in the paper's words"),
     detail: host.t("After the tour: the whole panel, the paper's terms and its sections."),

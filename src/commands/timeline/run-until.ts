@@ -142,7 +142,7 @@ async function wait(waiting: Waiting, host: Host): Promise<Reached | Refused | u
 
 function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
   const { history, watch } = running;
-  const awaited = new ConditionMatcher(condition, history.moment(history.count));
+  const matcher = new ConditionMatcher(condition, history.moment(history.count));
   const waiting = new AbortController();
   return new Promise((resolve) => {
     const end = (how: End) => {
@@ -153,7 +153,7 @@ function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
     const listening = lab.onDidHappen(({ running: other, what }) => {
       if (other !== running) return;
       const isFound = history.findings.at(-1)?.at === what;
-      if (awaited.take(what, isFound)) {
+      if (matcher.take(what, isFound)) {
         // The cluster is paused at once. Otherwise a fast simulation would run far ahead.
         const paused = running.perform({ kind: "pause" }, new AbortController().signal);
         end({ kind: "reached", seq: what.seq + 1, time: what.time, paused });

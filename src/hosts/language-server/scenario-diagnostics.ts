@@ -27,10 +27,10 @@ export class ScenarioDiagnostics {
     const now = { text: document.getText() };
     this.#newest.set(uri, now);
     const steps = parseInSteps(now.text);
-    const slices = new EventLoopYielder();
+    const yielder = new EventLoopYielder();
     let step = steps.next();
     while (step.done !== true) {
-      await slices.rest();
+      await yielder.rest();
       if (this.#newest.get(uri) !== now) return;
       step = steps.next();
     }

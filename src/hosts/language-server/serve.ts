@@ -261,19 +261,19 @@ async function tokensIn(
 ): Promise<SemanticTokens> {
   const { lab, file, uri } = found;
   const document = documents.get(uri);
-  const numbers = new SemanticTokenEncoder();
-  const slices = new EventLoopYielder();
+  const encoder = new SemanticTokenEncoder();
+  const yielder = new EventLoopYielder();
   const end = Math.min(to, knownLines(found, documents));
   for (let line = from; line < end; line += linesAtATime) {
-    numbers.add(lab.folder.tokens(file, line, Math.min(line + linesAtATime, end)));
+    encoder.add(lab.folder.tokens(file, line, Math.min(line + linesAtATime, end)));
     const { version } = document ?? {};
-    await slices.rest();
+    await yielder.rest();
     if (token.isCancellationRequested) throw cancellation();
     if (documents.get(uri)?.version !== version) {
       throw new ResponseError(LSPErrorCodes.ContentModified, "the document has changed");
     }
   }
-  return { data: numbers.all };
+  return { data: encoder.all };
 }
 
 interface ConnectedEditor extends EditorConnection {

@@ -13,9 +13,9 @@ export class TextDebouncer {
   #settledText: FileTextOrMissing;
   #since: number | null = null;
 
-  /** `whole` is the text that counts now. An unfinished text counts after `settleMillis` milliseconds. */
-  constructor(whole: FileTextOrMissing, settleMillis: number) {
-    this.#settledText = whole;
+  /** `settledText` is the text that counts now. An unfinished text counts after `settleMillis` milliseconds. */
+  constructor(settledText: FileTextOrMissing, settleMillis: number) {
+    this.#settledText = settledText;
     this.#settleMillis = settleMillis;
   }
 

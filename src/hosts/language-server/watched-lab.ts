@@ -325,12 +325,12 @@ export class WatchedLab {
     const reading = this.#reading.then(async () => {
       await this.#scan();
       if (!this.#isListed) await this.#list();
-      const slices = new EventLoopYielder();
+      const yielder = new EventLoopYielder();
       const changed = new Set([...this.#changed, ...this.#unfinished]);
       this.#changed = new Set();
       for (const file of changed) {
         await this.#read(file);
-        await slices.rest();
+        await yielder.rest();
       }
     });
     this.#reading = reading.catch(() => {});
@@ -452,13 +452,13 @@ export class WatchedLab {
   }
 
   /** Whether this reading of a file counts. If not, the file is read again later. */
-  #isSettled(file: string, settling: TextDebouncer, found: LabFileReadResult): boolean {
+  #isSettled(file: string, debouncer: TextDebouncer, found: LabFileReadResult): boolean {
     const now = Date.now();
     const { text, modified } = found.kind === "text" ? found : { text: null, modified: now };
-    if (text !== settling.settledText && now - modified < this.#timing.settleMillis) {
+    if (text !== debouncer.settledText && now - modified < this.#timing.settleMillis) {
       this.#hasRecentChange = true;
     }
-    const left = settling.observe(text, now, modified);
+    const left = debouncer.observe(text, now, modified);
     if (left > 0) this.#scheduleReread(file, left);
     else this.#unfinished.delete(file);
     return left === 0;
@@ -469,10 +469,10 @@ export class WatchedLab {
     if (known !== undefined) return known;
     // If the editor has just closed this file, its text on disk counts at once.
     const wasOpen = this.folder.files.includes(file) && text !== null;
-    const settling = new TextDebouncer(wasOpen ? text : null, this.#timing.settleMillis);
-    this.#onDisk.set(file, settling);
+    const debouncer = new TextDebouncer(wasOpen ? text : null, this.#timing.settleMillis);
+    this.#onDisk.set(file, debouncer);
     if (!wasOpen) this.#rereadCopies(file);
-    return settling;
+    return debouncer;
   }
 
   /** Checks if another copy of this file is read instead. If so, this one is forgotten and gets a notice. */

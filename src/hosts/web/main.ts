@@ -36,7 +36,7 @@ const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));
 host.offer(withFallbackSimulation(sharedCommands(guide)), context);
 const scenarios = new WebScenarios(context, course.guide);
 for (const item of [tourButton(context, guide), scenarios.section, course.section]) shell.add(item);
-const door = new LandingPage(context);
+const landingPage = new LandingPage(context);
 registerSavedRunCommands(context);
 installMenusAndKeys(context);
 host.offer({ "raftLab.exportPicture": downloadPicture }, context);
@@ -48,7 +48,7 @@ installDeepLinks(context, {
   exercise: () => course.guide.session.savedState?.exercise,
   onDidPractise: course.onDidChange,
   showTask: () => course.showTask(),
-  showLandingPage: () => door.open(),
+  showLandingPage: () => landingPage.open(),
   showOwnRun: () => showEmbeddedRun(context),
 });
 addLicencesMenuItem(context);

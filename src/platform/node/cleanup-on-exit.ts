@@ -7,8 +7,8 @@ const killGroupScript = 'read -r line || kill -s KILL -- "-$0"';
  * Ends the process group of `leader` if this process or thread ends before it, also by `kill -9`. Call it
  * right after `leader` was spawned as `detached`. It does nothing on Windows, which has no such groups.
  *
- * The guard is a shell, whose input the system closes when we end. A search starts many programs a second,
- * and a guard that runs Node would take longer to start than they run.
+ * The watchdog is a shell, whose input the system closes when we end. A search starts many programs a second,
+ * and a watchdog that runs Node would take longer to start than they run.
  */
 export function killGroupOnExit(leader: ChildProcess): void {
   if (leader.pid === undefined) return;
@@ -30,10 +30,10 @@ function startWatchdog(script: string, parameter: string): () => void {
   if (process.platform === "win32") return () => {};
   const watchdog = spawn("/bin/sh", ["-c", script, parameter], {
     stdio: ["pipe", "ignore", "ignore"],
-    // A signal to our own group must not end the guard, too.
+    // A signal to our own group must not end the watchdog, too.
     detached: true,
   });
-  // The work can go on without a guard.
+  // The work can go on without a watchdog.
   watchdog.on("error", () => {});
   watchdog.stdin?.on("error", () => {});
   return () => void watchdog.stdin?.end("\n");

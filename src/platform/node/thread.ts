@@ -53,7 +53,7 @@ type ThreadMessage<Message, Result> =
   | { readonly kind: "message"; readonly message: Message }
   | { readonly kind: "result"; readonly result: Result };
 
-/** The listener acknowledges each message, so that the channel needs no shared memory. */
+/** The parent acknowledges each message, so that the channel needs no shared memory. */
 type ParentMessage<Request = unknown> = "ack" | "stop" | { readonly request: Request };
 
 /** The job has filled its heap, and its thread has ended. The message is for the user. */
@@ -183,7 +183,7 @@ class PortChannel implements ThreadChannel<unknown> {
     this.#requestListener = listener;
   }
 
-  /** Resolves when the listener has acknowledged every message. */
+  /** Resolves when the parent has acknowledged every message. */
   async allAcknowledged(): Promise<void> {
     while (this.#unacknowledged > 0) await once(this.#port, "message");
   }

@@ -25,8 +25,8 @@ export interface CheckReport extends LogReadSummary {
 
 /**
  * Prints each cause and then each finding on a line, in the form of a compiler's message. Indented lines name the
- * locations that it refers to. Of printed logs, it then says what was read, and gives the result for their
- * leaders. A summary ends the text. Unless `isWhole`, long series of one finding are folded.
+ * locations that it refers to. Of printed logs, it then says what was read, and summarises their
+ * leaders. The totals end the text. Unless `isWhole`, long series of one finding are folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
   const { causes, findings, analyses, files, folders } = report;
@@ -34,7 +34,7 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
     .map((severity) => counted(countBySeverity(findings, severity), severity))
     .join(", ");
   // "0 errors" would read as if all were well.
-  const said = files === 0 ? "nothing was checked" : counts;
+  const totals = files === 0 ? "nothing was checked" : counts;
   const looked = `${counted(files, "file")}${folders === undefined ? "" : ` in ${counted(folders, "folder")}`}`;
   // Programs read the first line, which says what was read if there is no finding. So the result follows it.
   const readSummary = formatReadSummary(report);
@@ -42,7 +42,7 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   const summary = `${readSummary.slice(0, end)}${resultText(analyses)}${readSummary.slice(end)}`;
   const shown = (all: readonly PrintedFinding[]) => (isWhole ? all : folded(all));
   const list = findingsText(shown(causes), folder, "cause") + findingsText(shown(findings), folder);
-  return `${list}${summary}${looked}: ${said}.\n`;
+  return `${list}${summary}${looked}: ${totals}.\n`;
 }
 
 function resultText(analyses: readonly LeaderAnalysis[]): string {

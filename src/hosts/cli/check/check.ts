@@ -105,9 +105,9 @@ export const checksSubcommand = subcommand({
     const problem = await whyNoFolder(folder);
     if (problem !== undefined) return fail(terminal, problem);
     try {
-      const outcome = await runTraceChecksOnFolder(folder);
-      terminal.out(formatChecksReport(outcome));
-      return outcome.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
+      const results = await runTraceChecksOnFolder(folder);
+      terminal.out(formatChecksReport(results));
+      return results.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
     } catch (error) {
       return fail(terminal, formatReadError(folder, errorName(error)));
     }
@@ -208,7 +208,7 @@ async function checkFolders(
   for (const each of unreadable) failed(each.folder, each.error);
   if (budget.isExceeded) failures.push(tooManyLinesText);
   else if (isRefused && files === 0) failures.push(limitExceededText);
-  const outcome = {
+  const report = {
     ...logs,
     analyses: analyses.flat(),
     causes: causes.flat(),
@@ -216,32 +216,32 @@ async function checkFolders(
     files,
     folders: folders.length,
   };
-  print(outcome, folder, form, terminal);
+  print(report, folder, form, terminal);
   if (failures.length > 0) return fail(terminal, ...failures);
-  return exitCodeOf(outcome, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
+  return exitCodeOf(report, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
 }
 
 /** The JSON is a list of findings, so what was read goes to the standard error. */
 function print(
-  outcome: CheckReport,
+  report: CheckReport,
   folder: string,
   form: OutputFormat,
   { out, err }: Terminal,
 ): void {
-  out(form === "json" ? jsonReport(outcome) : textReport(outcome, folder, form === "whole"));
-  if (form === "json") err(formatReadSummary(outcome));
+  out(form === "json" ? jsonReport(report) : textReport(report, folder, form === "whole"));
+  if (form === "json") err(formatReadSummary(report));
 }
 
-function exitCodeOf(outcome: CheckReport, below: readonly string[], { err }: Terminal): number {
-  if (outcome.files > 0) return countBySeverity(outcome.findings, "error") > 0 ? 1 : 0;
-  err(`raft-lab: ${nothingChecked(outcome, below)}\n`);
+function exitCodeOf(report: CheckReport, below: readonly string[], { err }: Terminal): number {
+  if (report.files > 0) return countBySeverity(report.findings, "error") > 0 ? 1 : 0;
+  err(`raft-lab: ${nothingChecked(report, below)}\n`);
   return 3;
 }
 
 /** Why nothing was checked, and what to do about it. */
-function nothingChecked(outcome: CheckReport, below: readonly string[]): string {
-  const { findings, skipped } = outcome;
-  const hasReadSummary = formatReadSummary(outcome) !== "";
+function nothingChecked(report: CheckReport, below: readonly string[]): string {
+  const { findings, skipped } = report;
+  const hasReadSummary = formatReadSummary(report) !== "";
   const sentences = [
     hasReadSummary || findings.length > 0
       ? "nothing was checked, for the reasons above."

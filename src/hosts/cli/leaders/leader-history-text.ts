@@ -51,7 +51,7 @@ export function leaderHistoryText(
   return `${all.join("\n")}\n`;
 }
 
-/** The rows of the leaderships, with the signs below them, and gaps and times without a leader in between. */
+/** The rows of the leaderships, with the clues below them, and gaps and times without a leader in between. */
 function tableOf(history: LeaderHistory, remarks: Remarks, maxRows: number): readonly string[] {
   const { leaderships, offset } = history;
   const hasTimes = leaderships.some(({ from }) => from !== null);
@@ -60,8 +60,13 @@ function tableOf(history: LeaderHistory, remarks: Remarks, maxRows: number): rea
   const cells = shown.flatMap((row) => {
     const leadership = leaderships[row];
     if (leadership === undefined) return [];
-    const signs = factsOf(remarks, row).map((sign) => ["", "", "", formatLeaderChangeClue(sign)]);
-    return [rowOf(leadership, remarks.endings[row] ?? null, offset), ...signs].map((each) =>
+    const clueRows = factsOf(remarks, row).map((clue) => [
+      "",
+      "",
+      "",
+      formatLeaderChangeClue(clue),
+    ]);
+    return [rowOf(leadership, remarks.endings[row] ?? null, offset), ...clueRows].map((each) =>
       each.slice(hasTimes ? 0 : 1),
     );
   });
@@ -77,7 +82,7 @@ function tableOf(history: LeaderHistory, remarks: Remarks, maxRows: number): rea
   return lines;
 }
 
-/** The lines below a row: the one that shows the kind of its end, and the signs. They are at most two. */
+/** The lines below a row: the one that shows the kind of its end, and the clues. They are at most two. */
 function factsOf({ endings, clues }: Remarks, row: number) {
   const evidence = endings[row]?.evidence;
   return [...(evidence ? [evidence] : []), ...(clues[row] ?? [])].slice(0, 2);

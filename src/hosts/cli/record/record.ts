@@ -86,9 +86,9 @@ export const recordSubcommand = subcommand({
 });
 
 /** Replaces the path that the user has named by the folder of its lab. If it has none, `goIn` says why. */
-async function withLabFolder<Asked extends LabCheckArguments | RecordArguments>(
-  options: Asked,
-): Promise<Asked> {
+async function withLabFolder<Options extends LabCheckArguments | RecordArguments>(
+  options: Options,
+): Promise<Options> {
   const folders = await labFoldersAt(options.folder);
   if (folders.length > 1) {
     throw new UsageError(

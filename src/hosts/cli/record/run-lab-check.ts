@@ -18,7 +18,7 @@ import { ProgressLine } from "./progress-line.ts";
 import type { LabCheckArguments, TestPattern } from "./record-arguments.ts";
 import { buildProgressLine } from "./virtual-report.ts";
 
-/** Runs `raft-lab record --check`, and prints the result. True if the chosen tests hold and show no bug. */
+/** Runs `raft-lab record --check`, and prints the result. True if the chosen tests pass and show no bug. */
 export async function runLabCheck(
   options: LabCheckArguments,
   go: string,
@@ -64,11 +64,13 @@ export async function runLabCheck(
     return false;
   }
   const { check, isOld } = end;
-  const call = { isOld, chosen, isVerbose };
+  const reportOptions = { isOld, chosen, isVerbose };
   terminal.out(
-    isJson ? toTerminalSafeJson(labResultJson(check, call)) : labResultText(check, folder, call),
+    isJson
+      ? toTerminalSafeJson(labResultJson(check, reportOptions))
+      : labResultText(check, folder, reportOptions),
   );
-  return isCheckPassed(labResultOf(check), call);
+  return isCheckPassed(labResultOf(check), reportOptions);
 }
 
 async function testsChosenBy(run: TestPattern, folder: string): Promise<readonly string[]> {

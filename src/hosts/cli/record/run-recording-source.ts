@@ -24,10 +24,10 @@ export async function runRecordingSource<Result>(
   // The past of a run costs time and memory, so it is kept only if it will be saved.
   const run = out === undefined ? undefined : new Run(source);
   const result = await (run?.start(signal, { onEvent }) ??
-    source.feed(discardingInput(onEvent), signal));
+    source.feed(discardingSink(onEvent), signal));
   return { result, chapters, run };
 }
 
-function discardingInput(take: RunSink["take"]): RunSink {
+function discardingSink(take: RunSink["take"]): RunSink {
   return { take, begin() {}, note() {}, describe() {}, rest: () => undefined };
 }

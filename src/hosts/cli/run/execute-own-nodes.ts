@@ -50,27 +50,28 @@ export interface OwnNodesProgressListener {
 /** Starts the nodes, runs the series, and ends the nodes. */
 export async function executeOwnNodes(
   setup: Setup,
-  asked: Pick<RunArguments, "seconds" | "hasFaults"> & {
+  options: Pick<RunArguments, "seconds" | "hasFaults"> & {
     seed: number;
     name: string;
     out?: string | undefined;
   },
-  { report: t, onChange }: OwnNodesProgressListener,
+  { report, onChange }: OwnNodesProgressListener,
   signal: AbortSignal,
 ): Promise<FinishedOwnNodesRun> {
-  const { name, seed, seconds, hasFaults } = asked;
-  const sayNow = (text: string) => t(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
+  const { name, seed, seconds, hasFaults } = options;
+  const reportWithTime = (text: string) =>
+    report(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
   const onWarning = ({ kind, node, text, lastLines, hasDied }: OwnNodesWarning) => {
     // The summary explains a known error of the library.
     if (kind === "traceback" && node === null) return;
-    sayNow(text);
+    reportWithTime(text);
     // The finding shows the last lines of a node that has died.
     if (hasDied) return;
-    for (const line of lastLines) t(`${" ".repeat(10)}| ${oneLine(line)}\n`);
+    for (const line of lastLines) report(`${" ".repeat(10)}| ${oneLine(line)}\n`);
   };
   const source = await openOwnNodes(setup, { name, seed, onWarning });
   const { control, members } = source;
-  const isSaved = asked.out !== undefined || control.isScripted === true;
+  const isSaved = options.out !== undefined || control.isScripted === true;
   const run = new Run(source, { retention: isSaved ? {} : { keep: fewEvents } });
   const nameOf = (node: NodeId) => members.find(({ id }) => id === node)?.name ?? node;
   const [steps, findings, leaders]: [
@@ -81,7 +82,7 @@ export async function executeOwnNodes(
   const onStep = (step: SeriesStep) => {
     const text = seriesStepText(step, nameOf);
     steps.push({ seq: run.history.count, text, seconds: control.readTime() / 1000 });
-    sayNow(text);
+    reportWithTime(text);
   };
   const onEvent = (event: TraceEvent) => {
     onChange?.(run);

@@ -50,7 +50,7 @@ export function ownNodesText(ended: FinishedOwnNodesRun, isVerbose = false): str
 export function ownNodesJson(ended: FinishedOwnNodesRun): string {
   const { setup, seed, run, result, series, steps, leaders, findings } = ended;
   const { messages, guesses, warnings, clients, clientReading, coverage } = result;
-  const { missing: _, ...told } = clients;
+  const { missing: _, ...reportedClients } = clients;
   const summary = summaryOf(ended);
   return toTerminalSafeJson({
     wire: setup.wire,
@@ -62,7 +62,7 @@ export function ownNodesJson(ended: FinishedOwnNodesRun): string {
     messages,
     guesses,
     leaders,
-    clients: told,
+    clients: reportedClients,
     warnings,
     missing: missingIn(ended),
     findings: findings.map((finding) => findingJson(finding, [])),

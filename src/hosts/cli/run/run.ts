@@ -78,22 +78,24 @@ export const runSubcommand = subcommand({
   run: (parsed, terminal) => runOwnNodes(readRunArguments(parsed), terminal),
 });
 
-async function runOwnNodes(asked: RunArguments, terminal: Terminal): Promise<number> {
-  const setup = await setupFor(asked.flags, asked.isJson, terminal);
+async function runOwnNodes(options: RunArguments, terminal: Terminal): Promise<number> {
+  const setup = await setupFor(options.flags, options.isJson, terminal);
   if (typeof setup === "number") return setup;
-  await refuseUnwritable(asked.out);
+  await refuseUnwritable(options.out);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
-  const seed = asked.seed ?? Math.floor(Math.random() * 1_000_000);
-  const t = asked.isJson ? terminal.err : terminal.out;
+  const seed = options.seed ?? Math.floor(Math.random() * 1_000_000);
+  const write = options.isJson ? terminal.err : terminal.out;
   const commands = commandLinesOf(setup).map((line) => `  ${oneLine(line)}\n`);
   const nodes = counted(setup.nodes.length, "node");
-  t(`Starting ${nodes} on the wire ${setup.wire}, with the seed ${seed}:\n${commands.join("")}\n`);
+  write(
+    `Starting ${nodes} on the wire ${setup.wire}, with the seed ${seed}:\n${commands.join("")}\n`,
+  );
   let ended;
   try {
     ended = await executeOwnNodes(
       setup,
-      { ...asked, seed, name: runNameOf(setup) },
-      { report: t },
+      { ...options, seed, name: runNameOf(setup) },
+      { report: write },
       signal,
     );
   } catch (error) {
@@ -102,11 +104,11 @@ async function runOwnNodes(asked: RunArguments, terminal: Terminal): Promise<num
     terminal.err(`raft-lab: ${lines.join("")}`);
     return exitCodes.wrong;
   }
-  terminal.out(asked.isJson ? ownNodesJson(ended) : ownNodesText(ended, asked.isVerbose));
+  terminal.out(options.isJson ? ownNodesJson(ended) : ownNodesText(ended, options.isVerbose));
   const { all = [], chosen = 0 } = setup.tasks ?? {};
   const next = all.find((task) => task > chosen);
   if (next !== undefined)
-    t(`This was task ${chosen}. Continue with: raft-lab run --task ${next}\n`);
+    write(`This was task ${chosen}. Continue with: raft-lab run --task ${next}\n`);
   const folder = ended.result.kept?.folder;
   // With the run beside them, the files of raftos are all that a report needs.
   if (setup.wire === "raftos" && folder != null)
@@ -117,8 +119,8 @@ async function runOwnNodes(asked: RunArguments, terminal: Terminal): Promise<num
       ended.steps,
     );
   if (
-    asked.out !== undefined &&
-    !(await saveRunToOutFile(ended.run, asked.out, terminal, ended.steps))
+    options.out !== undefined &&
+    !(await saveRunToOutFile(ended.run, options.out, terminal, ended.steps))
   ) {
     return exitCodes.wrong;
   }

@@ -87,7 +87,7 @@ export class ChecklistView implements Disposable {
   readonly #inWorkspace: WorkspaceContexts;
   readonly #walkthrough: Walkthrough;
   readonly #answers: AnswerSaver;
-  readonly #seenLogs: ViewedLogs;
+  readonly #viewedLogs: ViewedLogs;
   readonly #submitting: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
@@ -110,7 +110,7 @@ export class ChecklistView implements Disposable {
       () => labReportUri(context.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
-    this.#seenLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
+    this.#viewedLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
     this.#submitting = context.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;
@@ -145,7 +145,7 @@ export class ChecklistView implements Disposable {
     this.#isDisposed = true;
     void this.#answers.save();
     this.#refresher.dispose();
-    this.#seenLogs.dispose();
+    this.#viewedLogs.dispose();
     this.#submitting.dispose();
     this.#listening?.dispose();
   }
@@ -198,12 +198,12 @@ export class ChecklistView implements Disposable {
       this.#hasNewAnswers = true;
       return this.#answers.type(request.question, request.answer);
     }
-    const move = shown?.actions.get(request.key);
-    if (shown === undefined || move === undefined) return;
+    const action = shown?.actions.get(request.key);
+    if (shown === undefined || action === undefined) return;
     try {
       await this.#answers.save();
-      if (move.kind === "startTask") await this.#context.lab.stopStarted();
-      await runChecklistAction(move, shown.paths);
+      if (action.kind === "startTask") await this.#context.lab.stopStarted();
+      await runChecklistAction(action, shown.paths);
     } finally {
       this.refresh(true);
     }
@@ -212,8 +212,8 @@ export class ChecklistView implements Disposable {
   async #refresh(signal: AbortSignal): Promise<void> {
     const { lab, lastRun, extension, channel } = this.#context;
     // Logs that the student opens during this check must not be forgotten: they may be newer than its result.
-    const seenEarlier = this.#seenLogs.paths;
-    // The situation is read first. So no button asks for a move whose result the files already show.
+    const seenEarlier = this.#viewedLogs.paths;
+    // The situation is read first. So no button asks for an action whose result the files already show.
     const situation = { ...this.#situation(), ...(await this.#projects()) };
     const settings = readSettings(extension);
     const files = lab.latestStarted?.files;
@@ -248,7 +248,7 @@ export class ChecklistView implements Disposable {
       )
         return;
       const answers = [...unsaved, ...progress.answers];
-      if (!areLogsWorthSeeing(progress)) this.#seenLogs.forget(seenEarlier);
+      if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
       this.#show({ progress: { ...progress, answers }, situation, paths });
     } catch (error) {
       if (signal.aborted) return;
@@ -262,7 +262,7 @@ export class ChecklistView implements Disposable {
     const { progress, situation, paths } = checked;
     const editorError = findFirstEditorError(paths.folder);
     const seenLogs = areLogsWorthSeeing(progress)
-      ? this.#seenLogs.among(paths.folder, progress.logs)
+      ? this.#viewedLogs.among(paths.folder, progress.logs)
       : [];
     const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
     this.#shown = { ...checked, situation: now, ...createChecklist(progress, now, t) };

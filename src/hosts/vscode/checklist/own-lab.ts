@@ -14,13 +14,13 @@ import { lastSetupFile, lastSetupTask } from "../window/last-setup.ts";
 export async function labScripts(extension: ExtensionContext): Promise<LabScripts | undefined> {
   const project = projectOf(extension);
   if (project === undefined) return undefined;
-  const reading = await loadSetup(project);
-  if (reading?.kind !== "read") {
+  const loaded = await loadSetup(project);
+  if (loaded?.kind !== "read") {
     const usesOurNodes = hasLastRun(extension) && !isLastRunOfOwnProgram(extension);
     return !usesOurNodes && (await hasRaftosScripts(project)) ? { tasks: [] } : undefined;
   }
-  if (reading.setup.wire !== "raftos") return undefined;
-  const tasks = reading.setup.tasks?.all ?? [];
+  if (loaded.setup.wire !== "raftos") return undefined;
+  const tasks = loaded.setup.tasks?.all ?? [];
   return { tasks, task: tasks.find((each) => each === lastSetupTask(extension)) ?? tasks[0] };
 }
 

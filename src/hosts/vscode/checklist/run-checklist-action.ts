@@ -9,21 +9,24 @@ import { manageTrust } from "../ui/trust.ts";
 const byHand = { webviewSection: "button" };
 
 /** Does what a button of the list offers. A command that fails tells the user itself. */
-export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): Thenable<unknown> {
+export function runChecklistAction(
+  action: ChecklistAction,
+  paths: LabWorkPaths,
+): Thenable<unknown> {
   const { folder, report } = paths;
-  switch (move.kind) {
+  switch (action.kind) {
     case "takeTour":
       return run("raftLab.startTour");
     case "startSimulation":
       return run("raftLab.startSimulation");
     case "manageTrust": {
-      const { start } = move;
+      const { start } = action;
       return manageTrust(start === null ? undefined : () => runChecklistAction(start, paths));
     }
     case "practise":
       return run("raftLab.practise");
     case "start":
-      return run("raftLab.startCluster", { sizeIfNew: move.size });
+      return run("raftLab.startCluster", { sizeIfNew: action.size });
     case "openFolder":
       return commands.executeCommand("vscode.openFolder");
     case "openLogs":
@@ -31,7 +34,7 @@ export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): 
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });
     case "startTask":
-      return run("raftLab.startOwnNodes", { isAgain: true, task: move.task });
+      return run("raftLab.startOwnNodes", { isAgain: true, task: action.task });
     case "showOutput":
       return run("raftLab.followAccounts");
     case "showFiles":
@@ -53,11 +56,11 @@ export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): 
     case "addNode":
       return run("raftLab.addNode", byHand);
     case "crash":
-      return run("raftLab.crashNode", { ...byHand, node: move.node });
+      return run("raftLab.crashNode", { ...byHand, node: action.node });
     case "restart":
-      return run("raftLab.restartNode", { ...byHand, node: move.node });
+      return run("raftLab.restartNode", { ...byHand, node: action.node });
     case "isolate":
-      return run("raftLab.isolateNode", { ...byHand, node: move.node });
+      return run("raftLab.isolateNode", { ...byHand, node: action.node });
     case "reportFiles":
     case "writeReport":
     case "updateReport":
@@ -65,11 +68,11 @@ export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): 
     case "openReport":
       return commands.executeCommand("vscode.openWith", Uri.file(report), reportEditorViewType);
     case "openTask":
-      return window.showTextDocument(Uri.file(move.path));
+      return window.showTextDocument(Uri.file(action.path));
     case "showFault": {
-      const line = (move.line ?? 1) - 1;
+      const line = (action.line ?? 1) - 1;
       const selection = new Range(line, 0, line, 0);
-      const file = Uri.joinPath(Uri.file(folder), move.file);
+      const file = Uri.joinPath(Uri.file(folder), action.file);
       // A log that is open beside the panel must not open again in front of it.
       const shown = window.visibleTextEditors.find(
         ({ document }) => document.uri.fsPath === file.fsPath,
@@ -78,7 +81,7 @@ export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): 
       return window.showTextDocument(file, { selection, viewColumn });
     }
     default:
-      return unreachable(move);
+      return unreachable(action);
   }
 }
 

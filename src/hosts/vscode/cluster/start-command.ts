@@ -60,24 +60,24 @@ export async function startCluster(
   if (settings.kind === "bad") {
     return refuse(settings.text, openSettingButton(settings.setting));
   }
-  const { folder: defaults, preset, extensions, quickElections, snapshotAfter } = settings;
-  const progressTitle = l10n.t("Reading the folder {0}", defaults.shown);
+  const { folder: defaultFolder, preset, extensions, quickElections, snapshotAfter } = settings;
+  const progressTitle = l10n.t("Reading the folder {0}", defaultFolder.shown);
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
   try {
-    contents = await withProgressIfLong(progressTitle, () => inspectFolder(defaults.path));
+    contents = await withProgressIfLong(progressTitle, () => inspectFolder(defaultFolder.path));
     // The lab's folder may have another name now, or the user has opened that folder itself.
     if (contents.kind === "nothing" && argument.size === null && settings.workspace !== null) {
       elsewhere = await findClusters(settings.workspace);
     }
   } catch (error) {
-    return refuseAccess(defaults, error, context.channel);
+    return refuseAccess(defaultFolder, error, context.channel);
   }
   if (contents.kind === "unusable" && !argument.startAnew) {
-    return refuseFiles(defaults, contents.problems, argument, context.channel);
+    return refuseFiles(defaultFolder, contents.problems, argument, context.channel);
   }
 
-  const choice = await resolveStartChoice(argument, contents, elsewhere, defaults, context);
+  const choice = await resolveStartChoice(argument, contents, elsewhere, defaultFolder, context);
   if (choice === undefined) return undefined;
   if (!clusterSizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
   await context.extension.globalState.update(lastSizeKey, choice.size);

@@ -30,7 +30,7 @@ export type MarkJobResult =
 /** Marks the class in a folder, by the task that the folder has. */
 export const markJob: Job<ClassToMark, MarkingProgress, MarkJobResult> = async (
   { folder, thread },
-  link,
+  channel,
 ) => {
   const file = await findTask(folder);
   if (file?.problem) return { kind: "unreadTask", problem: file.problem };
@@ -39,7 +39,7 @@ export const markJob: Job<ClassToMark, MarkingProgress, MarkJobResult> = async (
     return { kind: "wrongTask", task: file.path, problems: read.problems };
   }
   const task = read?.kind === "task" ? read.task : defaultTask;
-  const progress = (...told: MarkingProgress) => link.send(told);
+  const progress = (...counts: MarkingProgress) => channel.send(counts);
   const marked = await markClass(folder, task, { progress, thread });
   return { kind: "marked", marked, task: file?.path ?? null };
 };

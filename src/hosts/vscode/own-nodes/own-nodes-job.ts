@@ -41,13 +41,13 @@ const guessMillis = 500;
 
 /** Runs a student's own nodes and their router. Its result is null, or why the nodes could not start. */
 export const ownNodesJob = createSourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure | null>(
-  async ({ setup, name, seed }, send, link) => {
+  async ({ setup, name, seed }, send, channel) => {
     const onWarning = (warning: OwnNodesWarning) => send({ kind: "warning", warning });
     const onFolder = (folder: string) => send({ kind: "folder", folder });
     const source = await openOwnNodes(setup, { name, seed, onWarning, onFolder }).catch(reasonOf);
     if ("lastLines" in source) return failed(source);
     const { description, members, control } = source;
-    link.onRequest(handlingRequests(control, send, link.signal));
+    channel.onRequest(createRequestHandler(control, send, channel.signal));
     return {
       description,
       members,
@@ -73,7 +73,7 @@ export const ownNodesJob = createSourceJob<OwnNodesTask, OwnNodesMessage, NodesF
   },
 );
 
-function handlingRequests(
+function createRequestHandler(
   control: OwnNodesControl,
   send: (message: OwnNodesMessage) => void,
   stopped: AbortSignal,

@@ -24,10 +24,10 @@ export async function runFaultSeries(
   }
   if (nodes.hasSeries) return refuse(l10n.t("The test with faults is already running."));
   returnToLive(panel);
-  const result = await withProgress(l10n.t("Testing with faults"), (signal, showResult) =>
+  const result = await withProgress(l10n.t("Testing with faults"), (signal, reportProgress) =>
     nodes.runSeries(
       drawSeed(),
-      (step) => showResult(seriesStepText(step, running.format.nameOf)),
+      (step) => reportProgress(seriesStepText(step, running.format.nameOf)),
       signal,
     ),
   );

@@ -112,8 +112,8 @@ export class Practice implements Disposable {
 
   async #lessonEnded(file: Uri): Promise<void> {
     const name = fileNameOf(file);
-    const brought = Uri.joinPath(this.#context.extension.extensionUri, "scenarios", name);
-    if (file.fsPath === brought.fsPath)
+    const bundled = Uri.joinPath(this.#context.extension.extensionUri, "scenarios", name);
+    if (file.fsPath === bundled.fsPath)
       await this.guide.playedToEnd(name.slice(0, -".raft".length));
   }
 

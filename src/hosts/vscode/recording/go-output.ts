@@ -24,11 +24,11 @@ const lastLines = 20;
  * program, and the output has no line for the test. Then the last lines of the output give the reason.
  */
 export function extractFailureText(test: string, output: string): string {
-  const told = output.trimEnd();
+  const trimmed = output.trimEnd();
   const failures = new TestFailures();
-  failures.add(`${told}\n`);
+  failures.add(`${trimmed}\n`);
   const failure = failures.all.get(test);
-  if (failure === undefined) return told.split(/\r?\n/).slice(-lastLines).join("\n");
+  if (failure === undefined) return trimmed.split(/\r?\n/).slice(-lastLines).join("\n");
   const { head, fatal, logged } = failure;
   return [head, ...(fatal === undefined ? [] : [fatal]), ...logged].join("\n");
 }

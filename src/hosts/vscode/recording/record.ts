@@ -39,7 +39,7 @@ export interface RecorderContext extends Pick<WindowContext, "extension" | "pane
   readonly progress: VirtualProgress;
   /** Keeps a recording in memory, so that its problems can show it again. */
   readonly keep: (run: Run) => void;
-  /** Adds this run to the lab's check result. Returns what all runs of this code hold against a test. */
+  /** Adds this run to the lab's check result. Returns a lookup of each test's failures in all runs of this code. */
   readonly note: (result: TestsResult) => Promise<KnownFailureLookup>;
 }
 

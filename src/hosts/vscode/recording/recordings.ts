@@ -87,8 +87,8 @@ export class Recordings implements Disposable {
     const { controller } = this.#tree;
     controller.refreshHandler = () => this.refresh();
     // VS Code uses the default profile unless the user chooses another one. The rarer modes are under "More…".
-    const ways = testModeItems().filter(({ hasLens }) => hasLens);
-    for (const [at, testMode] of ways.entries())
+    const modes = testModeItems().filter(({ hasLens }) => hasLens);
+    for (const [at, testMode] of modes.entries())
       this.#addProfile(testMode, TestRunProfileKind.Run, at === 0);
     controller.createRunProfile(l10n.t("Check My Lab"), TestRunProfileKind.Run, (request, token) =>
       this.#checkChosen(request, token),

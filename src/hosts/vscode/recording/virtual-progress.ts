@@ -12,7 +12,7 @@ import { notify } from "../ui/notifications.ts";
 import { offerGoFolder } from "./go-folder.ts";
 import { offerTestOutput } from "./result-text.ts";
 
-/** Shows how far a run in virtual time has come. It keeps the last message, because a stopped run has no result. */
+/** Shows how far a run in virtual time has come. It keeps the last count and seed, because a stopped run has no result. */
 export class VirtualProgress {
   readonly #reportProgress: (message: string) => void;
   #count: SearchCount | undefined;

@@ -27,8 +27,8 @@ export type ReportResult =
     };
 
 /** Writes a report with the teacher's questions, and says which share of it is done. */
-export const reportJob: Job<ReportTask, number, ReportResult> = async (request, link) => {
-  const options = { progress: (share: number) => link.send(share), signal: link.signal };
+export const reportJob: Job<ReportTask, number, ReportResult> = async (request, channel) => {
+  const options = { progress: (share: number) => channel.send(share), signal: channel.signal };
   const t = createTranslator(request.strings);
   const file = request.taskFolder === undefined ? undefined : await findTask(request.taskFolder);
   if (file === undefined) return await writeReport(request, { ...options, score: reportScorer(t) });

@@ -63,7 +63,7 @@ async function chosenPart(
   return await pickOne({ title, placeholder, items, active: undefined });
 }
 
-interface RunDescription {
+interface RunFileLabels {
   /** The name of the run. */
   readonly name: string;
   /** The text for the user if there is no such file. */
@@ -74,13 +74,13 @@ interface RunDescription {
 
 async function show(
   uri: Uri,
-  told: RunDescription,
+  labels: RunFileLabels,
   context: WindowContext,
 ): Promise<RunOpened | Refused | undefined> {
   const { lab, panel } = context;
-  const file = await stateOf(uri, told);
+  const file = await stateOf(uri, labels);
   const known = findOpenRunByFile(file, lab.runs);
-  const run = known ?? (await open(uri, told, file, context));
+  const run = known ?? (await open(uri, labels, file, context));
   if (run === undefined || "refused" in run) return run;
   // If the panel still shows the run somewhere, the user returns to the moment at which they left it.
   if (known !== undefined && panel.isOpen) panel.showOtherRun(run);
@@ -95,7 +95,7 @@ async function show(
 }
 
 /** A text that changes when the file changes; undefined if there is no such file. */
-async function stateOf(uri: Uri, { id }: RunDescription): Promise<string | undefined> {
+async function stateOf(uri: Uri, { id }: RunFileLabels): Promise<string | undefined> {
   return await workspace.fs.stat(uri).then(
     ({ ctime, mtime, size }) => [id, ctime, mtime, size].join(" "),
     () => undefined,
@@ -105,7 +105,7 @@ async function stateOf(uri: Uri, { id }: RunDescription): Promise<string | undef
 /** Reads a run, and keeps it open. Returns undefined if the user cancels. */
 async function open(
   uri: Uri,
-  { name, missing }: RunDescription,
+  { name, missing }: RunFileLabels,
   file: string | undefined,
   { host, lab: { runs } }: WindowContext,
 ): Promise<Run | Refused | undefined> {

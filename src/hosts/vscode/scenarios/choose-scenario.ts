@@ -22,8 +22,8 @@ export async function chooseScenario({
   host,
 }: WindowContext): Promise<Uri | undefined> {
   const own = await listed(await foundInWorkspace());
-  const brought = await listed(await broughtWith(Uri.joinPath(extensionUri, "scenarios")));
-  const chosen = await pickScenario(own, brought, host);
+  const bundled = await listed(await listBundled(Uri.joinPath(extensionUri, "scenarios")));
+  const chosen = await pickScenario(own, bundled, host);
   return chosen === null ? openFile() : chosen?.uri;
 }
 
@@ -36,7 +36,7 @@ async function foundInWorkspace(): Promise<readonly Uri[]> {
   }
 }
 
-async function broughtWith(folder: Uri): Promise<readonly Uri[]> {
+async function listBundled(folder: Uri): Promise<readonly Uri[]> {
   const entries = await workspace.fs.readDirectory(folder);
   return entries
     .filter(([name, type]) => type === FileType.File && name.endsWith(extension))

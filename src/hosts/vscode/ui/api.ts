@@ -253,7 +253,7 @@ export interface ClassMarked {
     readonly folder: string;
     readonly points: number;
     readonly most: number;
-    /** Why the submission could not be checked; null if it could. */
+    /** Why the submission could not be marked; null if it could. */
     readonly problem: string | null;
   }[];
   /** The folders of the submissions that a person must mark, such as a PDF. Their `points` mean nothing. */

@@ -5,9 +5,9 @@ import { startDefaultSimulation, startSeededSimulation } from "../window/simulat
 import { landingPicture } from "./landing-picture.ts";
 
 /** With this seed, node1 is the only candidate. After these events, it has asked for votes. */
-const doorCluster = { size: 3, seed: 7, events: 11 };
+const landingCluster = { size: 3, seed: 7, events: 11 };
 
-/** What a new visitor sees first: a running cluster in the simple picture, and three ways on. */
+/** What a new visitor sees first: a running cluster in the simple picture, and three buttons. */
 export class LandingPage {
   readonly #context: WebContext;
   #shown: ShownRun | undefined;
@@ -38,7 +38,7 @@ export class LandingPage {
 
   async open(): Promise<void> {
     const { host, lab, panel, shell } = this.#context;
-    await startSeededSimulation(doorCluster, this.#context);
+    await startSeededSimulation(landingCluster, this.#context);
     const shown = lab.runs.of(panel.run);
     if (shown === undefined) return;
     this.#shown = shown;

@@ -81,7 +81,7 @@ export function createLinkToStart(run: Run, context: LinkContext): Link | undefi
   const shown = context.lab.runs.of(run);
   const options = shown?.running?.cluster.recipe?.options;
   if (shown === undefined || options === undefined) return watchedStartOf(run, context);
-  // The cluster of the landing page is no location of its own.
+  // The cluster of the landing page has no link of its own.
   if (context.panel.guideOf(run) !== undefined) return undefined;
   const { seed, past } = options;
   if (past === undefined) {

@@ -4,11 +4,11 @@ import { showNotice } from "./notices.ts";
 /** Opens a file. Returns false, and tells the user nothing, if the file is not of its kind. */
 export type DroppedFileHandler = (file: File) => boolean | Promise<boolean>;
 
-const takers: DroppedFileHandler[] = [];
+const handlers: DroppedFileHandler[] = [];
 
-/** Offers each dropped file to `take`, unless a taker that was added earlier has taken it. */
-export function onDroppedFile(take: DroppedFileHandler): void {
-  takers.push(take);
+/** Offers each dropped file to `handler`, unless a handler that was added earlier has taken it. */
+export function onDroppedFile(handler: DroppedFileHandler): void {
+  handlers.push(handler);
 }
 
 /** Lets the user drop a file on this document. Otherwise the browser would leave the page to show the file. */
@@ -27,6 +27,6 @@ export function acceptDroppedFiles(page: Document): void {
 }
 
 async function offerToTakers(file: File): Promise<void> {
-  for (const taker of takers) if (await taker(file)) return;
+  for (const handler of handlers) if (await handler(file)) return;
   showNotice("warning", t("This page cannot open {0}.", file.name), []);
 }

@@ -14,7 +14,7 @@ import { showNotice, type ShownNotice } from "./notices.ts";
 type Offer = Parameters<Host["notify"]>[2][number];
 
 /** A confirmation shows for this time. */
-const saidMillis = 4000;
+const statusMessageMillis = 4000;
 /** A notice that only informs shows for this time. */
 const readMillis = 15_000;
 /** After this time, the user is shown that a task is still running. */
@@ -84,7 +84,7 @@ export class WebHost implements Host {
 
   showDoneStatus(text: string): void {
     const notice = showNotice("done", text, []);
-    setTimeout(() => notice.close(), saidMillis);
+    setTimeout(() => notice.close(), statusMessageMillis);
   }
 
   withProgress<Result>(title: string, task: CancellableTask<Result>): Promise<Result> {

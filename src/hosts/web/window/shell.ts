@@ -72,8 +72,8 @@ export class Shell {
     this.#changed.fire();
   }
 
-  showLandingPage(isDoor: boolean): void {
-    document.body.classList.toggle("is-door", isDoor);
+  showLandingPage(isLandingPage: boolean): void {
+    document.body.classList.toggle("is-door", isLandingPage);
   }
 
   /** The buttons of the tour or of a lesson must stay in sight, so a low window then loses the bar. */

@@ -8,7 +8,7 @@ import type { LabTest } from "../test-tree.ts";
 import type { TestMode } from "../test-mode-choice.ts";
 import type { DisplayedLabResult } from "./checked-lab.ts";
 
-/** What the result holds against a test; undefined if it has passed, or has not run. */
+/** The failure message for a test; undefined if it has passed, or has not run. */
 export async function failureMessageFor(
   { name, lab }: LabTest,
   { checkResult, formatted }: DisplayedLabResult,

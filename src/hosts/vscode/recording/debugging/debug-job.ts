@@ -9,10 +9,10 @@ import {
 /** `listening` is the first message: the job takes VS Code's messages as requests from then on. */
 export type DebugJobMessage = DapMessage | "listening";
 
-export const debugJob: Job<DebugLaunch, DebugJobMessage, void> = async (launch, link) => {
-  const adapter = startDebugAdapter(launch, (message) => link.send(message));
-  link.onRequest((message: unknown) => adapter.take(message));
-  link.send("listening");
-  await untilAborted(link.signal);
+export const debugJob: Job<DebugLaunch, DebugJobMessage, void> = async (launch, channel) => {
+  const adapter = startDebugAdapter(launch, (message) => channel.send(message));
+  channel.onRequest((message: unknown) => adapter.take(message));
+  channel.send("listening");
+  await untilAborted(channel.signal);
   await adapter.close();
 };

@@ -4,7 +4,7 @@ export interface Assumption<Name extends string = string> {
   /** What it is about, such as a method. An assumption replaces the one with the same name and subject. */
   readonly subject?: string;
   readonly strength: AssumptionStrength;
-  /** A whole sentence that shows the assumption. For a missing assumption, it says what was not found. */
+  /** A whole sentence that shows the assumption. If `strength` is `missing`, it says what was not found. */
   readonly text: string;
   /** What the user can write into their file to settle it, as a whole sentence that has the line. */
   readonly advice?: string;

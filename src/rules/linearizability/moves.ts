@@ -87,8 +87,8 @@ export interface OptionalMoveGroup {
  * `latest` is the latest call among the answered moves that have changed the value. An endless move
  * whose time ended before `latest` is too late.
  */
-export function hasAvailableMove(spares: OptionalMoveGroup, end: number, latest: number): boolean {
-  const { move, calls, untils, used } = spares;
+export function hasAvailableMove(group: OptionalMoveGroup, end: number, latest: number): boolean {
+  const { move, calls, untils, used } = group;
   if (move.endless === null) return (calls[used] ?? Number.POSITIVE_INFINITY) <= end;
   const called = partitionPoint((at) => (calls[at] ?? 0) <= end, 0, calls.length);
   return called > 0 && (untils[called - 1] ?? latest) >= latest;

@@ -26,7 +26,7 @@ export function hasLinearization(
   return new OrderSearch(moves, values, stepBudget).run();
 }
 
-/** How many sets of spares are compared in the time that a step takes. */
+/** How many sets of optional moves are compared in the time that a step takes. */
 const comparedInOneStep = 32;
 
 type Choice = PendingMove | OptionalMoveGroup;
@@ -61,20 +61,20 @@ class OrderSearch {
    * The moves of unknown outcome. Below they are also grouped by the value that they set and by the
    * text that they append.
    */
-  readonly #spares: readonly OptionalMoveGroup[];
+  readonly #optionalGroups: readonly OptionalMoveGroup[];
   /**
-   * True if some spares can become too late. Then it matters which moves take effect before them.
+   * True if some optional moves can become too late. Then it matters which moves take effect before them.
    */
   readonly #canBeLate: boolean;
   readonly #setting: ReadonlyMap<InternedValue | null, readonly OptionalMoveGroup[]>;
   readonly #appending: ReadonlyMap<string | null, readonly OptionalMoveGroup[]>;
   readonly #lengths: readonly number[];
-  /** The states that the search has seen, each with the sets of spares that were used by then. */
+  /** The states that the search has seen, each with the sets of optional moves that were used by then. */
   readonly #been = new Map<string, bigint[]>();
 
   #value: InternedValue;
   readonly #taken: Choice[] = [];
-  /** The spares that have taken effect, one bit for each. */
+  /** The optional moves that have taken effect, one bit for each. */
   #used = 0n;
   /** How many moves at the beginning of `#byReturn` have taken effect. */
   #returned = 0;
@@ -94,13 +94,13 @@ class OrderSearch {
     for (const { move } of waiting) this.#count(move, 1);
     this.#ends = linkMovesInRing(waiting);
     this.#byReturn = waiting.toSorted((one, other) => one.move.ret - other.move.ret);
-    this.#spares = groupOptionalMoves(byCall.filter((move) => !isAnswered(move)));
-    this.#canBeLate = this.#spares.some(({ untils }) =>
+    this.#optionalGroups = groupOptionalMoves(byCall.filter((move) => !isAnswered(move)));
+    this.#canBeLate = this.#optionalGroups.some(({ untils }) =>
       untils.some((each) => Number.isFinite(each)),
     );
-    this.#appending = groupBy(this.#spares, ({ move }) => move.appends);
+    this.#appending = groupBy(this.#optionalGroups, ({ move }) => move.appends);
     this.#lengths = [...new Set(Array.from(this.#appending.keys(), (text) => text?.length ?? 0))];
-    this.#setting = groupBy(this.#spares, ({ move }) => move.sets);
+    this.#setting = groupBy(this.#optionalGroups, ({ move }) => move.sets);
   }
 
   run(): boolean | undefined {
@@ -171,7 +171,7 @@ class OrderSearch {
       next.push(each);
     }
     // The moves that can be next show which answered moves have taken effect. With the value and
-    // the used spares they describe the whole state.
+    // the used optional moves they describe the whole state.
     if (this.#hasBeen(`${this.#value.id} ${next.map(({ id }) => id).join(" ")}`)) return [];
 
     const choices: Choice[] = [];
@@ -185,14 +185,14 @@ class OrderSearch {
       if (twin === -1) choices.push(each);
       else if (each.move.ret < (choices[twin]?.move.ret ?? 0)) choices[twin] = each;
     }
-    for (const spares of this.#noticeable(next)) {
-      const { move } = spares;
-      if (!hasAvailableMove(spares, end, this.#latest)) continue;
+    for (const group of this.#noticeable(next)) {
+      const { move } = group;
+      if (!hasAvailableMove(group, end, this.#latest)) continue;
       if (!this.#fits(move) || !this.#isNoticed(move)) continue;
-      if (this.#isSafe(move, end)) return [spares];
-      // An answered move must take effect, so it goes before a spare that does the same.
+      if (this.#isSafe(move, end)) return [group];
+      // An answered move must take effect, so it goes before an optional move that does the same.
       if (this.#canBeLate || !choices.some((other) => haveSameEffect(other.move, move)))
-        choices.push(spares);
+        choices.push(group);
     }
     return choices;
   }
@@ -202,7 +202,7 @@ class OrderSearch {
    * old value any more, and all reads of the new value can follow at once. In any valid order the
    * put and these reads can then be moved to this position.
    *
-   * It is not safe if text is appended, if a cas that must fail still waits, or if a spare can
+   * It is not safe if text is appended, if a cas that must fail still waits, or if an optional move can
    * become too late: the other order may then give another result.
    */
   #isSafe({ needs, sets }: SearchMove, end: number): boolean {
@@ -218,31 +218,31 @@ class OrderSearch {
   }
 
   /**
-   * The spares whose effect another move may notice. There can be very many spares, so they are
+   * The optional moves whose effect another move may notice. There can be very many, so they are
    * looked up by the value that the other moves need. A cas that must fail notices every change.
    */
   #noticeable(next: readonly PendingMove[]): readonly OptionalMoveGroup[] {
     if (this.#values.grow) {
-      if (this.#avoiding > 0) return this.#spares;
+      if (this.#avoiding > 0) return this.#optionalGroups;
       const texts = this.#lengths.flatMap((each) => this.#values.following(this.#value, each));
       return [null, ...texts].flatMap((text) => this.#appending.get(text) ?? []);
     }
-    // If no text is appended, only the moves that can be next, or other spares, can notice a
+    // If no text is appended, only the moves that can be next, or other optional moves, can notice a
     // change.
     const awaited = new Set<InternedValue>();
     for (const { move } of next) {
-      if (move.avoids === this.#value) return this.#spares;
+      if (move.avoids === this.#value) return this.#optionalGroups;
       if (move.needs !== null) awaited.add(move.needs);
     }
-    const spares: OptionalMoveGroup[] = [];
+    const groups: OptionalMoveGroup[] = [];
     for (const value of awaited) {
       for (const each of this.#setting.get(value) ?? []) {
-        spares.push(each);
+        groups.push(each);
         // The loop over `awaited` also visits the values that are added here.
         if (each.move.needs !== null) awaited.add(each.move.needs);
       }
     }
-    return spares;
+    return groups;
   }
 
   #after({ sets, appends }: SearchMove): InternedValue {
@@ -251,7 +251,7 @@ class OrderSearch {
   }
 
   /**
-   * Whether the search has been in this state before, with the same spares used or fewer of them.
+   * Whether the search has been in this state before, with the same optional moves used or fewer of them.
    * If not, remembers the state.
    */
   #hasBeen(stateKey: string): boolean {

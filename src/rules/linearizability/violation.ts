@@ -85,16 +85,16 @@ const maxListedOperations = 8;
 
 /** Tells in one sentence what happened. The operations must be in the order of their calls. */
 export function violationText(key: string, operations: readonly Operation[]): string {
-  const deeds = operations.slice(0, maxListedOperations).map((operation, i) => {
+  const descriptions = operations.slice(0, maxListedOperations).map((operation, i) => {
     const before = operations[i - 1];
     if (before === undefined) return describeOperation(operation);
     const isAfter = before.ret === null || before.ret < operation.call;
     return `${isAfter ? "then" : "meanwhile"} ${describeOperation(operation)}`;
   });
-  const more = operations.length - deeds.length;
-  if (more > 0) deeds.push(`and ${more} more`);
+  const more = operations.length - descriptions.length;
+  if (more > 0) descriptions.push(`and ${more} more`);
   const what = operations.length === 1 ? "Nothing that had been written" : "No order";
-  return `${what} explains the replies to clients about ${truncateMiddle(key)}: ${deeds.join(", ")}.`;
+  return `${what} explains the replies to clients about ${truncateMiddle(key)}: ${descriptions.join(", ")}.`;
 }
 
 function describeOperation(operation: Operation): string {

@@ -200,7 +200,7 @@ export class ObservedChecker {
   readonly #rules: readonly ObservedDetector[];
   readonly #assumptionTracker = new AssumptionTracker();
   #cluster: ObservedCluster;
-  #exercise = new ActivityCounter();
+  #activity = new ActivityCounter();
   #watchers;
   /** The event of the fact that the rules are taking. */
   #at: TraceEvent | undefined;
@@ -239,7 +239,7 @@ export class ObservedChecker {
     if (fact.kind === "variablesRead") return this.#read(fact, at);
     if (fact.kind === "testBegan") this.#beginTest();
     this.#assumptionTracker.take(fact, this.#cluster);
-    this.#exercise.take(fact);
+    this.#activity.take(fact);
     this.#cluster.note(fact);
     this.#at = at;
     for (const { take, found } of this.#watchers) take(fact, found, at);
@@ -277,7 +277,7 @@ export class ObservedChecker {
     this.#withheld = new Map();
     this.#reported = new Set();
     this.#explaining = [];
-    this.#exercise = new ActivityCounter();
+    this.#activity = new ActivityCounter();
     this.#cluster = new ObservedCluster(this.#logOf);
     this.#watchers = this.#watch();
   }
@@ -329,13 +329,13 @@ export class ObservedChecker {
           needs.variables?.every((name) => this.#cluster.variables.knows(name)) ?? true,
       )
       .map((rule) => ({ ...noCoverage, ...this.#statusOf(rule) }));
-    const exercised = { ...this.#exercise.counts };
+    const exercised = { ...this.#activity.counts };
     return { ...joinCoverage(parts), exercised, unread: this.#assumptionTracker.unread };
   }
 
   #statusOf(rule: ObservedDetector): Partial<Coverage> {
     const { id, needs } = rule;
-    const lacking = needs.occasions.filter((occasion) => this.#exercise.counts[occasion] === 0);
+    const lacking = needs.occasions.filter((occasion) => this.#activity.counts[occasion] === 0);
     const isSurelyIdle =
       lacking.some((occasion) => plainOccasions.includes(occasion)) ||
       (needs.ending !== undefined && !this.#explaining.includes(rule));
@@ -375,6 +375,6 @@ function findingOf({ id }: ObservedDetector, seen: ObservedFinding, at: TraceEve
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
   const method = call === null ? {} : { method: call.method };
   const blame = { because: proof, ...method, ...(node !== undefined && { node }) };
-  const words = { ...formatObservedFinding(seen), ...(panic !== undefined && { panic }) };
-  return { ...citeRule("observed", id), certainty, ...words, at, ...blame };
+  const formatted = { ...formatObservedFinding(seen), ...(panic !== undefined && { panic }) };
+  return { ...citeRule("observed", id), certainty, ...formatted, at, ...blame };
 }

@@ -69,8 +69,8 @@ function entryText(entry: ProposedEntry, attempt: RequestAttempt, end: Millis): 
   if (outcome === "committed") {
     // The time matters only if the response has not followed from it.
     const applied = appliedTimeOf(attempt, entry.index) ?? Infinity;
-    const isTold = applied <= end && (attempt.reply?.time ?? -1) < applied;
-    return `${made}, which was committed${isTold ? `, and applied there at ${testTimeText(applied)}` : ""}`;
+    const showsAppliedTime = applied <= end && (attempt.reply?.time ?? -1) < applied;
+    return `${made}, which was committed${showsAppliedTime ? `, and applied there at ${testTimeText(applied)}` : ""}`;
   }
   const { time = Infinity } = stepDownOf(attempt, entry) ?? {};
   const down = time <= end ? `; the node stepped down at ${testTimeText(time)}` : "";

@@ -67,14 +67,14 @@ function responseOf(wrong: ServiceRequest) {
 
 function contradictionText(part: Part, wrong: ServiceRequest): string {
   const others = part.filter((each) => each !== wrong);
-  const told = formatRequestWithResponse(wrong);
-  if (others.length === 0) return `${told}, which no write of this test explains`;
+  const callText = formatRequestWithResponse(wrong);
+  if (others.length === 0) return `${callText}, which no write of this test explains`;
   if (others.length > 2 || others.some(({ response }) => response === undefined)) {
-    return `${told}, which does not fit ${others.length === 1 ? "another call" : `${others.length} other calls`} for that key`;
+    return `${callText}, which does not fit ${others.length === 1 ? "another call" : `${others.length} other calls`} for that key`;
   }
   const areEarlier = others.every((each) => responseOrder(each) < wrong.order);
   const although = list.format(others.map(formatRequestWithResponse));
-  return `${told}, although ${although}${areEarlier ? " before it began" : ""}`;
+  return `${callText}, although ${although}${areEarlier ? " before it began" : ""}`;
 }
 
 /** Since 2025 a server keeps no table of duplicates. It refuses a Put that is sent again, and the clerk must know. */

@@ -6,16 +6,16 @@ import { lastMoveRemarks, selectMainRemarks } from "./move-remarks.ts";
 import { formatMessageMove, formatNodeMove, isClientRetry } from "./move-offers.ts";
 import { findGoalEntries, goalEntrySpots } from "./goal-entries.ts";
 
-/** The board, with the game's last move and what it has caused. After a win it marks the entry at stake. */
+/** The board, with the game's last move and what it has caused. After a win it marks the entry that the goal is about. */
 export function createBoardFrame(game: Game, t: Translate, options: BoardOptions = {}): BoardFrame {
   const board = createBoard(game, t, options);
-  const [stake] = findGoalEntries(game);
+  const [goalEntry] = findGoalEntries(game);
   const acted = game.last === null ? [] : changedSpots([game.last], board);
   return {
     board,
     move: lastMoveText(game, t),
     effects: [...selectMainRemarks(lastMoveRemarks(game, t)), ...limitSentences(game, t)],
-    marked: stake === undefined ? acted : goalEntrySpots(stake, game),
+    marked: goalEntry === undefined ? acted : goalEntrySpots(goalEntry, game),
   };
 }
 

@@ -13,21 +13,21 @@ import { voteReasonOf } from "../../trace/index.ts";
 
 /** A message names the command of its entry only if the logs on the board show commands, too. */
 export function boardMessageOf(
-  letter: MessageEnvelope,
+  envelope: MessageEnvelope,
   t: Translate,
   showsCommands = false,
 ): BoardMessage {
-  const { message, fate } = letter;
+  const { message, fate } = envelope;
   const { kind, from, to, term } = message;
   return {
-    key: boardMessageKey(letter),
+    key: boardMessageKey(envelope),
     kind,
     from,
     to,
     term,
     success: successOf(message),
     entries: message.kind === "AppendEntries" ? message.entries.length : 0,
-    says: saysOf(letter, showsCommands, t),
+    says: saysOf(envelope, showsCommands, t),
     fields: messageFields(message, { t, nameOf: nodeName }),
     isDelivered: fate === "delivered",
   };
@@ -43,14 +43,16 @@ function successOf(message: Message): boolean | null {
 }
 
 /** The message as its sender would say it. */
-function saysOf(letter: MessageEnvelope, showsCommands: boolean, t: Translate): string {
-  const { message } = letter;
+function saysOf(envelope: MessageEnvelope, showsCommands: boolean, t: Translate): string {
+  const { message } = envelope;
   const { term } = message;
   switch (message.kind) {
     case "RequestVote":
       return t("Vote for me in term {0}", term);
     case "RequestVoteReply":
-      return message.voteGranted ? t("You have my vote in term {0}", term) : refusalText(letter, t);
+      return message.voteGranted
+        ? t("You have my vote in term {0}", term)
+        : refusalText(envelope, t);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       const [index, [entry]] = [prevLogIndex + 1, entries];
@@ -64,7 +66,7 @@ function saysOf(letter: MessageEnvelope, showsCommands: boolean, t: Translate): 
     case "AppendEntriesReply": {
       const { outcome } = message;
       if (!outcome.success) {
-        if (isReplyToOlderTerm(letter)) return t("Rejected: I am already in term {0}", term);
+        if (isReplyToOlderTerm(envelope)) return t("Rejected: I am already in term {0}", term);
         const { prevLogIndex, conflictTerm } = outcome;
         return conflictTerm === null
           ? t("Rejected: I have no entry {0}", prevLogIndex)

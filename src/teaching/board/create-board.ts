@@ -22,7 +22,7 @@ export function createBoard(
 ): Board {
   return {
     nodes: game.nodes.map((node) => boardNodeOf(node, isTermsOnly, t)),
-    messages: game.envelopes.map((letter) => boardMessageOf(letter, t, !isTermsOnly)),
+    messages: game.envelopes.map((envelope) => boardMessageOf(envelope, t, !isTermsOnly)),
     requests: isTermsOnly ? [] : game.requests.map((request) => clientRequestOf(request, t)),
   };
 }

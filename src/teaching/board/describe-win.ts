@@ -17,16 +17,16 @@ export function describeWin(game: Game, t: Translate): readonly CitedSentence[] 
 }
 
 function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate): CitedSentence {
-  const stake = findGoalEntry(winEvidence, game);
+  const goalEntry = findGoalEntry(winEvidence, game);
   switch (winEvidence.kind) {
     case "breaks": {
       const { text, section } = winEvidence.finding;
-      if (stake === undefined)
+      if (goalEntry === undefined)
         return { text: replaceIdsWithNames(text, { t, nameOf: nodeName }), section };
       const lacks = t(
         "{0} has been elected without {1}, although that entry was committed.",
-        nodeName(stake.node),
-        formatEntryWithIndex(stake, t),
+        nodeName(goalEntry.node),
+        formatEntryWithIndex(goalEntry, t),
       );
       return { text: lacks, section };
     }
@@ -106,7 +106,10 @@ function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate)
     }
     case "holds":
       return {
-        text: stake === undefined ? expectationText(winEvidence, t) : appliedText(stake, game, t),
+        text:
+          goalEntry === undefined
+            ? expectationText(winEvidence, t)
+            : appliedText(goalEntry, game, t),
         section: "",
       };
     default:
@@ -114,10 +117,10 @@ function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate)
   }
 }
 
-function appliedText(stake: GoalEntry, { committed }: Game, t: Translate): string {
-  const [node, own] = [nodeName(stake.node), formatEntryWithIndex(stake, t)];
+function appliedText(goalEntry: GoalEntry, { committed }: Game, t: Translate): string {
+  const [node, own] = [nodeName(goalEntry.node), formatEntryWithIndex(goalEntry, t)];
   const rival = committed.find(
-    ({ index, entry }) => index === stake.index && !sameEntry(entry, stake.entry),
+    ({ index, entry }) => index === goalEntry.index && !sameEntry(entry, goalEntry.entry),
   );
   if (rival === undefined) return t("{0} has committed and applied {1}.", node, own);
   return t(

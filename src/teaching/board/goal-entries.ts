@@ -64,12 +64,12 @@ export function goalEntrySpots(goalEntry: GoalEntry, { nodes }: Game): readonly 
   const { index } = goalEntry;
   const logs = nodes.map(({ id, state, disk }) => ({ id, log: (state ?? disk).log }));
   const holders = logs.filter(({ log }) => logHolds(log, goalEntry));
-  const positions =
+  const markedLogs =
     holders.length > 0
       ? holders
       : logs.filter(({ id, log }) => id === goalEntry.node && index <= lastIndex(log));
   return [
     { kind: "node", node: goalEntry.node },
-    ...positions.map(({ id }): BoardSpot => ({ kind: "entry", node: id, index })),
+    ...markedLogs.map(({ id }): BoardSpot => ({ kind: "entry", node: id, index })),
   ];
 }

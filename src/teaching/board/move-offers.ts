@@ -25,9 +25,9 @@ export function listMoveOffers(game: Game, t: Translate): readonly MoveOffer[] {
       .filter(({ message: { from, to }, number }) => {
         return from === move.from && to === move.to && number === move.number;
       })
-      .map((letter) => {
-        const at = { kind: "message", key: boardMessageKey(letter) } as const;
-        return { line, at, ...formatMessageMove(move.kind, letter, t) };
+      .map((envelope) => {
+        const at = { kind: "message", key: boardMessageKey(envelope) } as const;
+        return { line, at, ...formatMessageMove(move.kind, envelope, t) };
       });
   });
 }

@@ -196,7 +196,7 @@ function requirementStatus(
 }
 
 function practiceText({ practice, place, reason }: MarkedRequirement, t: Translate): string {
-  // Without a location, the file with the answers cannot be read, and the reason says why.
+  // Without `place`, the file with the answers cannot be read, and the reason says why.
   if (practice === undefined || place === null) return reason;
   const puzzles = practice.items.filter(({ kind }) => kind === "puzzle");
   const solved = puzzles.filter(({ verdict }) => verdict === "met").length;

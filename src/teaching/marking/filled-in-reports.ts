@@ -11,7 +11,7 @@ import type { SubmissionFile } from "./reading/submission-file.ts";
 import { findReportCandidates } from "./reading/reports.ts";
 
 /** The answers of a whole class are in memory together. docs/marking.md lists these limits, too. */
-const max = {
+const limits = {
   reports: 3,
   answers: 100,
   answerLength: 20_000,
@@ -32,8 +32,8 @@ export async function readFilledInReports(
     const html = await read().then(htmlOfReport, () => "");
     const fields = fieldsIn(html);
     if (fields.length === 0) continue;
-    if (reports.length === max.reports) {
-      remarks.push(`Only the answers of the ${max.reports} largest reports were read.`);
+    if (reports.length === limits.reports) {
+      remarks.push(`Only the answers of the ${limits.reports} largest reports were read.`);
       break;
     }
     const isDraft = isDraftReport(html);
@@ -46,15 +46,15 @@ export async function readFilledInReports(
 function reportOf(file: string, fields: readonly ReportField[], summary: string): FilledInReport {
   const line = (kind: ReportField["kind"]): string => {
     const text = fields.find((field) => field.kind === kind)?.text ?? "";
-    return shortened(text.replaceAll("\n", " "), max.nameLength);
+    return shortened(text.replaceAll("\n", " "), limits.nameLength);
   };
   const answers = fields
     .filter(
       (field) => field.kind === "answer" || (field.kind === "earlierAnswer" && isFilled(field)),
     )
-    .slice(0, max.answers)
+    .slice(0, limits.answers)
     .map((field) => ({
-      question: shortened(field.label, max.questionLength),
+      question: shortened(field.label, limits.questionLength),
       answer: answerIn(field),
     }));
   const asked = fields.filter(({ kind }) => kind === "answer");
@@ -65,14 +65,14 @@ function reportOf(file: string, fields: readonly ReportField[], summary: string)
     answers,
     asked: asked.length,
     answered: asked.filter(isFilled).length,
-    summary: shortened(summary, max.summaryLength),
+    summary: shortened(summary, limits.summaryLength),
   };
 }
 
 function answerIn({ text, pictures }: ReportField): string {
   return [
-    ...(text === "" ? [] : [text.slice(0, max.answerLength)]),
-    ...(text.length > max.answerLength ? ["[The rest is in the report.]"] : []),
+    ...(text === "" ? [] : [text.slice(0, limits.answerLength)]),
+    ...(text.length > limits.answerLength ? ["[The rest is in the report.]"] : []),
     ...(pictures.length > 0 ? [picturePlaceholder] : []),
   ].join("\n");
 }

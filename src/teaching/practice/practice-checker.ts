@@ -19,24 +19,25 @@ export class PracticeChecker {
   #levels: ReadonlyMap<string, Level> = new Map();
 
   async check(environment: PracticeEnvironment, answers: PracticeAnswers): Promise<CourseStatus> {
-    const pace = new TimeSlicer();
+    const slicer = new TimeSlicer();
     const verdicts = new Map<string, boolean>();
     const holds = async (
       claim: unknown,
       check: () => boolean | Promise<boolean>,
     ): Promise<boolean> => {
-      if (pace.isOver) await pace.rest();
+      if (slicer.isOver) await slicer.rest();
       const key = JSON.stringify(claim);
       const verdict = this.#verdicts.get(key) ?? (await check());
       verdicts.set(key, verdict);
       return verdict;
     };
-    const customLevels = await this.#customLevels(environment.task, pace);
+    const customLevels = await this.#customLevels(environment.task, slicer);
     const won = new Set<string>();
     for (const [id, moves] of answers.puzzles) {
       const level = isPuzzleId(id) ? builtInLevel(id) : customLevels.get(id);
       const text = environment.task?.puzzles.find((each) => each.id === id)?.text;
-      if (level && (await holds([id, text, moves], () => isWonBy(level, moves, pace)))) won.add(id);
+      if (level && (await holds([id, text, moves], () => isWonBy(level, moves, slicer))))
+        won.add(id);
     }
     const right = new Map<QuestionKind, number>();
     for (const kind of questionKinds) {
@@ -47,7 +48,7 @@ export class PracticeChecker {
       let count = 0;
       for (const answer of given) {
         if (count >= needed && !isFull) break;
-        if (pace.isOver) await pace.rest();
+        if (slicer.isOver) await slicer.rest();
         if (isAnsweredRight(kind, answer)) count++;
       }
       right.set(kind, Math.min(count, needed));
@@ -58,11 +59,11 @@ export class PracticeChecker {
 
   async #customLevels(
     task: PracticeTask | null,
-    pace: TimeSlicer,
+    slicer: TimeSlicer,
   ): Promise<ReadonlyMap<string, Level>> {
     const [byId, byText] = [new Map<string, Level>(), new Map<string, Level>()];
     for (const { id, text } of task?.puzzles ?? []) {
-      if (pace.isOver) await pace.rest();
+      if (slicer.isOver) await slicer.rest();
       const level = text === undefined ? undefined : (this.#levels.get(text) ?? levelIn(text));
       if (text === undefined || level === undefined) continue;
       byId.set(id, level);

@@ -31,7 +31,7 @@ function reasonAgainst(condition: WinCondition, game: Game, t: Translate): strin
         ...game.requests.map(({ operation }) => operation),
         ...allowedIn(game),
       ].flatMap((each) => (each.kind === "submit" ? each.command : []));
-      // With two leaders in a term, a client can be told of an entry that only has the position of its own.
+      // With two leaders in a term, a client can get a confirmation for another entry with the same index and term.
       const isWaiting = game.requests.some(({ answer }) => answer === null);
       if (isWaiting && twoLeaderRules.some((rule) => leavesOut(game, rule))) return undefined;
       if (game.requests.some(({ answer }) => answer?.kind === "committed")) return undefined;

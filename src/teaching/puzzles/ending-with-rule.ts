@@ -58,11 +58,13 @@ function sparedText(
       ? t("No read returns an old value: the client keeps waiting for its reply.")
       : t("No read returns an old value.");
   }
-  const stake = findGoalEntry(winEvidence, won);
-  if (stake === undefined) return undefined;
-  const entry = formatEntryWithIndex(stake, t);
+  const goalEntry = findGoalEntry(winEvidence, won);
+  if (goalEntry === undefined) return undefined;
+  const entry = formatEntryWithIndex(goalEntry, t);
   if (
-    kept.committed.some((each) => each.index === stake.index && sameEntry(each.entry, stake.entry))
+    kept.committed.some(
+      (each) => each.index === goalEntry.index && sameEntry(each.entry, goalEntry.entry),
+    )
   ) {
     return t("The cluster keeps {0}: it is committed, and every later leader must have it.", entry);
   }

@@ -35,11 +35,11 @@ export function readLevel(text: string): ReadLevelResult {
 export async function isWonBy(
   level: Level,
   lines: readonly string[],
-  pace = new TimeSlicer(),
+  slicer = new TimeSlicer(),
 ): Promise<boolean> {
   const game = new Game(level, { isQuick: true });
   for (const line of lines) {
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
     if (game.play(line) !== undefined) break;
   }
   return game.isWon;

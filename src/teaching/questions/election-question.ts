@@ -31,7 +31,7 @@ import { explainVotes } from "./explain-votes.ts";
 export function electionQuestion(seed: number, t: Translate): Question {
   const random = new RandomGenerator(seed);
   const cluster = generateCluster(random);
-  const candidate = generateCandidate(random, cluster);
+  const candidate = pickCandidate(random, cluster);
   return {
     situation: situationOf(cluster, t),
     board: gameOf(cluster, t).board,
@@ -77,7 +77,7 @@ function generateCluster(random: RandomGenerator): Cluster {
 }
 
 /** A candidate for which all or none vote teaches least, so it is drawn less often. */
-function generateCandidate(random: RandomGenerator, cluster: Cluster): GeneratedNode {
+function pickCandidate(random: RandomGenerator, cluster: Cluster): GeneratedNode {
   const weighted = cluster.running.flatMap((disk) => {
     const { length } = votersOf(cluster, disk, byRule);
     return length === 0 || length === cluster.running.length - 1 ? [disk] : [disk, disk, disk];

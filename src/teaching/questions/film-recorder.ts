@@ -50,7 +50,7 @@ export class FilmRecorder extends QuestionGame {
 
   /** The node wins this term, and appends its no-op. Its first AppendEntries are lost. */
   elect(id: NodeId, term: Term, voters: readonly NodeId[]): void {
-    this.#stand(id, term);
+    this.#startElection(id, term);
     this.#collect(id, voters);
   }
 
@@ -63,7 +63,7 @@ export class FilmRecorder extends QuestionGame {
 
   showElection(id: NodeId, term: Term, voters: readonly NodeId[]): void {
     const crashes = this.#depose();
-    this.#stand(id, term);
+    this.#startElection(id, term);
     const { move, effects } = this.#win(id, voters);
     const noOp = entrySpot(id, this.diskOf(id).log.length);
     this.show([...crashes, move].join(" "), effects, [noOp]);
@@ -129,7 +129,7 @@ export class FilmRecorder extends QuestionGame {
     if (best === undefined) return;
     const { id } = best;
     const crashes = this.#depose();
-    this.#stand(id, this.#nextTerm);
+    this.#startElection(id, this.#nextTerm);
     this.play(`deliver ${id} to all`, `deliver all to ${id}`);
     const asks = t(
       "{0} is the best candidate without {1}. It needs {2} votes, and gets only {3}.",
@@ -155,7 +155,7 @@ export class FilmRecorder extends QuestionGame {
     const [name, lost] = [nodeName(rival), entryNameOf(entry, t)];
     const copies = () => entryCopySpots(entry, this.disks);
     const crashes = this.#depose();
-    this.#stand(rival, this.#nextTerm);
+    this.#startElection(rival, this.#nextTerm);
     const asks = t("{0} lacks {1}. It times out, and asks for votes.", name, lost);
     this.show([...crashes, asks].join(" "), [], copies());
     const voters = votersFor(this.diskOf(rival), disks).filter(({ id }) => id !== rival);
@@ -201,7 +201,7 @@ export class FilmRecorder extends QuestionGame {
   }
 
   /** The node becomes a candidate in this term. */
-  #stand(id: NodeId, term: Term): void {
+  #startElection(id: NodeId, term: Term): void {
     this.raiseTerm(id, term - 1);
     this.play(`wake ${id}`);
   }

@@ -42,7 +42,7 @@ export function generateLeaderships(
   const leaderships: GeneratedLeadership[] = [];
   while (leaderships.length < count) {
     const previous = leaderships.at(-1);
-    const leader = generateLeader(random, nodes, previous?.log ?? []);
+    const leader = pickLeader(random, nodes, previous?.log ?? []);
     if (leader.log.length === maxLogLength) break;
     // An election without a winner leaves a term without entries.
     const term = previous === undefined ? 1 : previous.term + (random.happens(0.15) ? 2 : 1);
@@ -68,7 +68,7 @@ export function updatedFollowers({
   );
 }
 
-function generateLeader(
+function pickLeader(
   random: RandomGenerator,
   nodes: readonly GeneratedLog[],
   newest: readonly Term[],

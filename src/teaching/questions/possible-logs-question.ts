@@ -43,15 +43,15 @@ export function possibleLogsQuestion(seed: number, t: Translate): Question {
       proof: () => historyFilm(leaderships, t),
     };
   }
-  const asksPosition = random.happens(0.5);
-  const { nodes, flaw } = generateImpossible(random, asksPosition);
+  const asksWhichLogs = random.happens(0.5);
+  const { nodes, flaw } = generateImpossible(random, asksWhichLogs);
   return {
     situation,
     board: boardOfLogs(nodes),
     parts: [
       possiblePart("no", whyNot(t), t),
-      asksPosition
-        ? positionPart(nodes, flaw, t)
+      asksWhichLogs
+        ? whichLogsPart(nodes, flaw, t)
         : rulePart(shuffled(random, logInvariants), flaw, t),
     ],
     proof: () => refusalFilm(nodes, flaw, t),
@@ -71,10 +71,10 @@ function generatePossible(random: RandomGenerator): {
   }
 }
 
-/** With `hasOnePosition`, only one log or one pair of logs breaks the rule. */
+/** With `hasOneFlaw`, only one log or one pair of logs breaks the rule. */
 function generateImpossible(
   random: RandomGenerator,
-  hasOnePosition: boolean,
+  hasOneFlaw: boolean,
 ): { nodes: readonly GeneratedLog[]; flaw: LogFlaw } {
   const rule = pickRandom(random, logInvariants);
   for (;;) {
@@ -83,7 +83,7 @@ function generateImpossible(
       const nodes = withOneChange(random, possible);
       const flaws = findLogFlaws(nodes);
       const [flaw] = flaws;
-      if (flaw === undefined || (hasOnePosition && flaws.length > 1)) continue;
+      if (flaw === undefined || (hasOneFlaw && flaws.length > 1)) continue;
       if (flaws.every((each) => each.rule === rule) && looksSuspicious(nodes))
         return { nodes, flaw };
     }
@@ -150,7 +150,11 @@ function possiblePart(
   };
 }
 
-function positionPart(nodes: readonly GeneratedLog[], flaw: LogFlaw, t: Translate): PartWithAnswer {
+function whichLogsPart(
+  nodes: readonly GeneratedLog[],
+  flaw: LogFlaw,
+  t: Translate,
+): PartWithAnswer {
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);

@@ -46,18 +46,18 @@ export class QuestionGame {
 
   /** The newest message that waits on this link. */
   newest(from: NodeId, to: NodeId): MessageEnvelope {
-    const letter = this.#game.envelopes.findLast(
+    const envelope = this.#game.envelopes.findLast(
       ({ message }) => message.from === from && message.to === to,
     );
-    invariant(letter !== undefined, `a message from ${from} to ${to} waits`);
-    return letter;
+    invariant(envelope !== undefined, `a message from ${from} to ${to} waits`);
+    return envelope;
   }
 
   /** Delivers only the newest message on this link, and returns it. */
   deliver(from: NodeId, to: NodeId): MessageEnvelope {
-    const letter = this.newest(from, to);
-    this.play(deliverMoveLine(letter));
-    return letter;
+    const envelope = this.newest(from, to);
+    this.play(deliverMoveLine(envelope));
+    return envelope;
   }
 
   /** Loses all messages. The board shows the `held` one as waiting, because a copy of it can still arrive. */
@@ -99,7 +99,7 @@ export class QuestionGame {
   /** All nodes have just started, so their commit indexes would say nothing about the drawn past. */
   #shown({ nodes }: Board): Board {
     const hidden = this.#hidden;
-    const letters = this.#held === null ? this.#game.envelopes : [this.#held];
+    const envelopes = this.#held === null ? this.#game.envelopes : [this.#held];
     return {
       nodes: nodes
         .filter(({ id }) => id !== hidden)
@@ -108,9 +108,9 @@ export class QuestionGame {
           votedFor: hidden === null ? node.votedFor : null,
           commitIndex: null,
         })),
-      messages: letters
+      messages: envelopes
         .filter(({ message }) => message.to !== hidden)
-        .map((letter) => withEntryTerms(letter, this.t)),
+        .map((envelope) => withEntryTerms(envelope, this.t)),
       requests: [],
     };
   }
@@ -134,10 +134,10 @@ export function deliverMoveLine({ message: { from, to }, number }: MessageEnvelo
 }
 
 /** The panel counts the entries of a request. To find a conflict, a student needs their terms. */
-function withEntryTerms(letter: MessageEnvelope, t: Translate): BoardMessage {
-  const shown = boardMessageOf(letter, t);
-  if (letter.message.kind !== "AppendEntries") return shown;
-  const terms = letter.message.entries.map(({ term }) => t("term {0}", term));
+function withEntryTerms(envelope: MessageEnvelope, t: Translate): BoardMessage {
+  const shown = boardMessageOf(envelope, t);
+  if (envelope.message.kind !== "AppendEntries") return shown;
+  const terms = envelope.message.entries.map(({ term }) => t("term {0}", term));
   const fields = shown.fields.map((field) =>
     field[0] === "entries[]" ? (["entries", `[${terms.join(", ")}]`] as const) : field,
   );

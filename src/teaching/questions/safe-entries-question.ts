@@ -102,13 +102,13 @@ function generateCase(random: RandomGenerator): LeaderProgress {
   const teaches = pickRandom(random, lessons);
   for (;;) {
     const leadership = generateLeaderships(random, size, 3 + random.below(3)).at(-1);
-    const asked = leadership && caseOf(leadership, generateUnheard(random, leadership));
+    const asked = leadership && caseOf(leadership, pickUnheard(random, leadership));
     if (asked !== undefined && teaches(asked)) return asked;
   }
 }
 
 /** Only followers that got several entries, so that the leader has heard of all but the last one. */
-function generateUnheard(
+function pickUnheard(
   random: RandomGenerator,
   leadership: GeneratedLeadership,
 ): readonly GeneratedLog[] {

@@ -22,7 +22,7 @@ import {
 } from "./report-details.ts";
 
 /** At most this many events after a restart are searched for the end of the catching up. */
-const timeoutMillis = 20_000;
+const maxSearchedEvents = 20_000;
 const maxSteps = 14;
 
 /**
@@ -179,7 +179,7 @@ function hasCaughtUp(
 function stepsOf(found: Return, details: ReportDetails, format: FormatContext) {
   const { node, seq } = found.restart;
   // The rests between parts are not kept, so they do not count.
-  let left = timeoutMillis;
+  let left = maxSearchedEvents;
   const events = partsFrom(found.restart.part, details).flatMap((part) => {
     const from = Math.max(seq, part.from);
     const read = part.history.events(from, Math.min(part.to, from + left));

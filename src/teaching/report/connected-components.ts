@@ -13,15 +13,15 @@ export function connectedComponents({
   const components: NodeId[][] = [];
   for (const first of nodes.keys()) {
     if (!left.delete(first)) continue;
-    const part = [first];
-    for (const from of part) {
+    const component = [first];
+    for (const from of component) {
       for (const to of left) {
         if (cutLinks.has(linkName(from, to)) && cutLinks.has(linkName(to, from))) continue;
         left.delete(to);
-        part.push(to);
+        component.push(to);
       }
     }
-    components.push(part);
+    components.push(component);
   }
   return components;
 }

@@ -15,7 +15,7 @@ type Requested = Extract<TraceEvent, { readonly kind: "requested" }>;
 
 const pieceSize = 1024;
 /** At most this many events are searched for the end of the write. */
-const timeoutMillis = 20_000;
+const maxSearchedEvents = 20_000;
 
 /** Finds the first entry that a client asked for and that was committed; undefined if there is none. */
 export function firstWrite({ parts }: ReportDetails): ClientWrite | undefined {
@@ -36,7 +36,7 @@ function firstWriteIn(part: ReportedPart): ClientWrite | undefined {
       const offset = event.entries.findIndex(({ kind }) => kind === "command");
       const index = event.first + offset;
       if (offset < 0 || history.commitOf(index) === undefined) continue;
-      const events = history.events(asked.seq, Math.min(to, asked.seq + timeoutMillis));
+      const events = history.events(asked.seq, Math.min(to, asked.seq + maxSearchedEvents));
       return { index, part, events: aboutEntry(index, asked, events) };
     }
   }

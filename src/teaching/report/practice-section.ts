@@ -32,7 +32,7 @@ export interface PracticeSection {
 }
 
 /**
- * Shows the moves and the answers in words, with what they reach. Without a task, it shows all that the
+ * Shows the moves and the answers in words, with their results. Without a task, it shows all that the
  * student has done.
  */
 export function practiceSection(

@@ -245,8 +245,8 @@ class Reader {
       return gapsBefore === (next?.leader?.part.gaps ?? gaps);
     });
     const inElections = new Set(elections.flatMap(({ candidates }) => candidates));
-    const attempts = [...this.#candidacies].flatMap(([term, deeds]) => {
-      const others = deeds.filter((nodeMoment) => !inElections.has(nodeMoment));
+    const attempts = [...this.#candidacies].flatMap(([term, candidacies]) => {
+      const others = candidacies.filter((nodeMoment) => !inElections.has(nodeMoment));
       const winner = this.#elections.get(term)?.leader?.node;
       // If a gap lies within the winner's election, its own candidacy is left over, too.
       const losers = others.filter(({ node }) => node !== winner);
@@ -280,13 +280,13 @@ class Reader {
         return;
       case "roleChanged":
         this.#roles.set(event.node, event.role);
-        if (event.role === "candidate") this.#stand(event.term, nodeMoment);
+        if (event.role === "candidate") this.#addCandidacy(event.term, nodeMoment);
         if (event.role === "leader") this.#elect(event.term, nodeMoment);
         return;
       case "voted":
         // If a candidate of another program starts its next election, only its vote shows that.
         if (event.candidate === event.node && this.#roles.get(event.node) === "candidate")
-          this.#stand(event.term, nodeMoment);
+          this.#addCandidacy(event.term, nodeMoment);
         return;
       case "crashed":
       case "failed": {
@@ -357,7 +357,7 @@ class Reader {
   }
 
   /** A node that was down may stand in a term that the others have long left. It was no rival then. */
-  #stand(term: Term, candidate: NodeMoment): void {
+  #addCandidacy(term: Term, candidate: NodeMoment): void {
     const earlier = this.#candidacies.get(term) ?? [];
     if (earlier.some(({ node }) => node === candidate.node)) return;
     this.#candidacies.set(term, [...earlier, candidate]);
@@ -466,7 +466,7 @@ export interface ReportedLeaderChange {
  */
 export function findLeaderChangeToReport(details: ReportDetails): ReportedLeaderChange | undefined {
   const won = wonElections(details);
-  const successions = won.slice(1).map((next, index): ReportedLeaderChange => {
+  const leaderChanges = won.slice(1).map((next, index): ReportedLeaderChange => {
     const before = won[index] ?? next;
     const downEvent = details.downEvents.find((each) => {
       const isSameLeader =
@@ -482,10 +482,10 @@ export function findLeaderChangeToReport(details: ReportDetails): ReportedLeader
     const across = before.gaps !== gaps ? "gap" : isSameRun ? "nothing" : "start";
     return { before, next, downEvent: downEvent ?? null, across };
   });
-  const direct = successions.filter(({ across }) => across === "nothing");
-  const crashed = [...direct, ...successions].find(({ downEvent }) => downEvent !== null);
+  const direct = leaderChanges.filter(({ across }) => across === "nothing");
+  const crashed = [...direct, ...leaderChanges].find(({ downEvent }) => downEvent !== null);
   // A leader that only a new start has replaced says less than a crash after which none was elected yet.
-  const other = findCrashWithoutSuccessor(details) === undefined ? successions[0] : undefined;
+  const other = findCrashWithoutSuccessor(details) === undefined ? leaderChanges[0] : undefined;
   return crashed ?? direct[0] ?? other;
 }
 

@@ -59,7 +59,7 @@ export interface ReportContext {
 }
 
 /**
- * In milliseconds. A picture covers at most this time, because the panel knows no older messages
+ * A picture covers at most this time, because the panel knows no older messages
  * (`messageWindow`).
  */
 const maxSpanMillis = 18_000;
@@ -353,7 +353,7 @@ function whyTexts(
   from: NodeMoment,
   to: NodeMoment,
 ): readonly string[] {
-  const deeds = details.elections
+  const moments = details.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
     .filter(
       (nodeMoment) =>
@@ -362,7 +362,9 @@ function whyTexts(
     )
     .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
   const shown =
-    deeds.length <= maxReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - maxReasons)];
+    moments.length <= maxReasons
+      ? moments
+      : [...moments.slice(0, 2), ...moments.slice(2 - maxReasons)];
   return shown.flatMap(({ part, seq }) => {
     const [why] = stepTexts(part.history.stepBehind(seq), format);
     if (why === undefined) return [];

@@ -184,10 +184,10 @@ class Elections {
     if (call.from === call.to) return;
     for (const vote of requestsGrantedBy(call, "RequestVote"))
       this.#electionOf(vote).votes.set(vote.to, call);
-    if (call.request.kind === "RequestVote") this.#onMessage(call);
+    if (call.request.kind === "RequestVote") this.#noteVoteReply(call);
   }
 
-  #onMessage(call: Call): void {
+  #noteVoteReply(call: Call): void {
     const { isGranted } = call.reply ?? {};
     const newest = this.of(call.from, this.#cluster.termOf(call.from));
     const election = this.#electionOf(call);

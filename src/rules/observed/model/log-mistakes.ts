@@ -168,20 +168,20 @@ export function findMovedEntry(
   index: LogIndex,
   entry: Entry,
 ): LogMistake | undefined {
-  const position = positionNear(index, (each) => {
+  const actualIndex = findIndexNear(index, (each) => {
     return log.termAt(each) === entry.term && isSameCommand(entry, log.entryAt(each));
   });
-  return position === undefined ? undefined : misplacedEntry(node, call, index, position);
+  return actualIndex === undefined ? undefined : misplacedEntry(node, call, index, actualIndex);
 }
 
-/** A request puts the leader's entry `position` at `index`. */
+/** A request puts the leader's entry `actualIndex` at `index`. */
 export function misplacedEntry(
   node: NodeNumber,
   call: Call,
   index: LogIndex,
-  position: LogIndex,
+  actualIndex: LogIndex,
 ): LogMistake {
-  const text = `node ${node} sends its entry ${position} as entry ${index} in ${call.method}`;
+  const text = `node ${node} sends its entry ${actualIndex} as entry ${index} in ${call.method}`;
   const advice = "PrevLogIndex must be the index just before the first of the Entries";
   return wrongRequest(node, call, { text, advice }, ["nextIndex"]);
 }
@@ -278,13 +278,13 @@ export function wrongCommand(suspect: SuspectNode, index: LogIndex, command: str
   }
   const placeholder = command === "<nil>" ? placeholderStored(suspect, shown) : undefined;
   if (placeholder !== undefined) return placeholder;
-  const position = positionNear(index, (each) => hasCommand(log.entryAt(each), command));
-  const isAppliedTooLate = position !== undefined && position < index;
+  const actualIndex = findIndexNear(index, (each) => hasCommand(log.entryAt(each), command));
+  const isAppliedTooLate = actualIndex !== undefined && actualIndex < index;
   if (repeated !== undefined && isAppliedTooLate) {
-    return appendedAgain(repeated, `${shown}, which is entry ${position}`);
+    return appendedAgain(repeated, `${shown}, which is entry ${actualIndex}`);
   }
   const own = log.entryAt(index);
-  const elsewhere = position === undefined ? "" : `, and ${command} as entry ${position}`;
+  const elsewhere = actualIndex === undefined ? "" : `, and ${command} as entry ${actualIndex}`;
   const text = `node ${node} applies ${command} as entry ${index}, but its messages show ${own?.kind === "command" ? own.command : "no command"} there${elsewhere}`;
   const stores =
     extended === undefined
@@ -443,31 +443,31 @@ export function appendedAgain({ call, index }: HandledAppend, shown: string): Lo
   return wrongStore(call, { text, cause });
 }
 
-function wrongStore(call: Call, words: MistakeDescription): LogMistake {
+function wrongStore(call: Call, description: MistakeDescription): LogMistake {
   const clues = [handlerClue(call)];
-  return { rule: "log-is-what-was-accepted", node: call.to, ...words, call, clues };
+  return { rule: "log-is-what-was-accepted", node: call.to, ...description, call, clues };
 }
 
-function wrongCheck(node: NodeNumber, call: Call, words: MistakeDescription): LogMistake {
+function wrongCheck(node: NodeNumber, call: Call, description: MistakeDescription): LogMistake {
   const clues = [handlerClue(call)];
-  return { rule: "previous-entry-is-checked", node, ...words, call, clues };
+  return { rule: "previous-entry-is-checked", node, ...description, call, clues };
 }
 
 function wrongRequest(
   node: NodeNumber,
   call: Call,
-  words: MistakeDescription,
+  description: MistakeDescription,
   variables: readonly IndexVariable[] = [],
 ): LogMistake {
   const clues = [callerClue(call, variables)];
-  return { rule: "request-describes-own-log", node, ...words, call, clues };
+  return { rule: "request-describes-own-log", node, ...description, call, clues };
 }
 
 /** The nearest other index that fits. */
-function positionNear(index: LogIndex, fits: (index: LogIndex) => boolean): LogIndex | undefined {
+function findIndexNear(index: LogIndex, fits: (index: LogIndex) => boolean): LogIndex | undefined {
   for (let distance = 1; distance <= farthestMove; distance++) {
-    const position = [index - distance, index + distance].find(fits);
-    if (position !== undefined) return position;
+    const actualIndex = [index - distance, index + distance].find(fits);
+    if (actualIndex !== undefined) return actualIndex;
   }
   return undefined;
 }

@@ -39,7 +39,7 @@ export type HangCause =
   | {
       readonly kind: "held";
       readonly holder: ProgramLine;
-      /** True if only some ways through the holder's code reach its line with the lock. */
+      /** True if only some paths through the holder's code reach its line with the lock. */
       readonly isGuess: boolean;
       readonly taken: ProgramLine;
       readonly wait: GoroutineWait;
@@ -63,7 +63,7 @@ export type HangCause =
   | {
       readonly kind: "left";
       readonly taken: ProgramLine;
-      /** All ways from that line that keep the lock. The function has taken one of them. */
+      /** All paths from that line that keep the lock. The function has taken one of them. */
       readonly leaks: readonly LockLeak[];
       readonly heldFor: Millis;
       readonly waiter: ProgramLine;

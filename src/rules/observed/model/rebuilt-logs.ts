@@ -96,7 +96,7 @@ export class RebuiltLogs {
     const { call } = fact;
     const { kind } = call.request;
     if (kind === "RequestVote") {
-      if (fact.kind === "called") this.#stand(call);
+      if (fact.kind === "called") this.#noteCandidacy(call);
       if (fact.kind === "returned") this.#count(call);
     } else if (kind !== "PreVote") {
       if (fact.kind === "called") this.#send(call);
@@ -105,7 +105,7 @@ export class RebuiltLogs {
     }
   }
 
-  #stand(call: Call): void {
+  #noteCandidacy(call: Call): void {
     const { from, request } = call;
     const replica = this.#replica(from);
     const log = this.settled(from, call);

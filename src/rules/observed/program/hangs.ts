@@ -55,7 +55,7 @@ interface Explained {
   readonly lines: readonly BlamedLine[];
 }
 
-function explained(blockage: HangCause, lastReply: string | undefined): Explained {
+function explained(blockage: HangCause, lastHandler: string | undefined): Explained {
   switch (blockage.kind) {
     case "held": {
       const { holder, isGuess, taken, wait, waiter, service } = blockage;
@@ -89,7 +89,7 @@ function explained(blockage: HangCause, lastReply: string | undefined): Explaine
       return { text, lines: [call, waiter] };
     }
     case "abandoned":
-      return abandoned(blockage.waiter, blockage.leaks, lastReply);
+      return abandoned(blockage.waiter, blockage.leaks, lastHandler);
     case "left": {
       const { taken, leaks, heldFor, waiter } = blockage;
       const ways = leaks.slice(0, maxLeaks);
@@ -128,11 +128,11 @@ const maxLeaks = 3;
 function abandoned(
   waiter: ProgramLine,
   leaks: readonly LockLeak[],
-  lastReply: string | undefined,
+  lastHandler: string | undefined,
 ): Explained {
   if (leaks.length === 0) {
     const details =
-      lastReply === undefined ? [] : [`the last handler that returned was ${lastReply}`];
+      lastHandler === undefined ? [] : [`the last handler that returned was ${lastHandler}`];
     return {
       text: `${functionText(waiter)} waits for the lock, and Raft Lab cannot tell which function has taken it`,
       details,
@@ -140,7 +140,7 @@ function abandoned(
     };
   }
   // A handler that keeps the lock is the last one that its node finishes.
-  const isLast = ({ taken }: LockLeak) => Number(taken.name === lastReply);
+  const isLast = ({ taken }: LockLeak) => Number(taken.name === lastHandler);
   const likeliest = leaks.toSorted((one, other) => isLast(other) - isLast(one)).slice(0, maxLeaks);
   const ways = likeliest.map((leak) => {
     return `${functionText(leak.taken)} takes the lock and ${leavingText(leak)} without Unlock`;

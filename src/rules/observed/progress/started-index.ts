@@ -20,18 +20,18 @@ interface StartedCommand {
 /** The test fails soon after a wrong index, so we keep only the last commands. */
 const maxCommands = 200;
 
-/** A node may apply a command before `StartCallFact` returns. We look for it among this many applied commands. */
+/** A node may apply a command before `Start` returns. We look for it among this many applied commands. */
 const maxEarly = 8;
 
 const starts = { kind: "start" } as const;
 
-/** If the tester misses a command at the index that `StartCallFact` returned, says where the command really is. */
+/** If the tester misses a command at the index that `Start` returned, says where the command really is. */
 export const startReturnsIndex: ObservedDetector = {
   id: "start-returns-index",
   needs: needsWithoutMessages({ ending: endsWithComplaint("wrongIndex", "noAgreement") }),
   watch(cluster) {
     const commands = new Map<string, StartedCommand>();
-    /** What each node has applied since its last `StartCallFact`, although no `StartCallFact` has returned for it. */
+    /** What each node has applied since its last `Start`, although no `Start` has returned for it. */
     const early = new Map<NodeNumber, readonly Pick<StartCallFact, "command" | "index">[]>();
     function noteStart(start: StartCallFact, at: TraceEvent): void {
       const started = getOrInsert(commands, start.command, () => ({
@@ -71,7 +71,7 @@ export const startReturnsIndex: ObservedDetector = {
   },
 };
 
-/** The node has applied the command at an index that no call of `StartCallFact` has returned for it. */
+/** The node has applied the command at an index that no call of `Start` has returned for it. */
 function misplaced(
   started: StartedCommand,
   all: readonly StartedCommand[],
@@ -98,7 +98,7 @@ function misplaced(
     const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
     return { ...blame, text, clues: [{ kind: "apply" }] };
   }
-  // The other entry may be a copy, or come from a much earlier `StartCallFact` with the same random command.
+  // The other entry may be a copy, or come from a much earlier `Start` with the same random command.
   const own = started.starts.filter((each) => each.node === node);
   if (own.every((each) => started.applied.has(each.index))) return undefined;
   const isOfOlderTerm = own.every((each) => (log?.entryAt(applied)?.term ?? Infinity) < each.term);
@@ -123,7 +123,7 @@ function distance({ index }: StartCallFact, applied = 0): number {
   return Math.abs(index - applied);
 }
 
-/** `StartCallFact` and the applied entries agree with each other, but the tester counts differently. */
+/** `Start` and the applied entries agree with each other, but the tester counts differently. */
 function unexpected(
   complaints: readonly TesterComplaint[],
   all: readonly StartedCommand[],

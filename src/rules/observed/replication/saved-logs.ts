@@ -135,14 +135,14 @@ function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined 
 
 function conflictFinding({ call, index, old, taken, memory }: SettledConflict): ObservedFinding {
   const took = `node ${call.to} says that it accepted entry ${index} of term ${taken.term} from node ${call.from}`;
-  const position = { about: `${call.to} ${index}`, at: call.replyEvent };
+  const location = { about: `${call.to} ${index}`, at: call.replyEvent };
   if (memory === "old") {
     const text = `${took}, but it has kept an entry of term ${old.term} there`;
-    return { ...position, text, ...inHandler(call) };
+    return { ...location, text, ...inHandler(call) };
   }
   const text = `${took}, but its saved log still has an entry of term ${old.term} there`;
   const unsaved = "it has replaced the entry, but has not saved its log before the reply";
-  const blame = { ...position, text, ...inHandler(call) };
+  const blame = { ...location, text, ...inHandler(call) };
   if (memory === "taken") return { ...blame, cause: unsaved };
   const replaced = { ...possibleCause(unsaved), premises: [{ variable: "log" }] } as const;
   const kept = possibleCause("it has kept the old entry", handlerClue(call));

@@ -134,10 +134,10 @@ export const followerCommitsWhatIsTold: ObservedDetector = {
       const hadMajorityAsLeader = acknowledgements.onMajority(node, led.of(node)) >= to;
       if (!isFollower || mayLead || hadMajorityAsLeader) return;
       const { committed } = cluster.variables;
-      const told = committed === 0 ? "any entry" : `more than entry ${committed}`;
+      const entriesText = committed === 0 ? "any entry" : `more than entry ${committed}`;
       found({
         about: `${node}`,
-        text: `node ${node} is a follower and raises ${commit.text}, but no leader has committed ${told}`,
+        text: `node ${node} is a follower and raises ${commit.text}, but no leader has committed ${entriesText}`,
         advice: "A follower's commitIndex must not go beyond LeaderCommit",
         call: null,
         node,

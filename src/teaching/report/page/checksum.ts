@@ -6,7 +6,7 @@ import { fieldsIn } from "./fields.ts";
 /** The head of a new report holds this element. `withChecksum` fills it in. */
 export const checksumPlaceholder = '<meta name="raft-lab-checksum" content="">';
 
-const seal = /<meta name="raft-lab-checksum" content="([\da-f]{0,64})">/;
+const checksumPattern = /<meta name="raft-lab-checksum" content="([\da-f]{0,64})">/;
 
 export async function withChecksum(html: string): Promise<string> {
   return html.replace(
@@ -17,7 +17,10 @@ export async function withChecksum(html: string): Promise<string> {
 
 /** False if more than the fields was changed, and for a report of release 0.2.0, which has no checksum. */
 export async function hasValidChecksum(html: string): Promise<boolean> {
-  return seal.exec(html)?.[1] === (await checksumOf(html.replace(seal, checksumPlaceholder)));
+  return (
+    checksumPattern.exec(html)?.[1] ===
+    (await checksumOf(html.replace(checksumPattern, checksumPlaceholder)))
+  );
 }
 
 async function checksumOf(html: string): Promise<string> {

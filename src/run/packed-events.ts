@@ -12,9 +12,9 @@ export interface PackedEvent {
 
 export interface EventBatch {
   readonly events: readonly PackedEvent[];
-  /** The entries that no earlier pack contained. */
+  /** The entries that no earlier batch contained. */
   readonly entries: readonly Entry[];
-  /** True if later packs name none of the entries so far. Their numbers begin at 0 again. */
+  /** True if later batches name none of the entries so far. Their numbers begin at 0 again. */
   readonly isLastToName: boolean;
 }
 
@@ -67,7 +67,7 @@ export class EventPacker {
 /** This number of entries costs as much work as one event. */
 const entriesPerEvent = 50;
 
-/** Unpacks events in the thread that shows them. It needs every pack, in order. */
+/** Unpacks events in the thread that shows them. It needs every batch, in order. */
 export class EventUnpacker {
   readonly #entries: Entry[] = [];
 

@@ -59,7 +59,7 @@ export interface RunDescription {
   readonly date?: number | null;
   /** The ids of the rules of the paper that the nodes leave out. */
   readonly ignoring?: readonly string[];
-  /** What the user should try, to see the violation that comes of leaving out these rules. */
+  /** What the user should try, to see a violation that these rules would prevent. */
   readonly advice?: string;
   /** How much of the cluster's time passes in a second when the run is played. By default, as it went. */
   readonly speed?: number;

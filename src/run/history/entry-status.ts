@@ -161,9 +161,9 @@ export function maxCommitIndex({ view }: Moment): LogIndex {
  */
 export function authoritativeEntryLookup(moment: Moment): (index: LogIndex) => Entry | undefined {
   const nodes = [...moment.view.nodes.values()].toSorted(newerLogFirst);
-  const authority = leaderIn(moment.view);
-  const isDeposed = nodes.some(({ log }) => lastTerm(log) > (authority?.currentTerm ?? 0));
-  const leader = isDeposed ? undefined : authority;
+  const apparentLeader = leaderIn(moment.view);
+  const isDeposed = nodes.some(({ log }) => lastTerm(log) > (apparentLeader?.currentTerm ?? 0));
+  const leader = isDeposed ? undefined : apparentLeader;
   const knowing = nodes.toSorted((one, other) => other.commitIndex - one.commitIndex);
   return (index) => {
     // The node that knows of the newest commit may have removed old entries, which others still have.
@@ -291,8 +291,8 @@ function firstOwnEntry({ log, currentTerm }: NodeView): LogIndex | null {
 function acknowledgedBy(leader: NodeView, index: LogIndex, moment: Moment): readonly NodeId[] {
   const role = moment.states.get(leader.id)?.role;
   const progress = role?.kind === "leader" ? role.progress : [];
-  const authority = progress
+  const followers = progress
     .filter(({ matchIndex }) => matchIndex >= index)
     .map(({ peer }) => peer);
-  return leader.savedIndex >= index ? [leader.id, ...authority] : authority;
+  return leader.savedIndex >= index ? [leader.id, ...followers] : followers;
 }

@@ -9,25 +9,25 @@ export type EventAnnotation =
   | "noMajorityUp";
 
 /**
- * Notes the annotations of events as they come, because it is slow to rebuild the moment of each. A note goes
- * with its event, so a history and its forks can share the notes.
+ * Annotates events as they come, because it is slow to rebuild the moment of each. An annotation lives as long as
+ * its event, so a history and its forks can share the annotations.
  */
 export class EventAnnotations {
-  readonly #notes = new WeakMap<TraceEvent, EventAnnotation>();
+  readonly #annotations = new WeakMap<TraceEvent, EventAnnotation>();
 
   take(event: TraceEvent, before: ClusterView): void {
     if (event.kind !== "committed" && event.kind !== "roleChanged") return;
     const node = before.nodes.get(event.node);
     if (node === undefined) return;
     if (event.kind === "committed") {
-      if (commitsOnlyEmpty(node, event.index)) this.#notes.set(event, "onlyEmptyEntries");
+      if (commitsOnlyEmpty(node, event.index)) this.#annotations.set(event, "onlyEmptyEntries");
     } else if (event.role === "candidate" && lacksMajority(node, before)) {
-      this.#notes.set(event, "noMajorityUp");
+      this.#annotations.set(event, "noMajorityUp");
     }
   }
 
   of(event: TraceEvent): EventAnnotation | undefined {
-    return this.#notes.get(event);
+    return this.#annotations.get(event);
   }
 }
 

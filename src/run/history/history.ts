@@ -95,7 +95,7 @@ export class History {
   readonly #messageOf = (id: MessageId) => this.#journeys.message(id);
   #chunks: Chunk[];
   /**
-   * The scene at the moment that was requested last. The next request is usually for a slightly later
+   * The builder at the moment that was requested last. The next request is usually for a slightly later
    * moment, so the replay continues from here.
    */
   #replayCursor: MomentBuilder | undefined;
@@ -448,7 +448,7 @@ export class History {
     if (expiredCount <= 0) return;
     this.#chunks = this.#chunks.slice(expiredCount);
     const { from } = this.#firstChunk;
-    // This scene would keep the logs of a forgotten moment in memory.
+    // This builder would keep the logs of a forgotten moment in memory.
     if (this.#replayCursor !== undefined && this.#replayCursor.seq < from.seq)
       this.#replayCursor = undefined;
     this.#timeline.forgetBefore(from.time);

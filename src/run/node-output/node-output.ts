@@ -378,7 +378,7 @@ export class NodeOutput {
   }
 }
 
-/** `position` is the position of the line among the lines of its event. */
+/** `position` is the index of the line among the lines of its event. */
 function categoryOf(event: NodeEvent, position: number): OutputLineCategory | null {
   switch (event.kind) {
     case "appeared":

@@ -95,7 +95,7 @@ export function createSourceJob<Task, Message, Result>(
 const maxBatchWeight = 64;
 const flushDelayMillis = 50;
 
-/** Sends events in packs. Everything else is sent after the events that came before it. */
+/** Sends events in batches. Everything else is sent after the events that came before it. */
 class ChannelSink<Message> implements RunSink {
   readonly #channel: ThreadChannel<SourceMessage<Message>>;
   readonly #packer = new EventPacker();
@@ -137,8 +137,8 @@ class ChannelSink<Message> implements RunSink {
     if (this.#packer.weight > 0) this.#channel.send({ kind: "events", pack: this.#packer.take() });
   }
 
-  #post(received: SourceMessage<Message>): void {
+  #post(message: SourceMessage<Message>): void {
     this.flush();
-    this.#channel.send(received);
+    this.#channel.send(message);
   }
 }

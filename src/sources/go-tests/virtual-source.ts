@@ -183,13 +183,13 @@ class VirtualRun {
       this.#task.onTried?.(tried);
     };
     reportCount();
-    const telling = setInterval(reportCount, progressIntervalMillis);
+    const progressTimer = setInterval(reportCount, progressIntervalMillis);
     try {
       await (aim.kind === "search"
         ? searchSeeds(searchEnvironment, aim.search, { signal, onTried })
         : tryEachTest(searchEnvironment, aim, { signal, onTried }));
     } finally {
-      clearInterval(telling);
+      clearInterval(progressTimer);
     }
     this.#count = reportCount();
     for (const each of failures) await saveSeedRun(searchEnvironment.lab.folder, each.seed, each);
@@ -247,10 +247,10 @@ class VirtualRun {
     if (found === undefined && !now.hasFailed)
       this.#notify(seedPassedNotice(before?.hasFailed === true));
     // The user has not seen the run of the search, so we need not say that this one is the same.
-    const message = this.#notices
+    const shownNotices = this.#notices
       .slice(earlier)
       .filter(({ about }) => isAskedFor || about !== "sameRun");
-    this.#into.describe({ remarks: message.map(({ text }) => text) });
+    this.#into.describe({ remarks: shownNotices.map(({ text }) => text) });
     return this.#ran(recorded);
   }
 

@@ -1,4 +1,5 @@
-// The lab's list, the report and the marks all read the same history: all runs in the cluster's folder (`cluster-history/`).
+// The lab's list, the report and the marks all read the same history: all runs in the cluster's folder.
+// The code for it is in `cluster-history/`.
 // No sentence may depend on what a gap in the history hides.
 //
 // A report or an exported page that is opened as a run is only searched as text. The web host imports only

@@ -82,7 +82,7 @@ export class Conventions {
   /** The forms whose fields we have looked at. */
   readonly #seen = new Set<CallForm>();
   /** For each method whose prevLogIndex has no name of the paper: the field that we take for it. */
-  readonly #guessedPositions = new Map<string, string>();
+  readonly #guessedIndexFields = new Map<string, string>();
   readonly #unnamed = new Map<CallForm, UnknownFieldInference>();
   /** For each method that we cannot read: how often it was called. */
   readonly #unread = new Map<string, number>();
@@ -325,7 +325,7 @@ export class Conventions {
     this.normalizer.state(this.#assumptions);
     if (this.#repeats.choice !== undefined)
       this.#assumptions.state("entries", "first", this.#repeats);
-    for (const [method, field] of this.#guessedPositions) {
+    for (const [method, field] of this.#guessedIndexFields) {
       this.#assumptions.state("entries", method, {
         strength: this.normalizer.isConfirmed ? "confirmed" : "guessed",
         describe: () => ({
@@ -346,9 +346,11 @@ export class Conventions {
     const mayBeHidden = own.kind !== "PreVote" && hasUnknownDataField(own.kind, values, names);
     const assumptions = mayBeHidden ? absent.flatMap((each) => assumptionOfField[each] ?? []) : [];
     this.#lack(method, "request", absent, assumptions);
-    const position = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
-    if (position === undefined || names?.prevLogIndex !== undefined) return;
-    if (!matchesMeaning(position, "prevLogIndex")) this.#guessedPositions.set(method, position);
+    const indexField =
+      own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
+    if (indexField === undefined || names?.prevLogIndex !== undefined) return;
+    if (!matchesMeaning(indexField, "prevLogIndex"))
+      this.#guessedIndexFields.set(method, indexField);
   }
 
   #skip(method: string, values: Fields): undefined {

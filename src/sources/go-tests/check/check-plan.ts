@@ -51,7 +51,7 @@ export class CheckPlan {
   readonly #hasHarshFaults: boolean;
   #first: Planned[];
   /** A test that cannot run in virtual time is taken out. */
-  readonly #turns: TestScheduler;
+  readonly #scheduler: TestScheduler;
   #number: number;
   readonly #isReplayOnly: boolean;
 
@@ -80,7 +80,7 @@ export class CheckPlan {
     const round = isRealTime && untried.length === 0 ? all : untried;
     const distinct = new Map(seeds.map((each) => [JSON.stringify(each), each]));
     this.#first = [...distinct.values(), ...round.map((test) => ({ test, way: mode, isRealTime }))];
-    this.#turns = new TestScheduler(isRealTime ? [] : tests);
+    this.#scheduler = new TestScheduler(isRealTime ? [] : tests);
   }
 
   /** Whether a test still waits for its first run. */
@@ -95,18 +95,18 @@ export class CheckPlan {
       (this.#isReplayOnly ? this.#nextReplay(check) : this.#mostInformative(check));
     if (planned === undefined) return undefined;
     const { test, way, isRealTime = false, number = this.#number++ } = planned;
-    this.#turns.begin(test);
+    this.#scheduler.begin(test);
     return { test, way, isRealTime, number, known: knownSymptoms(test, way, check) };
   }
 
   spend(test: string, millis: Millis): void {
-    this.#turns.spend(test, millis);
+    this.#scheduler.spend(test, millis);
   }
 
   /** Virtual time cannot run this test. It runs once in real time, and gets no more seeds. */
   leaveVirtualTime(test: string): void {
     const mode = this.#mode === "race" ? "race" : "real";
-    if (!this.#turns.remove(test) || this.#isReplayOnly) return;
+    if (!this.#scheduler.remove(test) || this.#isReplayOnly) return;
     const others = this.#first.filter((each) => each.test !== test);
     this.#first = [...others, { test, way: mode, isRealTime: true }];
   }
@@ -118,13 +118,15 @@ export class CheckPlan {
         ({ test, way }) =>
           (way === "own" || way === "harsh") && !hasEnoughFailures(test, way, check),
       );
-    const turn = this.#turns.neediest((test) => Number(open.some((each) => each.test === test)));
+    const turn = this.#scheduler.neediest((test) =>
+      Number(open.some((each) => each.test === test)),
+    );
     return open.find(({ test }) => test === turn?.test);
   }
 
   #mostInformative(check: LabCheck): Planned | undefined {
     const suspects = unresolvedPastBugs(check).flatMap(({ tests }) => tests);
-    const turn = this.#turns.neediest((test) => {
+    const turn = this.#scheduler.neediest((test) => {
       if (hasEnoughFailures(test, this.#mode, check)) return 0;
       return (searching.test(test) ? 3 : 1) * (suspects.includes(test) ? 4 : 1);
     });

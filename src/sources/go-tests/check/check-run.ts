@@ -47,7 +47,7 @@ export class CheckRun {
   readonly #late = new AbortController();
   readonly #signal: AbortSignal;
   readonly #short: ShortTests | undefined;
-  readonly #workers: number;
+  readonly #workerCount: number;
   readonly #errors: unknown[] = [];
   #shortBudget: Millis;
   #deciding = Promise.resolve();
@@ -58,8 +58,8 @@ export class CheckRun {
     const signal = AbortSignal.any([config.signal, this.#over.signal]);
     this.#config = config;
     this.#signal = signal;
-    this.#workers = program === null ? realTimeWorkerCount() : defaultWorkerCount();
-    this.#shortBudget = this.#workers * Math.min(headStartMillis, millis / 4);
+    this.#workerCount = program === null ? realTimeWorkerCount() : defaultWorkerCount();
+    this.#shortBudget = this.#workerCount * Math.min(headStartMillis, millis / 4);
     if (program === null || shortTests === "none") return;
     const runner = createShortTestRunner({ ...checkEnvironment, program }, signal, () =>
       this.#over.abort(),
@@ -77,9 +77,11 @@ export class CheckRun {
   /** `isOld` if the code has changed, which ends the check. */
   async run(): Promise<{ readonly check: LabCheck; readonly isOld: boolean }> {
     const watching = this.#guard(this.#watch());
-    await this.#guard(this.#short?.replay(this.#workers));
+    await this.#guard(this.#short?.replay(this.#workerCount));
     this.#decideInRealTime();
-    await Promise.all(Array.from({ length: this.#workers }, () => this.#guard(this.#runWorker())));
+    await Promise.all(
+      Array.from({ length: this.#workerCount }, () => this.#guard(this.#runWorker())),
+    );
     await this.#deciding;
     const wasEdited = this.#over.signal.aborted;
     this.#over.abort();
@@ -162,21 +164,21 @@ export class CheckRun {
 
   /** Runs tests of the course in a worker that starts with the first one. `beforeRequest` gets the last run's time. */
   async #runRequests(
-    line: WorkerConnection,
+    connection: WorkerConnection,
     beforeRequest?: (spent: Millis) => Promise<void>,
   ): Promise<void> {
     const { checkEnvironment, thread } = this.#config;
-    const signal = AbortSignal.any([this.#signal, line.signal]);
+    const signal = AbortSignal.any([this.#signal, connection.signal]);
     const nextRequest = async (spent: Millis) => {
       await this.#guard(beforeRequest?.(spent));
-      return signal.aborted ? null : line.nextRequest();
+      return signal.aborted ? null : connection.nextRequest();
     };
     const first = await nextRequest(0);
     if (first === null) return;
     let send = (_request: TestWorkerRequest | null): void => {};
     let sending = Promise.resolve();
     const onMessage = (message: TestWorkerMessage): void => {
-      line.report(message);
+      connection.report(message);
       if (message.kind === "ready") send(first);
       else if (message.kind === "failed") this.#showProgress();
       else sending = this.#guard(nextRequest(message.millis).then(send));

@@ -87,7 +87,7 @@ export class Dispatcher {
         unread: [...unreadBesides(failed, check), failed],
       }));
     } else {
-      this.#book(worker, message);
+      this.#recordOutcome(worker, message);
       worker.failed = undefined;
     }
   }
@@ -100,7 +100,7 @@ export class Dispatcher {
     );
   }
 
-  #book(worker: WorkerState, outcome: TestWorkerOutcome): void {
+  #recordOutcome(worker: WorkerState, outcome: TestWorkerOutcome): void {
     this.#plan.spend(outcome.test, outcome.millis);
     if (
       outcome.kind === "unended" &&

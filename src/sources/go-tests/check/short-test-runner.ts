@@ -42,7 +42,7 @@ export function createShortTestRunner(
 ): ShortTestRunner {
   const { identity } = checkEnvironment.program;
   const idleFolders: string[] = [];
-  let trier: ReturnType<typeof createSeedRunner> | undefined;
+  let seedRunner: ReturnType<typeof createSeedRunner> | undefined;
   return {
     identity,
     async play(rounds, signal = ofCheck) {
@@ -52,8 +52,8 @@ export function createShortTestRunner(
       return played;
     },
     async read(round) {
-      trier ??= createSeedRunner(checkEnvironment, ofCheck);
-      const tried = await (await trier)(seedOfRound(round, identity));
+      seedRunner ??= createSeedRunner(checkEnvironment, ofCheck);
+      const tried = await (await seedRunner)(seedOfRound(round, identity));
       if (tried === undefined || tried.isRefused || !(tried.isJudged || tried.hasFailed))
         return undefined;
       return { symptom: tried.symptom, unjudged: uncheckedRulesIn(tried.coverage) };

@@ -48,7 +48,7 @@ interface WorkerLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "si
 /** A diagnosis reads this many bytes of a run. A Raft that floods the network must not hold up the check. */
 const largestRecording = 64 * 1024 * 1024;
 
-/** Says that it is ready, and then the outcome of each request, until a request is null. */
+/** Reports that it is ready, and then the outcome of each request, until a request is null. */
 export async function testWorkerJob(
   checkEnvironment: CheckEnvironment,
   link: WorkerLink,
@@ -102,14 +102,14 @@ async function createRequestHandler(checkEnvironment: CheckEnvironment, link: Wo
 
   if (program === null) return inRealTime;
   const trySeed = await createSeedRunner({ ...checkEnvironment, program }, signal);
-  const sayFailed = (seed: CompleteSeed, mode: RunMode) =>
+  const sendFailed = (seed: CompleteSeed, mode: RunMode) =>
     link.send({ kind: "failed", failed: { test: seed.test, way: mode, seed: seedText(seed) } });
 
   const withSeed = async (
     seed: CompleteSeed,
     { test, way, known }: TestWorkerRequest,
   ): Promise<RequestOutcome> => {
-    const tried = await trySeed(seed, () => sayFailed(seed, way));
+    const tried = await trySeed(seed, () => sendFailed(seed, way));
     if (tried === undefined) return { kind: "unended", seed: seedText(seed) };
     const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
     if (endlessLoop !== null) return { kind: "stuck", loop: endlessLoop, seed: seedText(seed) };
@@ -119,7 +119,7 @@ async function createRequestHandler(checkEnvironment: CheckEnvironment, link: Wo
     if (!hasFailed) return { ...ended(null), hint: tried.trafficHint };
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
-    sayFailed(seed, way);
+    sendFailed(seed, way);
     const again = await diagnoseSeed(seed, way, { ...checkEnvironment, program }, signal);
     if (!(await isSameCode())) return { kind: "void" };
     if (again?.failure) return ended({ ...again.failure, isRefused, symptom });

@@ -79,13 +79,13 @@ export class StudentBreakpoints {
   async hitAt(run: DebuggedRun, halt: Halt): Promise<BreakpointHit | undefined> {
     for (const { condition } of this.#all.filter(({ site }) => site === halt.site)) {
       if (condition === "") return {};
-      const response = await run.evaluate(condition, await run.frameOf(halt)).then(
+      const evaluation = await run.evaluate(condition, await run.frameOf(halt)).then(
         ({ result }) => result,
         (error: unknown) => ({ why: errorText(error) }),
       );
-      if (response === "true") return {};
-      if (response === "false") continue;
-      const why = typeof response === "string" ? `Its value is ${response}` : response.why;
+      if (evaluation === "true") return {};
+      if (evaluation === "false") continue;
+      const why = typeof evaluation === "string" ? `Its value is ${evaluation}` : evaluation.why;
       return { note: `The condition "${condition}" is neither true nor false here. ${why}.` };
     }
     return undefined;

@@ -39,7 +39,7 @@ export class DebuggedRun {
   /** Delve gives the program a process group of its own. */
   #process: { readonly id: number; readonly release: () => void } | undefined;
   #starting: Promise<unknown> = Promise.resolve();
-  #ordering: Promise<unknown> = Promise.resolve();
+  #sending: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
   #isGoing = false;
   #stuck: NodeJS.Timeout | undefined;
@@ -70,10 +70,10 @@ export class DebuggedRun {
     const launch = { mode: "exec", program: program.path, args: parameters, cwd: lab.folder };
     await this.delve.request("launch", launch);
     await this.delve.resume("configurationDone");
-    const greeting = await this.#report(handshakeSchema);
-    if (greeting === undefined) throw new Error("The test did not start under Delve.");
+    const handshake = await this.#report(handshakeSchema);
+    if (handshake === undefined) throw new Error("The test did not start under Delve.");
     if (this.#closing !== undefined) return;
-    this.#process = { id: greeting.process, release: killGroupIdOnExit(greeting.process) };
+    this.#process = { id: handshake.process, release: killGroupIdOnExit(handshake.process) };
   }
 
   async #startDelve(prints: DebugConsoleOutput): Promise<readonly string[]> {
@@ -94,7 +94,7 @@ export class DebuggedRun {
   /** Runs until the request is fulfilled. Without one, the last request still holds. */
   async go(request?: StopRequest): Promise<RunOutcome> {
     this.#isGoing = true;
-    await (request === undefined ? this.#ordering : this.sendRequest(request));
+    await (request === undefined ? this.#sending : this.sendRequest(request));
     const stop = await this.delve.resume("continue").finally(() => {
       this.#isGoing = false;
       clearInterval(this.#stuck);
@@ -116,7 +116,7 @@ export class DebuggedRun {
   sendRequest(request: StopRequest): Promise<unknown> {
     const [path, line] = [this.#files?.requests ?? "", `${JSON.stringify(request)}\n`];
     // If the file is gone, so is the program, and Delve says so.
-    return (this.#ordering = this.#ordering.then(() => appendFile(path, line)).catch(() => {}));
+    return (this.#sending = this.#sending.then(() => appendFile(path, line)).catch(() => {}));
   }
 
   /** Interrupts the program, unless it stops by itself soon. */

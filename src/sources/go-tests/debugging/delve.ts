@@ -95,7 +95,7 @@ export class Delve {
     });
     socket.on("error", () => {});
     socket.on("close", () => {
-      for (const response of this.#waiting.values()) response({ message: gone });
+      for (const resolve of this.#waiting.values()) resolve({ message: gone });
       this.#onStop?.(undefined);
     });
   }

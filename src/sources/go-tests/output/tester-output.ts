@@ -78,8 +78,9 @@ export class TesterOutput {
   verdictOf(test: string): string | undefined {
     const failure = this.#failures.all.get(test);
     if (failure === undefined) return undefined;
-    const told = failure.logged.map((line) => line.trim());
-    const reasons = failure.fatal === undefined ? lastThatFit(told) : [failure.fatal, ...told];
+    const loggedLines = failure.logged.map((line) => line.trim());
+    const reasons =
+      failure.fatal === undefined ? lastThatFit(loggedLines) : [failure.fatal, ...loggedLines];
     return reasons.join("\n").slice(0, maxVerdictLength);
   }
 

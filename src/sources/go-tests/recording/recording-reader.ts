@@ -85,7 +85,7 @@ export class RecordingReader {
     | ((WatchdogRecord | Seen | InvalidApply) & { readonly time: Millis })
   )[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
-  #told = 0;
+  #passedCount = 0;
 
   constructor(options: ReaderOptions) {
     this.#options = options;
@@ -163,7 +163,7 @@ export class RecordingReader {
       this.#waiting.push({ kind: "invalidApply", node: record.node, time: this.#interpreter.time });
     }
     if (isRawInsight(record)) this.#see(record, this.#interpreter.time);
-    this.#tell((this.#waiting.at(-1)?.time ?? 0) - lookahead);
+    this.#passOn((this.#waiting.at(-1)?.time ?? 0) - lookahead);
   }
 
   /**
@@ -192,7 +192,7 @@ export class RecordingReader {
    * for a while.
    */
   flush(): void {
-    this.#tell(Number.POSITIVE_INFINITY);
+    this.#passOn(Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -201,7 +201,7 @@ export class RecordingReader {
    */
   end(exitOutput: string | null): void {
     this.#waiting.push(...this.#interpreter.settle());
-    this.#tell(Number.POSITIVE_INFINITY, true);
+    this.#passOn(Number.POSITIVE_INFINITY, true);
     const [test, why] = [this.#test, this.#whyCut];
     if (test !== null && why !== undefined) this.#cutTest = { test, why };
     if (exitOutput === null || this.#test === null) return this.#rules.end();
@@ -240,30 +240,30 @@ export class RecordingReader {
     });
   }
 
-  #tell(until: Millis, isEnd = false): void {
+  #passOn(until: Millis, isEnd = false): void {
     if (this.#interpreter.isUnsure) return;
-    for (; this.#told < this.#waiting.length; this.#told++) {
-      const fact = this.#waiting[this.#told];
+    for (; this.#passedCount < this.#waiting.length; this.#passedCount++) {
+      const fact = this.#waiting[this.#passedCount];
       if (fact === undefined || fact.time > until) break;
       if (fact.kind === "made" || fact.kind === "stacks") this.#faults.see(fact);
       else if (fact.kind === "invalidApply") this.#faults.seeInvalidApply(fact.node);
       else if (fact.kind === "insight") this.#show(fact, fact.time);
       else if (fact.kind !== "testEnded") this.#take(fact);
-      else if (!this.#tellEnd(fact, isEnd)) break;
+      else if (!this.#passOnEnd(fact, isEnd)) break;
     }
-    if (this.#told < maxTold && this.#told < this.#waiting.length) return;
-    this.#waiting = this.#waiting.slice(this.#told);
-    this.#told = 0;
+    if (this.#passedCount < maxPassedCount && this.#passedCount < this.#waiting.length) return;
+    this.#waiting = this.#waiting.slice(this.#passedCount);
+    this.#passedCount = 0;
   }
 
   /** Passes on the end of a test. Returns false if Go may still print something about the test. */
-  #tellEnd(fact: Extract<ObservedFact, { readonly kind: "testEnded" }>, isEnd: boolean): boolean {
+  #passOnEnd(fact: Extract<ObservedFact, { readonly kind: "testEnded" }>, isEnd: boolean): boolean {
     if (!isEnd && (this.#waiting.at(-1)?.time ?? 0) < fact.time + aftermath) return false;
     const text = this.#options.verdictOf(fact.name);
     // The tester prints the reason a moment after the test has ended.
     if (!isEnd && fact.hasFailed && text === undefined) return false;
     const isLast =
-      isEnd && !this.#waiting.slice(this.#told).some(({ kind }) => kind === "testBegan");
+      isEnd && !this.#waiting.slice(this.#passedCount).some(({ kind }) => kind === "testBegan");
     const faults = this.#faults.end(fact.name, { isLast });
     // If the goroutine of the test panics, Go ends the test before it counts it as failed.
     const hasFailed = fact.hasFailed || faults.some(isPanic);
@@ -283,7 +283,7 @@ export class RecordingReader {
  * Facts that were passed on are removed only from time to time, because each removal copies all facts
  * that still wait.
  */
-const maxTold = 1024;
+const maxPassedCount = 1024;
 
 function isPanic(fault: ProgramFault): boolean {
   return fault.kind === "panic" || (fault.kind === "hiddenFields" && fault.hasPanicked);

@@ -63,14 +63,14 @@ export class ServiceReader extends RecordingReader {
   ) {
     const others = new OtherFindings(options.onFinding);
     const ledgers = new Map<number, ServiceTest>();
-    const tell = eventsToLedgers(ledgers, shown ?? "", 0);
+    const passToLedgers = eventsToLedgers(ledgers, shown ?? "", 0);
     super({
       ...options,
       isOfService: true,
       onEvent: (event) => {
         options.onEvent(event);
         others.follow(event);
-        tell(event);
+        passToLedgers(event);
       },
       onFinding: (found) => options.onFinding(shown === undefined ? found : named(found, shown)),
     });

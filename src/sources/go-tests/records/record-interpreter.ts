@@ -34,7 +34,7 @@ export class RecordInterpreter {
   readonly #missing = new Set<string>();
   readonly #corrections: Corrections;
   readonly #conventions: Conventions;
-  #wiring = new NetworkTopology();
+  #topology = new NetworkTopology();
   #calls = new Map<number, OpenCall>();
   #handlers = new HandlerCount();
   /** The number of each node's life. It is negative while the node is down. */
@@ -85,7 +85,7 @@ export class RecordInterpreter {
     if (!this.isUnsure) return [];
     this.#unsureSince = undefined;
     this.#conventions.stopWaiting();
-    return this.#conventions.takeUpdates().map((updates) => ({ time: this.#time, ...updates }));
+    return this.#conventions.takeUpdates().map((update) => ({ time: this.#time, ...update }));
   }
 
   isRunning(node: number): boolean {
@@ -132,7 +132,7 @@ export class RecordInterpreter {
         return this.#control(record.method, record.values);
       case "node":
         this.#knowsNodes = true;
-        this.#wiring.own(record.node, record.ends);
+        this.#topology.own(record.node, record.ends);
         return this.#appear(record.node, record.ends.length);
       case "member":
         // `GroupRecordRouter` turns this record into a `node` record.
@@ -191,7 +191,7 @@ export class RecordInterpreter {
   #begin(name: string): readonly UntimedObservedFact[] {
     this.#gob.forget();
     this.#conventions.beginTest();
-    this.#wiring = new NetworkTopology();
+    this.#topology = new NetworkTopology();
     this.#calls = new Map();
     this.#handlers = new HandlerCount();
     this.#lives = new Map();
@@ -204,24 +204,24 @@ export class RecordInterpreter {
   ): readonly UntimedObservedFact[] {
     switch (method) {
       case "Connect":
-        this.#wiring.connect(first, second);
+        this.#topology.connect(first, second);
         return [];
       case "Enable": {
         const isWhole = second === "true";
-        const link = this.#wiring.enable(first, isWhole);
+        const link = this.#topology.enable(first, isWhole);
         return link === undefined ? [] : [{ kind: "linkChanged", ...link, isWhole }];
       }
       case "AddServer": {
         const node = parseServerNumber(first);
         if (node === undefined) return [];
-        this.#wiring.add(node);
+        this.#topology.add(node);
         if (this.#knowsNodes) return [];
-        return this.#appear(node, this.#wiring.ownFresh(node));
+        return this.#appear(node, this.#topology.ownFresh(node));
       }
       case "DeleteServer": {
         const node = parseServerNumber(first);
         if (node === undefined) return [];
-        this.#wiring.remove(node);
+        this.#topology.remove(node);
         return this.#crash(node);
       }
       default:
@@ -248,7 +248,7 @@ export class RecordInterpreter {
 
   #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly UntimedObservedFact[] {
     this.#handlers.send(record.id);
-    const route = this.#wiring.route(record.end);
+    const route = this.#topology.route(record.end);
     if (route === undefined) return [];
     // A crashed node may still run. Its calls matter only if the tester has left their way open.
     const isLeftOver = route.isOfEarlierLife || this.#lifeOf(route.from) < 0;

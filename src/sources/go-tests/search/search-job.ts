@@ -36,12 +36,12 @@ export function endsSearch({ hasFailed, endlessLoop }: SeedRunResult): boolean {
 
 /** Tries one seed after the other. */
 export async function searchJob(
-  worker: SearchWorkerTask,
+  task: SearchWorkerTask,
   link: Pick<ThreadChannel<SeedRunResult>, "send" | "signal">,
 ): Promise<void> {
-  const { program, isRace, plan } = worker;
-  const trySeed = await createSeedRunner(worker, link.signal);
-  const seeds = plan.kind === "share" ? seedsOfShare(worker, plan) : seedsNotTaken(worker, plan);
+  const { program, isRace, plan } = task;
+  const trySeed = await createSeedRunner(task, link.signal);
+  const seeds = plan.kind === "share" ? seedsOfShare(task, plan) : seedsNotTaken(task, plan);
   for await (const next of seeds) {
     const tried = await trySeed(completeSeedOf(program, next, isRace));
     if (tried === undefined) return;
@@ -55,13 +55,13 @@ function* seedsOfShare(
   { worker, workerCount, first, seeds, millis }: Share,
 ): Generator<RunnableSeed, void> {
   const end = performance.now() + millis;
-  const turns = TestScheduler.ofWorker(tests, worker, workerCount);
+  const scheduler = TestScheduler.ofWorker(tests, worker, workerCount);
   for (let count = 0; count < seeds; count++) {
     const begin = performance.now();
-    const turn = scheduleNextSearchRun(turns);
+    const turn = scheduleNextSearchRun(scheduler);
     yield { ...turn, number: first + worker + count * workerCount };
     if (performance.now() >= end) return;
-    turns.spend(turn.test, performance.now() - begin);
+    scheduler.spend(turn.test, performance.now() - begin);
   }
 }
 

@@ -80,11 +80,11 @@ async function runWorkers(
     if (!signal.aborted) listener.onTried(tried);
   };
   const work = async (plan: SearchWorkerTask["plan"]): Promise<void> => {
-    const worker: SearchWorkerTask = { ...environment, folder, plan };
+    const task: SearchWorkerTask = { ...environment, folder, plan };
     try {
       await (thread === undefined
-        ? searchJob(worker, { signal, send: onMessage })
-        : runInThread(thread, worker, { signal, onMessage, stopTimeoutMillis }));
+        ? searchJob(task, { signal, send: onMessage })
+        : runInThread(thread, task, { signal, onMessage, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) broken.abort(error);
     }

@@ -30,13 +30,13 @@ export class TestScheduler {
   static ofWorker(tests: readonly string[], worker: number, workers: number): TestScheduler {
     const own = tests.filter((_, at) => at % workers === worker);
     const others = tests.filter((test) => !own.includes(test));
-    const turns = new TestScheduler([
+    const scheduler = new TestScheduler([
       ...own.filter((test) => !churn.test(test)),
       ...own,
       ...others,
     ]);
-    for (const test of others) if (churn.test(test)) turns.spend(test, churnMillis);
-    return turns;
+    for (const test of others) if (churn.test(test)) scheduler.spend(test, churnMillis);
+    return scheduler;
   }
 
   get tests(): readonly string[] {
@@ -71,9 +71,11 @@ export class TestScheduler {
 }
 
 /** Begins the next turn of a search. Every second seed of a test has harsh faults. */
-export function scheduleNextSearchRun(turns: TestScheduler): Pick<RunnableSeed, "faults" | "test"> {
-  const { test, count } = turns.neediest() ?? {};
+export function scheduleNextSearchRun(
+  scheduler: TestScheduler,
+): Pick<RunnableSeed, "faults" | "test"> {
+  const { test, count } = scheduler.neediest() ?? {};
   invariant(test !== undefined && count !== undefined, "a search has a test");
-  turns.begin(test);
+  scheduler.begin(test);
   return { test, faults: count % 2 === 0 ? "own" : "harsh" };
 }

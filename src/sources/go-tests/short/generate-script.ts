@@ -136,13 +136,13 @@ class ScriptGenerator {
   }
 
   #election(): FaultScript {
-    const troubled = () => [
+    const faultSteps = () => [
       step("untilCandidate"),
       ...this.#maybe(0.6, () => [step("untilReplies", 1)]),
       step(this.#oneOf(...this.#faults), this.#oneOf(subject, subject, this.#anyNodes())),
       ...this.#maybe(this.#holds ? 0.5 : 0, () => [step("untilCandidate"), step("release")]),
     ];
-    return [...this.#maybe(this.#faultRate / 3, troubled), step("untilWin")];
+    return [...this.#maybe(this.#faultRate / 3, faultSteps), step("untilWin")];
   }
 
   #work(): FaultScript {

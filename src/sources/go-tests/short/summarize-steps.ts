@@ -44,8 +44,8 @@ const maxNamedCommands = 5;
 
 /** Formats the lines of a round as few steps. No act moves past a fault, an election or an installed snapshot. */
 export function summarizeSteps(lines: readonly Line[]): readonly string[] {
-  const told = lines.filter(({ text, act }) => text !== "" || act !== undefined);
-  const single = runsOf(told, (run, line) => isWork(run[0]) && isWork(line)).flatMap(summaryOf);
+  const nonEmpty = lines.filter(({ text, act }) => text !== "" || act !== undefined);
+  const single = runsOf(nonEmpty, (run, line) => isWork(run[0]) && isWork(line)).flatMap(summaryOf);
   const steps = runsOf(withJoinedClauses(withJoinedNodes(single)), continuesStep);
   return steps.map((step) => step.map(sentenceText).join(" "));
 }

@@ -20,8 +20,12 @@ export class RpcCallTracker {
   /** For each node: the furthest request of its newest leader that it may have accepted without a word. */
   readonly #silent = new Map<NodeNumber, OpenRequest>();
 
-  constructor(pairs: ReplyMatcher, members: number, report: (happened: UntimedFact) => void) {
-    this.#replyMatcher = pairs;
+  constructor(
+    replyMatcher: ReplyMatcher,
+    members: number,
+    report: (happened: UntimedFact) => void,
+  ) {
+    this.#replyMatcher = replyMatcher;
     this.#members = members;
     this.#report = report;
   }

@@ -46,9 +46,9 @@ export function nodeArgumentsOf(
   wire: WireName,
   config: string | undefined,
 ): NodeArguments {
-  const cast = assignRoles(parameters, wire);
+  const withRoles = assignRoles(parameters, wire);
   const first = (...roles: readonly Role[]) =>
-    cast.find(({ role, isSecond }) => roles.includes(role) && !isSecond)?.parameter;
+    withRoles.find(({ role, isSecond }) => roles.includes(role) && !isSecond)?.parameter;
   const [id] = first("id")?.values ?? [];
   const own = first("port", "address");
   const list = first("list");
@@ -57,7 +57,7 @@ export function nodeArgumentsOf(
   const environment: Record<string, string> = {};
   const unknown: string[] = [];
   let input = "";
-  for (const each of cast) {
+  for (const each of withRoles) {
     const { kind, name, values, isNeeded, isJoined, code } = each.parameter;
     const chosen = valueOf(each, hasOwn, config);
     if (chosen === undefined && !isNeeded) continue;
@@ -98,13 +98,13 @@ function assignRoles(
         (each.role === role || (isOwn(role) && isOwn(each.role))) &&
         !side.test(each.parameter.name),
     );
-  const cast: ParameterWithRole[] = [];
+  const withRoles: ParameterWithRole[] = [];
   for (const { parameter, role } of roles) {
     const isSecond = (isOwn(role) || role === "list") && side.test(parameter.name) && hasMain(role);
-    const isTaken = cast.some((each) => each.role === role && each.isSecond === isSecond);
-    cast.push({ parameter, role: isTaken && role !== "folder" ? "other" : role, isSecond });
+    const isTaken = withRoles.some((each) => each.role === role && each.isSecond === isSecond);
+    withRoles.push({ parameter, role: isTaken && role !== "folder" ? "other" : role, isSecond });
   }
-  return cast;
+  return withRoles;
 }
 
 /** In `8000 8001 8002`, the addresses after the node's own are one list. */
@@ -236,18 +236,18 @@ function itemFormOf(parameter: ProgramParameter, address: string, port: string):
     const [, sign] = /id>?([=@:])<?(?:\w{0,8}addr|host|ip|url)/i.exec(parameter.code) ?? [];
     if (/(?<!host.?)ports?\b/i.test(parameter.name) || /\bfor port in\b/.test(parameter.code))
       return port;
-    const location = /url|http:/i.test(parameter.name + parameter.code)
+    const endpoint = /url|http:/i.test(parameter.name + parameter.code)
       ? `http://${address}`
       : address;
-    return sign === undefined ? location : `{id}${sign}${location}`;
+    return sign === undefined ? endpoint : `{id}${sign}${endpoint}`;
   }
   const [, sign, rest = item] =
     /^[\w-]{1,40}([=@]|:(?=[^/:]{1,100}:\d))(.{1,200})$/.exec(item) ?? [];
-  const location = rest.startsWith("http")
+  const endpoint = rest.startsWith("http")
     ? `http://${address}`
     : rest.includes(":")
       ? address
       : port;
-  if (sign !== undefined) return `{id}${sign}${location}`;
-  return /^\d{1,2}:\d/.test(item) ? `{id}:${port}` : location;
+  if (sign !== undefined) return `{id}${sign}${endpoint}`;
+  return /^\d{1,2}:\d/.test(item) ? `{id}:${port}` : endpoint;
 }

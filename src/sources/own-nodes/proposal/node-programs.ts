@@ -53,7 +53,7 @@ const maxPrograms = 60;
 /** The programs of a project that look like a Raft node, the likeliest first. */
 export async function findNodePrograms(
   files: readonly ProjectFile[],
-  pace: TimeSlicer,
+  slicer: TimeSlicer,
 ): Promise<readonly NodeProgram[]> {
   const code = files.filter(isCode);
   const signs = new Map<ProjectFile, ReadonlySet<RegExp>>();
@@ -62,14 +62,14 @@ export async function findNodePrograms(
   for (const file of code) {
     signs.set(file, new Set(allSigns.filter((sign) => sign.test(file.text))));
     imports.set(file, importedBy(file, code));
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
   const imported = new Set([...imports.values()].flat());
   const manuals = files.filter(({ kind }) => kind === "manual");
   const scored: (readonly [number, NodeProgram])[] = [];
   const mains = code.filter(({ kind, text }) => mainSigns[kind].test(text)).slice(0, maxPrograms);
   for (const main of mains) {
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
     const scripts = findPerNodeScripts(main, mains);
     if (scripts[0] !== main) continue;
     const reached = new Set<ProjectFile>([main]);

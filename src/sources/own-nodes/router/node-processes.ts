@@ -49,7 +49,7 @@ export class NodeProcesses {
   readonly #restarts = new Map<number, Promise<void>>();
   /** Why nodes have ended before the first message, in the order of their ends. */
   readonly #earlyExits = new Map<number, OwnNodesWarning>();
-  readonly #untold: OwnNodesWarning[] = [];
+  readonly #unreported: OwnNodesWarning[] = [];
   readonly #explained = new Set<LibraryError>();
   #earlyTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
@@ -196,20 +196,20 @@ export class NodeProcesses {
     const warning = { kind: "exited", node: id, text, lastLines } as const;
     if (hasBegun()) return warnings.report({ ...warning, ...(hasDied && { hasDied }) });
     this.#earlyExits.set(node, warning);
-    this.#untold.push(warning);
+    this.#unreported.push(warning);
     if (this.#earlyExits.size < members.length || this.#running.size > 0) {
       this.#earlyTimer ??= setTimeout(() => this.#reportEarlyExits(), failTogetherMillis);
       return;
     }
     const [first = warning] = this.#earlyExits.values();
-    this.#untold.length = 0;
+    this.#unreported.length = 0;
     onFailure(startFailureOf(first, this.#obstacle));
   }
 
   #reportEarlyExits(): void {
     clearTimeout(this.#earlyTimer);
     this.#earlyTimer = undefined;
-    for (const warning of this.#untold.splice(0)) this.#options.warnings.report(warning);
+    for (const warning of this.#unreported.splice(0)) this.#options.warnings.report(warning);
   }
 
   #reportTraceback(node: number, lines: readonly string[]): void {

@@ -8,7 +8,7 @@ import { nodeStartTimeoutMillis, type SeriesContext } from "./series-context.ts"
  */
 export async function restartLeaderInIsolation(context: SeriesContext): Promise<boolean> {
   const { control, messages } = context;
-  // Otherwise no other node could take over, and it would be random whether the leader changes.
+  // Otherwise no other node could take over, and the leader would change only by chance.
   for (const { id: node } of context.canSpareNode ? [] : control.members) {
     if (!control.isUp(node))
       await context.begin({ kind: "revive", node }, { kind: "restart", node });

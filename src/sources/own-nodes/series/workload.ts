@@ -32,7 +32,7 @@ const knockPace: Millis = 3000;
 /** A program that commits only with its heartbeats may need some seconds for a response. */
 const responseTimeout: Millis = 4000;
 
-/** The clients take new keys after this many questions, so the search for an order stays short. */
+/** The clients take new keys after this many requests, so the search for an order stays short. */
 const questionsForKeys = 200;
 
 /**

@@ -300,10 +300,13 @@ export class ClusterHistoryStorage {
 
   /** A sync client may take `cluster.json` away for a moment. While we hold the folder, the cluster is the same. */
   async #clusterWithoutFile(): Promise<string | undefined> {
-    const hold = this.#lease;
-    if (hold === undefined || hold !== findFolderLease(join(this.#options.folder, storyFolderName)))
+    const lease = this.#lease;
+    if (
+      lease === undefined ||
+      lease !== findFolderLease(join(this.#options.folder, storyFolderName))
+    )
       return undefined;
-    await hold.look();
+    await lease.look();
     if (this.#name === undefined) throw new Error("cluster.json is missing, or names no cluster");
     return this.#name.cluster;
   }

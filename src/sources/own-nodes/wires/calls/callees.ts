@@ -5,7 +5,7 @@ import type { WireRouter } from "../../wire.ts";
 import { listeningHost, type ListeningPort } from "./listening-ports.ts";
 
 /** A node that has not opened its port after this time probably listens somewhere else. */
-const timeoutMillis = 15_000;
+const listenTimeoutMillis = 15_000;
 
 /** A child of a killed node may keep the node's port a moment longer. */
 const lingering = { looks: 10, pauseMillis: 100 };
@@ -68,7 +68,7 @@ export class CalleeRegistry {
     if (life === undefined || life.hosts.has(endpoint) || this.#taken.has(endpoint)) return;
     const host = await listeningHost(endpoint);
     if (host !== undefined) life.hosts.set(endpoint, host);
-    else if (performance.now() - life.startedAt > timeoutMillis) {
+    else if (performance.now() - life.startedAt > listenTimeoutMillis) {
       this.#router.warn(
         endpoint.node,
         "not listening",

@@ -30,14 +30,14 @@ export class ClientCallDiscovery implements ClientApiDiscovery {
   summary: ClientApiSummary | undefined;
   found: FoundCalls | undefined;
   readonly #calls: ClientCalls;
-  readonly #means: TrialDependencies;
+  readonly #dependencies: TrialDependencies;
   /** The nodes that have got a guessed call, and when the last one without a response has ended. */
   readonly #tried = new Map<number, number>();
   #isPuzzled = false;
 
-  constructor(calls: ClientCalls, means: TrialDependencies) {
+  constructor(calls: ClientCalls, dependencies: TrialDependencies) {
     this.#calls = calls;
-    this.#means = means;
+    this.#dependencies = dependencies;
     this.isPending = !calls.areGiven && calls.writes.length > 0;
     if (calls.writes.length === 0) this.summary = noLikelyCallSummary;
   }
@@ -82,10 +82,12 @@ export class ClientCallDiscovery implements ClientApiDiscovery {
     while (!isDue() && !signal.aborted) await sleep(lookAgainMillis, signal);
     if (!signal.aborted) {
       const isAllowed = (call: ClientCall) => areGiven || !view.isRaftCall(messageNameOf(call));
-      const means = areGiven ? this.#means : { ...this.#means, ask: this.#guess.bind(this) };
+      const dependencies = areGiven
+        ? this.#dependencies
+        : { ...this.#dependencies, ask: this.#guess.bind(this) };
       const allowed = { writes: writes.filter(isAllowed), reads: reads.filter(isAllowed) };
-      const result = await tryCalls({ ...view, ...means }, allowed, signal);
-      this.#means.watch.forget();
+      const result = await tryCalls({ ...view, ...dependencies }, allowed, signal);
+      this.#dependencies.watch.forget();
       if (result.kind === "found") this.found = result;
       this.summary = summarizeClientApi(result, areGiven ? reads[0] : undefined);
     }
@@ -97,7 +99,7 @@ export class ClientCallDiscovery implements ClientApiDiscovery {
   ): ReturnType<TrialDependencies["ask"]> {
     const isFirst = !this.#tried.has(node);
     if (isFirst) this.#tried.set(node, -Infinity);
-    const result = await this.#means.ask(node, ...rest);
+    const result = await this.#dependencies.ask(node, ...rest);
     if (result.kind === "notSent" && isFirst) this.#tried.delete(node);
     if (result.kind === "unanswered") this.#tried.set(node, performance.now());
     return result;
@@ -106,15 +108,15 @@ export class ClientCallDiscovery implements ClientApiDiscovery {
 
 /** On a busy machine, a timeout or an election can make a right call fail. The trials then run once more. */
 async function tryCalls(
-  world: TrialEnvironment,
+  environment: TrialEnvironment,
   { writes, reads }: Pick<ClientCalls, "writes" | "reads">,
   signal: AbortSignal,
 ): Promise<TrialsResult> {
-  const trials = new ClientTrials(world, signal);
+  const trials = new ClientTrials(environment, signal);
   const first = await trials.run(writes, reads);
   const isComplete = first.kind === "found" && (first.read !== undefined || reads.length === 0);
   if (isComplete || !trials.wasDisturbed) return first;
-  const second = await new ClientTrials(world, signal).run(writes, reads);
+  const second = await new ClientTrials(environment, signal).run(writes, reads);
   if (second.kind === "found") return second;
   return first.kind === "found" ? first : { ...first, calls: first.calls + second.calls };
 }

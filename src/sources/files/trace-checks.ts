@@ -66,15 +66,15 @@ function eventsFromFiles(view: FolderView, witnesses: readonly CommitEvidence[])
     return { node, log: toRaftLog(log), applied, committed: Math.max(known, applied), term };
   });
   const starts = disks.flatMap(({ node, log, committed, term }) => {
-    return parsed(node, startOf(log, committed, term ?? lastTerm(log)));
+    return happeningsOf(node, startOf(log, committed, term ?? lastTerm(log)));
   });
   const commits = disks.flatMap(({ node, committed: index }) => {
-    return index === 0 ? [] : parsed(node, { kind: "committed", index });
+    return index === 0 ? [] : happeningsOf(node, { kind: "committed", index });
   });
   const applications = disks.flatMap(({ node, log, applied }) => {
     return applied === 0
       ? []
-      : parsed(node, { kind: "applied", first: 1, entries: slice(log, 1, applied) });
+      : happeningsOf(node, { kind: "applied", first: 1, entries: slice(log, 1, applied) });
   });
   const events = [...lives, ...starts, ...commits, ...applications].map(
     ({ node, happening }, seq) => {
@@ -155,7 +155,10 @@ interface FileHappening {
   readonly happening: NodeHappening;
 }
 
-function parsed(node: NodeId, ...happenings: readonly NodeHappening[]): readonly FileHappening[] {
+function happeningsOf(
+  node: NodeId,
+  ...happenings: readonly NodeHappening[]
+): readonly FileHappening[] {
   return happenings.map((happening) => ({ node, happening }));
 }
 
@@ -166,7 +169,7 @@ function livesOf({ node, lines }: NodeOutputDocument): readonly FileHappening[] 
   return whole.flatMap((line) => {
     const happenings = happeningsIn(line, before);
     before = line;
-    return parsed(node, ...happenings);
+    return happeningsOf(node, ...happenings);
   });
 }
 

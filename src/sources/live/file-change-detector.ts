@@ -29,10 +29,10 @@ export type FileChangeStatus = "asLeft" | "gone" | "touched";
 
 /**
  * Tells whether another program has touched one of our files: edited, emptied, replaced or deleted it. The
- * guard never reads the file, so we can ask it before every write. A touched file may still hold the same
+ * detector never reads the file, so we can ask it before every write. A touched file may still hold the same
  * text; the caller must compare it.
  *
- * The guard misses two kinds of edits. The next comparison of whole files finds them (`compareFiles`, or
+ * The detector misses two kinds of edits. The next comparison of whole files finds them (`compareFiles`, or
  * the next start of the node). The first kind keeps the length of the file, and comes so soon after our own
  * write that the file system gives both the same time: within some milliseconds, or two seconds on a FAT
  * stick. The second kind comes during our write, and leaves the file as long as our write would.
@@ -64,7 +64,7 @@ export class FileChangeDetector {
     this.#expectedStamp = (found?.bytes ?? null) === bytes ? found : undefined;
   }
 
-  /** Call this when we no longer know what the file holds. The next look then returns "touched". */
+  /** Call this when we no longer know what the file holds. The next `check` then returns "touched". */
   invalidate(): void {
     this.#expectedStamp = undefined;
   }

@@ -74,9 +74,9 @@ export class LiveNetwork {
 
   /** Call this when a message has gone into a socket as this text. */
   readonly sent = (frame: MessageFrame, text: string): void => {
-    const flying = this.#inFlight.get(frame.id);
-    if (flying === undefined) return;
-    flying.text = text;
+    const inFlight = this.#inFlight.get(frame.id);
+    if (inFlight === undefined) return;
+    inFlight.text = text;
     this.#texts.set(text, frame);
   };
 
@@ -89,20 +89,20 @@ export class LiveNetwork {
 
   /** Takes a message that has come out of a socket. Ignores a message that we have not sent. */
   arrive({ id, message }: MessageFrame): void {
-    const flying = this.#inFlight.get(id);
-    if (flying?.message !== message || flying.held) return;
-    flying.held = true;
-    this.#texts.delete(flying.text);
-    this.#awaitArrival(id, flying);
+    const inFlight = this.#inFlight.get(id);
+    if (inFlight?.message !== message || inFlight.held) return;
+    inFlight.held = true;
+    this.#texts.delete(inFlight.text);
+    this.#awaitArrival(id, inFlight);
   }
 
-  #awaitArrival(id: MessageId, flying: InFlightMessage): void {
+  #awaitArrival(id: MessageId, inFlight: InFlightMessage): void {
     const { clock, deliver } = this.#options;
-    const { message } = flying;
-    clock.at(Math.max(flying.arrival, clock.now), () => {
+    const { message } = inFlight;
+    clock.at(Math.max(inFlight.arrival, clock.now), () => {
       // The message may be gone by now, because its receiver has crashed or a user has dropped it.
-      if (this.#inFlight.get(id) !== flying) return;
-      if (flying.arrival > clock.now) return this.#awaitArrival(id, flying);
+      if (this.#inFlight.get(id) !== inFlight) return;
+      if (inFlight.arrival > clock.now) return this.#awaitArrival(id, inFlight);
       if (this.isCut(message.from, message.to)) return this.#drop(id, "cut");
       this.#inFlight.delete(id);
       if (!deliver(id, message)) this.#drop(id, "down");
@@ -127,18 +127,18 @@ export class LiveNetwork {
     const { recorder } = this.#options;
     recorder.cluster({ kind: "duplicated", id, copy, arrival, replay: false, action });
     // We make the copy here, so it goes through no socket.
-    const flying = { message, text: "", arrival, held: true };
-    this.#inFlight.set(copy, flying);
-    this.#awaitArrival(copy, flying);
+    const inFlight = { message, text: "", arrival, held: true };
+    this.#inFlight.set(copy, inFlight);
+    this.#awaitArrival(copy, inFlight);
   }
 
   /** Delays a message in flight, as a user has asked. */
   hold(id: MessageId, millis: Millis, action: ActionId): void {
-    const flying = this.#inFlight.get(id);
-    if (flying === undefined) return;
+    const inFlight = this.#inFlight.get(id);
+    if (inFlight === undefined) return;
     const { recorder, clock } = this.#options;
-    flying.arrival = Math.max(flying.arrival, clock.now) + millis;
-    recorder.cluster({ kind: "delayed", id, arrival: flying.arrival, action });
+    inFlight.arrival = Math.max(inFlight.arrival, clock.now) + millis;
+    recorder.cluster({ kind: "delayed", id, arrival: inFlight.arrival, action });
   }
 
   /**

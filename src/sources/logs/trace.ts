@@ -269,8 +269,8 @@ function membersIn({ statements, names }: LoggedCluster): readonly NodeId[] {
     said.kind === "refuses" ? [] : otherNodesNamedIn(said),
   );
   const haveAddresses = [...printing, ...(names?.keys() ?? [])].some(isAddress);
-  const twinsOf = createAliasLookup(statements);
+  const aliasesOf = createAliasLookup(statements);
   return [...new Set([...printing, ...others])]
-    .filter((node) => twinsOf(node).length === 0)
+    .filter((node) => aliasesOf(node).length === 0)
     .filter((node) => !haveAddresses || isAddress(node) || printing.has(node));
 }

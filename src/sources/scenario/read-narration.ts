@@ -8,7 +8,7 @@ type Read = (line: LineScanner, names: KnownNodeNames) => NarrationStep | undefi
 
 /** The greatest lengths in characters. These texts stand beside the picture, which needs the room. */
 const maxLengths = { caption: 200, chapter: 30, label: 16 };
-/** The simple picture has places for so many nodes. */
+/** The simple picture has room for this many nodes. */
 const maxDrawnNodes = 5;
 
 /** Read the lines that say what a reader sees. Each key is the first word of the line. */

@@ -22,8 +22,8 @@ export function scenarioBeats(
   let coming: Pick<Beat, "chapter" | "marks"> = {};
   const add = (seq: number, time: Millis, content: Omit<Beat, "seq" | "time">): void => {
     const elapsed = time - (beats.at(-1)?.time ?? 0);
-    const slicer = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
-    beats.push({ seq, time, ...drawn, ...slicer, ...coming, ...content });
+    const pace = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
+    beats.push({ seq, time, ...drawn, ...pace, ...coming, ...content });
     coming = {};
   };
   for (const [at, { step, seq, time }] of starts.entries()) {

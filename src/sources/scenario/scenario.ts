@@ -205,7 +205,7 @@ export type StepBody =
   | { readonly kind: "run"; readonly millis: TimeRange }
   /** Gives a name to the nodes that are chosen at this moment. */
   | { readonly kind: "let"; readonly name: string; readonly nodes: NodeSelection }
-  /** Submits commands to these nodes, or to the leader if `to` is null. It does not wait for answers. */
+  /** Submits commands to these nodes, or to the leader if `to` is null. It does not wait for responses. */
   | {
       readonly kind: "submit";
       readonly commands: ScenarioCommands;
@@ -248,7 +248,7 @@ export type StepBody =
   | { readonly kind: "count" }
   /**
    * Asks these nodes, or the leader if `from` is null, for the value of a name. It does not wait for
-   * answers.
+   * responses.
    */
   | { readonly kind: "read"; readonly name: string; readonly from: NodeSelection | null }
   | { readonly kind: "expect"; readonly expectation: Expectation; readonly time: ExpectationWindow }

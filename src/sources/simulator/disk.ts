@@ -12,7 +12,7 @@ import {
 } from "../../raft/index.ts";
 
 /**
- * One piece of a write to the write-ahead log. The pieces are written in order, so a crash may keep the
+ * One record of a write to the write-ahead log. The records are written in order, so a crash may keep the
  * first ones and lose the rest.
  */
 type DiskRecord =
@@ -25,7 +25,7 @@ type DiskRecord =
 export type DiskState = Pick<Disk, "saved" | "isWriting">;
 
 /**
- * The disk of one node. A crash keeps everything that was synced. Of the pieces that were written after
+ * The disk of one node. A crash keeps everything that was synced. Of the records that were written after
  * the last sync, it keeps any number.
  */
 export class Disk {
@@ -56,47 +56,47 @@ export class Disk {
   }
 
   /**
-   * `keeps` decides how many of the unsynced pieces survive. They were written in order, so the last ones are
+   * `keeps` decides how many of the unsynced records survive. They were written in order, so the last ones are
    * lost.
    */
-  crash(keeps: (pieces: number) => number): void {
+  crash(keeps: (records: number) => number): void {
     if (this.#unsynced.length > 0) this.#persistFirst(keeps(this.#unsynced.length));
   }
 
   #persistFirst(count: number): void {
-    for (const piece of this.#unsynced.slice(0, count))
-      this.#saved = applyRecord(this.#saved, piece);
+    for (const record of this.#unsynced.slice(0, count))
+      this.#saved = applyRecord(this.#saved, record);
     this.#unsynced = [];
   }
 }
 
 function recordsOf({ vote, log, snapshot }: Change): readonly DiskRecord[] {
-  const pieces: DiskRecord[] = [];
-  if (vote !== null) pieces.push({ kind: "vote", ...vote });
-  if (snapshot !== undefined) pieces.push({ kind: "snapshot", ...snapshot });
-  if (log === null) return pieces;
-  if (log.entries.length === 0) pieces.push({ kind: "truncation", from: log.from });
+  const records: DiskRecord[] = [];
+  if (vote !== null) records.push({ kind: "vote", ...vote });
+  if (snapshot !== undefined) records.push({ kind: "snapshot", ...snapshot });
+  if (log === null) return records;
+  if (log.entries.length === 0) records.push({ kind: "truncation", from: log.from });
   for (const [offset, entry] of log.entries.entries()) {
-    pieces.push({ kind: "entry", index: log.from + offset, entry });
+    records.push({ kind: "entry", index: log.from + offset, entry });
   }
-  return pieces;
+  return records;
 }
 
 /**
- * Applies one piece to the saved state. A new entry replaces the old one at its index and all later ones,
+ * Applies one record to the saved state. A new entry replaces the old one at its index and all later ones,
  * as in a write-ahead log.
  */
-function applyRecord(saved: Persistent, piece: DiskRecord): Persistent {
-  switch (piece.kind) {
+function applyRecord(saved: Persistent, record: DiskRecord): Persistent {
+  switch (record.kind) {
     case "vote":
-      return { ...saved, currentTerm: piece.currentTerm, votedFor: piece.votedFor };
+      return { ...saved, currentTerm: record.currentTerm, votedFor: record.votedFor };
     case "entry":
-      return { ...saved, log: append(truncateFrom(saved.log, piece.index), [piece.entry]) };
+      return { ...saved, log: append(truncateFrom(saved.log, record.index), [record.entry]) };
     case "truncation":
-      return { ...saved, log: truncateFrom(saved.log, piece.from) };
+      return { ...saved, log: truncateFrom(saved.log, record.from) };
     case "snapshot":
-      return { ...saved, snapshot: piece.snapshot, log: logWithSnapshot(saved.log, piece) };
+      return { ...saved, snapshot: record.snapshot, log: logWithSnapshot(saved.log, record) };
     default:
-      return unreachable(piece);
+      return unreachable(record);
   }
 }

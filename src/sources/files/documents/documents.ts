@@ -120,7 +120,7 @@ export function* readDocument(
     case "log": {
       const earlier = before?.kind === "log" ? before.lines : noLines<StoredLogLine>();
       const reader = new LogLineReader();
-      const lines = yield* readLines(earlier, text, (...location) => reader.read(...location));
+      const lines = yield* readLines(earlier, text, (...args) => reader.read(...args));
       return { kind, file, node, text, lines, shape: computeLogShape(lines.lines) };
     }
     case "nodeOutput": {
@@ -148,7 +148,7 @@ export function* readDocument(
       const lines = yield* readLines(
         earlier,
         text,
-        (...location) => (isReport ? null : readStatement(...location, forms)),
+        (...args) => (isReport ? null : readStatement(...args, forms)),
         maxLinesInSpan,
       );
       return splitConcatenatedLog({

@@ -8,9 +8,9 @@ const foldLimit = 5_000;
 /** Folds the entries of one term in a log, and the lines of one term and role in a node's output. */
 export function foldsOf(document: Document): readonly Fold[] {
   if (document.kind !== "log" && document.kind !== "nodeOutput") return [];
-  const runs =
+  const blocks =
     document.kind === "log" ? groupEntriesByTerm(document) : groupOutputByTermAndRole(document);
-  return runs
+  return blocks
     .filter(({ first, last }) => last > first)
     .slice(0, foldLimit)
     .map(({ first, last }) => ({ startLine: first, endLine: last }));

@@ -227,12 +227,12 @@ function stateHover(
   const found = [...object.members].find(
     ([, { keyStart, valueEnd }]) => offset >= keyStart && offset <= valueEnd,
   );
-  const explained = analysis.appliedCounts.get(file);
+  const appliedRange = analysis.appliedCounts.get(file);
   const log = analysis.view.logOf.get(node);
   const owner = nodeNameOfFile(analysis.view, document);
   const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
-  if (explained !== undefined && log !== undefined) {
-    const { min, max } = explained;
+  if (appliedRange !== undefined && log !== undefined) {
+    const { min, max } = appliedRange;
     const upTo = min === max ? `${min}` : `${min} to ${max}`;
     lines.push([
       text(
@@ -244,7 +244,7 @@ function stateHover(
   if (found === undefined)
     return lines.length === 0 ? null : { range: rangeOfOffsets(content, 0, content.length), lines };
   const [name, member] = found;
-  const wrote = explained === undefined ? undefined : lastWriter(log, name, explained.min);
+  const wrote = appliedRange === undefined ? undefined : lastWriter(log, name, appliedRange.min);
   if (wrote !== undefined)
     lines.unshift([text(`Set by entry ${wrote.index} of term ${wrote.term}.`)]);
   return lines.length === 0

@@ -30,15 +30,15 @@ function blocksOf<Line>(
   lines: readonly Line[],
   keyOf: (line: Line) => string | undefined,
 ): readonly LineBlock[] {
-  const runs: { key: string; first: number; last: number }[] = [];
+  const blocks: { key: string; first: number; last: number }[] = [];
   let open: { key: string; first: number; last: number } | undefined;
   for (const [at, line] of lines.entries()) {
     const key = keyOf(line);
     if (key !== undefined && open?.key === key) open.last = at;
     else {
       open = key === undefined ? undefined : { key, first: at, last: at };
-      if (open !== undefined) runs.push(open);
+      if (open !== undefined) blocks.push(open);
     }
   }
-  return runs;
+  return blocks;
 }

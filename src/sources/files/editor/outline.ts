@@ -43,28 +43,28 @@ export function outlineOf(document: Document, labLogs: () => LabLogs): readonly 
 
 /** In a long log only the last terms list their entries, because the newest entries matter most. */
 function logOutline(document: LogDocument): readonly OutlineItem[] {
-  const runs = groupEntriesByTerm(document).slice(-itemLimit);
-  let left = itemLimit - runs.length;
-  return runs
+  const blocks = groupEntriesByTerm(document).slice(-itemLimit);
+  let left = itemLimit - blocks.length;
+  return blocks
     .toReversed()
-    .map((run) => {
-      const count = Math.min(left, run.last - run.first + 1);
+    .map((block) => {
+      const count = Math.min(left, block.last - block.first + 1);
       left -= count;
-      return termItem(document, run, run.last - count + 1);
+      return termItem(document, block, block.last - count + 1);
     })
     .toReversed();
 }
 
 /** A term with its entries from line `from` on. */
-function termItem(document: LogDocument, run: LineBlock, from: number): OutlineItem {
+function termItem(document: LogDocument, block: LineBlock, from: number): OutlineItem {
   const { firstIndex } = document.shape;
-  const [first, last] = [firstIndex + run.first, firstIndex + run.last];
+  const [first, last] = [firstIndex + block.first, firstIndex + block.last];
   return {
-    name: run.key,
+    name: block.key,
     detail: first === last ? `entry ${first}` : `entries ${first} to ${last}`,
     kind: "term",
-    range: rangeOfBlock(run, (line) => wholeLineRange(document, line)),
-    children: Array.from({ length: run.last + 1 - from }, (_, at) =>
+    range: rangeOfBlock(block, (line) => wholeLineRange(document, line)),
+    children: Array.from({ length: block.last + 1 - from }, (_, at) =>
       entryItem(document, from + at),
     ),
   };
@@ -93,11 +93,11 @@ export function commandInLine({ text, lines }: LogDocument, line: number, limit 
 function nodeOutputOutline(document: NodeOutputDocument): readonly OutlineItem[] {
   return groupOutputByTermAndRole(document)
     .slice(-itemLimit)
-    .map((run) => ({
-      name: sanitizeForDisplay(run.key),
-      detail: timeOf(document, run.first),
+    .map((block) => ({
+      name: sanitizeForDisplay(block.key),
+      detail: timeOf(document, block.first),
       kind: "role",
-      range: rangeOfBlock(run, (line) => outputLineRange(document, line)),
+      range: rangeOfBlock(block, (line) => outputLineRange(document, line)),
       children: [],
     }));
 }

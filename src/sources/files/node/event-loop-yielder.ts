@@ -5,10 +5,10 @@ const sliceMillis = 10;
 
 /** Does all steps of a long piece of work, with pauses in which the process can do other work. */
 export async function runStepsWithPauses<Result>(steps: Generator<void, Result>): Promise<Result> {
-  const slices = new EventLoopYielder();
+  const yielder = new EventLoopYielder();
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
-    await slices.rest();
+    await yielder.rest();
   }
 }
 

@@ -23,7 +23,7 @@ export async function findGoPrintsInFolder(
 ): Promise<readonly GoPrintInFile[]> {
   const prints: GoPrintInFile[] = [];
   const folders = [folder];
-  const slices = new EventLoopYielder();
+  const yielder = new EventLoopYielder();
   let files = 0;
   for (let at = 0; at < Math.min(folders.length, maxFolders); at++) {
     const here = folders[at] ?? folder;
@@ -35,7 +35,7 @@ export async function findGoPrintsInFolder(
       const found = await readLabFile(path);
       if (found.kind !== "text" || found.text.length > 1_000_000) continue;
       for (const print of parseGoPrintCalls(found.text)) prints.push({ ...print, path });
-      await slices.rest();
+      await yielder.rest();
       signal?.throwIfAborted();
     }
   }

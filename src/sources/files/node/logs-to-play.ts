@@ -36,12 +36,12 @@ export async function logsToPlay(
   const named = await stat(path);
   const bytes = named.isDirectory() ? await bytesOfNamedLogs(path) : named.size;
   if (bytes > limit) return { kind: "tooLarge", bytes };
-  const slices = new EventLoopYielder();
+  const yielder = new EventLoopYielder();
   let left = limit;
   const shouldContinue: ShouldContinueReading = async ({ statements }, length) => {
     // A long file about something else takes no memory.
     if (statements.length >= minStatementsPerLog) left -= length;
-    await slices.rest();
+    await yielder.rest();
     return left >= 0 && !signal.aborted;
   };
   const options = { onlyLogs: true, ...(forms && { forms }), shouldContinue, signal };

@@ -81,7 +81,7 @@ export async function sampledLogs(
   // The search may have ended before the last log.
   sample.isCut = areEnough(paths);
   const unread: string[] = [];
-  const slices = new EventLoopYielder();
+  const yielder = new EventLoopYielder();
   for (const path of paths) {
     const name = relative(options.folder, path);
     options.progress?.(name);
@@ -95,7 +95,7 @@ export async function sampledLogs(
             sample.isCut = true;
             return;
           }
-          if (line % 100 === 0) await slices.rest();
+          if (line % 100 === 0) await yielder.rest();
         }
         options.signal?.throwIfAborted();
       }

@@ -14,10 +14,14 @@ export async function* tarMembers(
   pieces: AsyncIterator<Uint8Array>,
   count: () => void,
 ): AsyncGenerator<ArchiveMember> {
-  const tape = new SequentialReader(pieces);
+  const reader = new SequentialReader(pieces);
   /** A long name or a large size stands in an entry before that of the file. */
   let extended = new Map<string, string>();
-  for (let header = await tape.read(block); /[^\0]/.test(header); header = await tape.read(block)) {
+  for (
+    let header = await reader.read(block);
+    /[^\0]/.test(header);
+    header = await reader.read(block)
+  ) {
     const type = fieldIn(header, 156, 1);
     const bytes = Number(extended.get("size") ?? sizeIn(header));
     const checksum = Number.parseInt(fieldIn(header, 148, 8), 8);
@@ -25,13 +29,13 @@ export async function* tarMembers(
       throw new Error("The archive is damaged.");
     }
     count();
-    if (type === "S") await skipGnuHoles(tape, header);
-    const end = tape.position + bytes;
+    if (type === "S") await skipGnuHoles(reader, header);
+    const end = reader.position + bytes;
     if (type === "L" || type === "x") {
-      const text = await tape.read(Math.min(bytes, maxNameBytes));
+      const text = await reader.read(Math.min(bytes, maxNameBytes));
       extended = type === "L" ? new Map([["path", fieldIn(text, 0, bytes)]]) : paxFieldsIn(text);
     } else if (type !== "K") {
-      if (extended.get("GNU.sparse.major") === "1") await skipPaxHoles(tape, end);
+      if (extended.get("GNU.sparse.major") === "1") await skipPaxHoles(reader, end);
       const name = nameOf(header, extended);
       extended = new Map();
       if (!typesWithoutFile.has(type)) {
@@ -40,11 +44,11 @@ export async function* tarMembers(
           path: pathInArchive(name, false),
           bytes,
           obstacle: typesOfFiles.has(type) ? null : "link",
-          pieces: () => tape.upTo(end),
+          pieces: () => reader.upTo(end),
         };
       }
     }
-    for await (const skipped of tape.upTo(Math.ceil(end / block) * block)) void skipped;
+    for await (const skipped of reader.upTo(Math.ceil(end / block) * block)) void skipped;
   }
   // The checksum of gzip comes after the blocks of zeros. They are some kilobytes, so more is not unpacked.
   for (let more = 0; more < 8 && (await pieces.next()).done !== true;) more++;
@@ -120,16 +124,16 @@ function paxFieldsIn(text: string): Map<string, string> {
 }
 
 /** GNU lists the holes in the header. A flag at the end of the list says that it goes on in another block. */
-async function skipGnuHoles(tape: SequentialReader, header: string): Promise<void> {
+async function skipGnuHoles(reader: SequentialReader, header: string): Promise<void> {
   let goesOn = header[482] !== "\0";
-  while (goesOn) goesOn = (await tape.read(block))[504] !== "\0";
+  while (goesOn) goesOn = (await reader.read(block))[504] !== "\0";
 }
 
 /** POSIX lists the holes in the file's first blocks: a line with their number, and then two lines for each. */
-async function skipPaxHoles(tape: SequentialReader, end: number): Promise<void> {
-  const first = await tape.read(block);
+async function skipPaxHoles(reader: SequentialReader, end: number): Promise<void> {
+  const first = await reader.read(block);
   let linesLeft = 1 + 2 * Number.parseInt(first, 10) - lineEndsIn(first);
-  while (linesLeft > 0 && tape.position < end) linesLeft -= lineEndsIn(await tape.read(block));
+  while (linesLeft > 0 && reader.position < end) linesLeft -= lineEndsIn(await reader.read(block));
 }
 
 function lineEndsIn(text: string): number {

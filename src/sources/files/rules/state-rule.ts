@@ -131,8 +131,9 @@ export function* checkStateMachineFile(
     return;
   }
   checkObject(document, 'It should contain {"NAME": VALUE, …}.', collector);
-  const isCheckable = appliedCounts.has(file) && appliedCounts.get(file) === undefined;
-  if (object.kind !== "object" || log === undefined || !isCheckable || !log.shape.isWhole) return;
+  const matchesNoPrefix = appliedCounts.has(file) && appliedCounts.get(file) === undefined;
+  if (object.kind !== "object" || log === undefined || !matchesNoPrefix || !log.shape.isWhole)
+    return;
 
   if (isStateDuringReplay(object.members, log.shape.entries)) {
     collector.add(file, kinds.replay, () => ({

@@ -49,7 +49,7 @@ const checkValidityMillis = 2 * checkIntervalMillis;
 
 /**
  * While the cluster writes, we renew our mark this often. If a sync client carries the folder to another
- * computer, a question from there reaches us too late, but a young mark is enough to keep that computer out.
+ * computer, a ping from there reaches us too late, but a young mark is enough to keep that computer out.
  */
 const renewMillis = 10_000;
 

@@ -164,7 +164,7 @@ export async function checkHolderStatus(
  * Asks the process that made this mark whether it still holds the folder. The ping is that
  * the mark gets a time long ago, and the response is that the process renews the mark.
  *
- * We ask several times, because the process may write over a question without having read it. The question is
+ * We ask several times, because the process may write over a ping without having read it. The ping is
  * no file of its own, because on a network drive the process could see a new file much later.
  */
 export async function pingHolder(

@@ -37,9 +37,9 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
       ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
       : []),
   ];
-  const isUntold =
+  const isUnconfirmed =
     isGuess && cluster !== undefined && isGuessedRun(cluster) && leadership === undefined;
-  const meaning = isUntold ? `This line may mean: ${text}` : text;
+  const meaning = isUnconfirmed ? `This line may mean: ${text}` : text;
   return [meaning, ...notes].map((each) => [{ kind: "text", text: each }]);
 }
 

@@ -27,8 +27,8 @@ export function findSendLine(at: LabLogLine, logs: LabLogs): LabLogLine | null {
 /** Finds the lines that receive the message which this line sends. */
 export function findReceiveLines(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
   const found = statementAt(at, logs);
-  const responses = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
-  const lines = [...responses.slice(0, maxReceivers), ...searchReceivingLines(at, logs.logs)];
+  const receives = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
+  const lines = [...receives.slice(0, maxReceivers), ...searchReceivingLines(at, logs.logs)];
   return lines
     .filter((each, position) => lines.findIndex((other) => isSameLine(each, other)) === position)
     .filter((each) => isSameLine(at, findSendLine(each, logs)));

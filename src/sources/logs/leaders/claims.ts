@@ -129,9 +129,9 @@ function possibleDuplicateClaims(
   const mayBeMerged =
     hasOnlyWarnings(statements) && statements.every(({ node }) => node === writer);
   if (mayBeMerged) return new Set(claims.filter(({ leader }) => leader === writer));
-  const twinsOf = createAliasLookup(statements);
+  const aliasesOf = createAliasLookup(statements);
   const leaders = new Set(claims.map(({ leader }) => leader));
-  return new Set(heard.filter(({ leader }) => twinsOf(leader).some((node) => leaders.has(node))));
+  return new Set(heard.filter(({ leader }) => aliasesOf(leader).some((node) => leaders.has(node))));
 }
 
 interface NodeState {

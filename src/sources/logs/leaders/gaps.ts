@@ -44,34 +44,34 @@ export function findHistoryGaps(
   doubts: readonly MissingLeaderHint[],
   isWholeTest: boolean,
 ): readonly PositionedHistoryGap[] {
-  const survey = new UnclaimedTermFinder(statements, claims);
+  const finder = new UnclaimedTermFinder(statements, claims);
   const rowAfter = ({ step }: MissingLeaderHint) =>
     countWhile(claims, ({ first }) => first.position <= step.position);
-  const startsUpTo = (position: number) => countWhile(survey.starts, (each) => each <= position);
+  const startsUpTo = (position: number) => countWhile(finder.starts, (each) => each <= position);
   // A line without an election of its own only repeats the win before it, or announces the next one.
-  const unread = unreadWinsIn(statements).filter((sign) => {
-    const [earlier, later] = [claims[rowAfter(sign) - 1], claims[rowAfter(sign)]];
-    const starts = startsUpTo(sign.step.position);
+  const unread = unreadWinsIn(statements).filter((hint) => {
+    const [earlier, later] = [claims[rowAfter(hint) - 1], claims[rowAfter(hint)]];
+    const starts = startsUpTo(hint.step.position);
     const followsStart = starts > startsUpTo(earlier?.first.position ?? -1);
     const precedesStart = later === undefined || startsUpTo(later.first.position) > starts;
-    return survey.starts.length === 0 || (followsStart && precedesStart);
+    return finder.starts.length === 0 || (followsStart && precedesStart);
   });
   const maySkipTerms = isWholeTest && showsOnlyTaughtWins(statements, claims);
-  const ofSurvey = [...survey.signs()].filter(({ kind }) => kind !== "terms" || !maySkipTerms);
-  const signs = [...doubts, ...ofSurvey, ...unread, ...winsOfNobodyIn(statements)];
-  const ofLines = groupBy(signs, (sign) => (sign.terms === null ? rowAfter(sign) : null));
+  const ofFinder = [...finder.signs()].filter(({ kind }) => kind !== "terms" || !maySkipTerms);
+  const hints = [...doubts, ...ofFinder, ...unread, ...winsOfNobodyIn(statements)];
+  const ofLines = groupBy(hints, (hint) => (hint.terms === null ? rowAfter(hint) : null));
   const ofTerms = (ofLines.get(null) ?? []).toSorted((a, b) => firstTermOf(a) - firstTermOf(b));
-  const below = (term: Term) => countWhile(ofTerms, (sign) => firstTermOf(sign) < term);
+  const below = (term: Term) => countWhile(ofTerms, (hint) => firstTermOf(hint) < term);
   const byRow = new Map<number, MissingLeaderHint[]>();
   for (const { first, last, after, until } of stretchesWithRoom(claims)) {
-    for (const sign of ofTerms.slice(below(after + 1), below(until))) {
-      const row = Math.min(Math.max(rowAfter(sign), first), last);
-      addToGroup(byRow, row, sign);
+    for (const hint of ofTerms.slice(below(after + 1), below(until))) {
+      const row = Math.min(Math.max(rowAfter(hint), first), last);
+      addToGroup(byRow, row, hint);
       // Missing terms may lie on either side of a leadership without a term.
-      if (sign.kind === "terms" && row > first) addToGroup(byRow, row - 1, sign);
+      if (hint.kind === "terms" && row > first) addToGroup(byRow, row - 1, hint);
     }
     for (let row = first; row <= last; row++) {
-      for (const sign of ofLines.get(row) ?? []) addToGroup(byRow, row, sign);
+      for (const hint of ofLines.get(row) ?? []) addToGroup(byRow, row, hint);
     }
   }
   return [...byRow]
@@ -155,7 +155,7 @@ function unreadWinsIn(statements: readonly NodeStatement[]): readonly MissingLea
   return found;
 }
 
-/** Each sign has the position of the last statement before its win. */
+/** Each hint has the position of the last statement before its win. */
 function winsOfNobodyIn(statements: readonly NodeStatement[]): readonly MissingLeaderHint[] {
   const ofLogs = new Map<LabLog, NodeStatement>();
   for (const at of statements) if (at.log.winsOfNobody !== undefined) ofLogs.set(at.log, at);

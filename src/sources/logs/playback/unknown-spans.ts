@@ -51,14 +51,14 @@ export function unknownSpansOf(
     if (from < to && last.end.kind !== "hidden")
       ends.push({ node: last.leader, term: last.term ?? 0, from, to });
   }
-  const signs = new LeaderChangeClueFinder(cluster);
+  const clues = new LeaderChangeClueFinder(cluster);
   // A healthy follower prints nothing for days. Only a lost connection or a new start shows that it ended.
   for (const [position, start] of ahead.lastLines) {
     const at = cluster.statements[position];
     if (at?.time == null) continue;
     const own = { leader: at.node, last: { at, position }, end: null, basis: "win" } as const;
-    const alive = start === null ? signs.lastLineOf(own, Infinity).time : at.time;
-    const lost = signs.lossOf(at.node, alive, start?.time ?? Infinity) ?? (start && alive);
+    const alive = start === null ? clues.lastLineOf(own, Infinity).time : at.time;
+    const lost = clues.lossOf(at.node, alive, start?.time ?? Infinity) ?? (start && alive);
     if (lost !== null) doubts.push({ time: lost - shift, node: at.node, that: "runs" });
   }
   gaps.sort((one, other) => one.from - other.from);

@@ -93,7 +93,7 @@ export interface NotableFact {
 
 /**
  * The analyses of the clusters whose lines say something about leaders. `pathOf` gives the name by which the
- * user knows a file. It is used for signs, and in sentences.
+ * user knows a file. It is used for clues, and in sentences.
  */
 export function analyseLeaders(
   clusters: readonly LoggedCluster[],
@@ -123,11 +123,11 @@ export function* analyseLeadersInSteps(
       ? analysisOf(cluster, history, title, pathOf)
       : guessedAnalysisOf(cluster, history, title, guessed);
     const { leaderships, elections, refusals, gaps } = history;
-    const isTelling =
+    const isInformative =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
       analysis.intervals.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
-    if (isTelling)
+    if (isInformative)
       analyses.set(cluster, { ...analysis, doubts: runDoubtsOf(cluster, guessed, pathOf) });
   }
   return analyses;
@@ -161,7 +161,7 @@ function* guessedAnalysisOf(
   };
 }
 
-/** One step looks for the signs at so many changes of leader. */
+/** One step looks for the clues at so many changes of leader. */
 const changesInStep = 500;
 
 function* analysisOf(
@@ -206,7 +206,7 @@ function* analysisOf(
     // A leader that is known only from the line of its loss has led before that line.
     const start = leadership.from === null || leadership.from === end ? -Infinity : leadership.from;
     const found = end === null ? [] : finder.at(leadership, start, end);
-    clues.push(found.length === 0 ? noSigns : found.map(named));
+    clues.push(found.length === 0 ? noClues : found.map(named));
   }
   yield;
   const [first] = statements;
@@ -302,7 +302,7 @@ function endsWithShutdown(
   return isStopped.size >= 3 && [...isStopped.values()].every(Boolean);
 }
 
-const noSigns: readonly LeaderChangeClue[] = [];
+const noClues: readonly LeaderChangeClue[] = [];
 
 /** True if nothing shows that the last leader was gone while the lines went on. */
 function isLedToEnd(last: Leadership | undefined): boolean {
@@ -420,17 +420,17 @@ export function longestByDuration<T extends { readonly millis: Millis }>(
   all: readonly T[],
 ): T | undefined {
   return all.reduce<T | undefined>(
-    (max, each) => (each.millis > (max?.millis ?? -1) ? each : max),
+    (longest, each) => (each.millis > (longest?.millis ?? -1) ? each : longest),
     undefined,
   );
 }
 
 function evidenceText({ clues, endings }: Facts, row: number): string {
-  const [sign] = clues[row] ?? [];
+  const [clue] = clues[row] ?? [];
   // A delay that the leader reports says more than its silence.
   const isDelay =
-    sign?.kind === "slowDisk" || sign?.kind === "lateHeartbeat" || sign?.kind === "slowLoop";
-  const fact = isDelay && endings[row]?.kind === "silent" ? sign : (endings[row]?.evidence ?? sign);
+    clue?.kind === "slowDisk" || clue?.kind === "lateHeartbeat" || clue?.kind === "slowLoop";
+  const fact = isDelay && endings[row]?.kind === "silent" ? clue : (endings[row]?.evidence ?? clue);
   return fact === undefined ? "" : `; ${formatLeaderChangeClue(fact)}`;
 }
 
@@ -485,13 +485,13 @@ function changeOfLeader(facts: Facts): UnrankedFact {
   const changes = endings.flatMap((ending, row) => {
     // That a node is stopped at the end of its log is the usual way for a log to end.
     const isShutdown = row === endings.length - 1 && ending?.kind === "stopped";
-    if (ending === null || isShutdown || (ending.isHandover && clues[row] === noSigns)) return [];
+    if (ending === null || isShutdown || (ending.isHandover && clues[row] === noClues)) return [];
     return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.min ?? 0) };
   });
   const worst = longestByDuration(changes);
   // A node that was down learns of a change, but not how it came about.
   const isUnwitnessed =
-    worst?.kind === "unknown" && facts.restart !== undefined && clues[worst.row] === noSigns;
+    worst?.kind === "unknown" && facts.restart !== undefined && clues[worst.row] === noClues;
   if (worst === undefined || facts.isOfStudent || isUnwitnessed) return null;
   const { kind, row, earliest, latest, noticed } = worst;
   const leader = sanitizeForDisplay(history.leaderships[row]?.leader ?? "");
@@ -521,7 +521,7 @@ function gapsInHistory({ history: { gaps } }: Facts): UnrankedFact {
   };
 }
 
-const signNames: Readonly<Record<LeaderChangeClue["kind"], string>> = {
+const clueNames: Readonly<Record<LeaderChangeClue["kind"], string>> = {
   stop: "a node that stops",
   slowDisk: "a slow disk",
   lateHeartbeat: "late heartbeats",
@@ -530,20 +530,20 @@ const signNames: Readonly<Record<LeaderChangeClue["kind"], string>> = {
   silence: "a silent leader",
 };
 
-/** Names the sign that the most changes have. */
+/** Names the clue that the most changes have. */
 function commonClueText({ clues }: Facts): string {
   const counts = new Map<
     LeaderChangeClue["kind"],
     { readonly first: LeaderChangeClue; count: number }
   >();
-  for (const [sign] of clues) {
-    if (sign === undefined) continue;
-    const known = counts.get(sign.kind) ?? { first: sign, count: 0 };
+  for (const [clue] of clues) {
+    if (clue === undefined) continue;
+    const known = counts.get(clue.kind) ?? { first: clue, count: 0 };
     known.count++;
-    counts.set(sign.kind, known);
+    counts.set(clue.kind, known);
   }
-  const [max] = [...counts.values()].toSorted((one, other) => other.count - one.count);
-  if (max === undefined) return "";
-  const { kind, file, line } = max.first;
-  return `; at ${counted(max.count, "change")} the log shows ${signNames[kind]} (first at ${formatLogLocation(file, line)})`;
+  const [commonest] = [...counts.values()].toSorted((one, other) => other.count - one.count);
+  if (commonest === undefined) return "";
+  const { kind, file, line } = commonest.first;
+  return `; at ${counted(commonest.count, "change")} the log shows ${clueNames[kind]} (first at ${formatLogLocation(file, line)})`;
 }

@@ -211,7 +211,7 @@ export class LeaderChangeClueFinder {
     return { log, line: silence.line, time: from, next: to, isSilence: true };
   }
 
-  /** The signs at the time `end`, at which the leadership ended. It began at `start`. */
+  /** The clues at the time `end`, at which the leadership ended. It began at `start`. */
   at(leadership: Leadership, start: Millis, end: Millis): readonly LeaderChangeClue[] {
     const { leader } = leadership;
     if (this.#sources.length === 0) return [];
@@ -279,8 +279,8 @@ function nearLine(at: ClueLine, leadership: Leadership, end: Millis): NearLine |
   const isLeaderLost = peer === leader && time <= end + justAfter;
   if (kind === null || !(isBefore || isSameMoment || wasLeaderDelayed || isLeaderLost)) return null;
   const isOfLeader = node === leader || peer === leader;
-  const position = kinds.indexOf(kind) + (isOfLeader ? 0 : kinds.length);
-  return { at, kind, isBefore, rank: 2 * position + (isBefore ? 0 : 1) };
+  const kindRank = kinds.indexOf(kind) + (isOfLeader ? 0 : kinds.length);
+  return { at, kind, isBefore, rank: 2 * kindRank + (isBefore ? 0 : 1) };
 }
 
 /** All Raft groups of a process share its health warnings. `node` is the id or the process that the line names. */

@@ -36,11 +36,11 @@ export function summarizeLeaders(analyses: readonly LeaderAnalysis[]): LeaderSum
   const ofInput = guessed.flatMap(({ doubts }) => doubts).filter(({ kind }) => kind === "input");
   const guesses = `${guessedLeadersText(guessed)}${ofInput.length > 0 ? ` Also, ${summaryOf(ofInput)}.` : ""}`;
   if (known.length === 0) {
-    const isRemarkable = guessed.some((each) => each.notableFact !== null);
+    const hasNotableFact = guessed.some((each) => each.notableFact !== null);
     return {
       leaders: `Leaders: ${guesses}`,
       leaderless: "",
-      standsOut: isRemarkable ? standsOut : "",
+      standsOut: hasNotableFact ? standsOut : "",
     };
   }
   const { leaders, leaderless } = summarizeKnownLeaders(known);
@@ -111,7 +111,7 @@ export function formatLeadershipCount(analyses: readonly LeaderAnalysis[]): stri
   return `${isAtLeast ? "at least " : ""}${counted(count, "leadership")}`;
 }
 
-/** What these are, and how many: `run`, `Raft group`, or `history` if they are of both kinds. */
+/** What these are, and how many: `run`, `Raft group`, or `run or Raft group` if they are of both kinds. */
 export function formatClusterCount(analyses: readonly LeaderAnalysis[], more = ""): string {
   const groups = new Set(analyses.map(({ raftGroup }) => raftGroup));
   const [one, many] =
@@ -136,13 +136,13 @@ function leadersText(analyses: readonly LeaderAnalysis[]): string {
     const leaders = [...new Set(first.history.leaderships.map(({ leader }) => leader))];
     return `${count}${leaders.length === 0 ? "" : ` (${nodeNamesText(leaders)})`}${time}`;
   }
-  const [max, second] = analyses.toSorted(
+  const [busiest, second] = analyses.toSorted(
     (one, other) => other.history.leaderships.length - one.history.leaderships.length,
   );
-  const top = max?.history.leaderships.length ?? 0;
+  const top = busiest?.history.leaderships.length ?? 0;
   const which =
-    max !== undefined && top > (second?.history.leaderships.length ?? 0)
-      ? `; ${titleOf(max)} has the most (${top})`
+    busiest !== undefined && top > (second?.history.leaderships.length ?? 0)
+      ? `; ${titleOf(busiest)} has the most (${top})`
       : "";
   if (analyses.every(({ raftGroup }) => raftGroup !== null)) {
     return `${count} of ${formatClusterCount(analyses)}${time}${which}`;

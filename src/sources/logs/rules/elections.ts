@@ -86,8 +86,8 @@ export function* checkElections(
     reportedSeries.push(series.map(({ at }) => at));
   }
   if (cluster.test !== null) return;
-  const lonely = checkFailingCandidates(cluster, { reportedKeys, telling, mayHideWin }, found);
-  const periods = indexPeriods([...reportedSeries, ...lonely].map(periodOf));
+  const failing = checkFailingCandidates(cluster, { reportedKeys, telling, mayHideWin }, found);
+  const periods = indexPeriods([...reportedSeries, ...failing].map(periodOf));
   const { ofCluster, ofNodes } = yield* findLeaderlessIntervals(cluster.statements);
   for (const interval of [...ofCluster, ...ofNodes]) {
     // The first node of a cluster waits until the others are started.

@@ -59,12 +59,12 @@ export class LogViolationReporter {
     }
   }
 
-  /** `chances` is the number of times that the rule could have been broken in this cluster. */
+  /** `opportunities` is the number of times that the rule could have been broken in this cluster. */
   *weigh(
     kind: ProblemKind,
     cluster: LoggedCluster,
     violations: readonly SuspectedViolation[],
-    chances: number,
+    opportunities: number,
   ): Generator<void, void> {
     const mayBeError = kind.severity === "error" && violations.length > 0;
     const unidentified = yield* unidentifiedNodesIn(mayBeError ? cluster.statements : []);
@@ -72,7 +72,7 @@ export class LogViolationReporter {
     const needsBorders = mayBeError && cluster.test === null;
     const mayBeApart = yield* createRunBoundaryTest(needsBorders ? cluster.statements : []);
     const guessed = violations.filter(restsOnGuess).length;
-    const isMisread = guessed >= minRepeats && 3 * guessed >= chances;
+    const isMisread = guessed >= minRepeats && 3 * guessed >= opportunities;
     for (const violation of violations) {
       const crossesBorder = violation.others.some((other) => mayBeApart(other, violation.at));
       const mayBeMixed =

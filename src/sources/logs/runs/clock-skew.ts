@@ -189,10 +189,10 @@ function skewsOf(messages: readonly Sent[], zones: readonly Millis[]) {
   const skews = new Map<number, { readonly ahead: Millis; readonly error: Millis }>();
   const clocks = [...zones.keys()];
   /** For two clocks: how far the second can be ahead of the first, also by messages over other nodes. */
-  const max = clocks.map((from) => clocks.map((to) => (from === to ? 0 : Infinity)));
-  const at = (from: number, to: number): Millis => max[from]?.[to] ?? Infinity;
+  const maxAhead = clocks.map((from) => clocks.map((to) => (from === to ? 0 : Infinity)));
+  const at = (from: number, to: number): Millis => maxAhead[from]?.[to] ?? Infinity;
   const limit = (from: number, to: number, millis: Millis) =>
-    max[from]?.splice(to, 1, Math.min(millis, at(from, to)));
+    maxAhead[from]?.splice(to, 1, Math.min(millis, at(from, to)));
   for (const each of messages) limit(each.from, each.to, maxDelayMillis(each, zones) + printedLate);
   for (const over of clocks) {
     for (const from of clocks)

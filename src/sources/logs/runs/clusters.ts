@@ -171,7 +171,7 @@ function* clustersOfTests(
 ): Generator<void, readonly LoggedCluster[]> {
   const parts = sections.flatMap(({ test, groups }) => {
     const [first = ["", []], ...others] = groups;
-    // The tester's complaints are told once, with the first group.
+    // The tester's complaints are reported once, with the first group.
     return [first, ...others].map(([group, statements], position) => {
       if (test === null) return { test, group, statements };
       const name = others.length === 0 ? test.name : joined(test.name, group);

@@ -16,7 +16,7 @@ import type { NodeRenames } from "./rename-nodes.ts";
 import { nodeIdentityOf } from "./node-name-spellings.ts";
 
 // A wrong reading often contradicts itself. Each sign of that is answered here with another reading: of the order
-// of the lines, or of a field. (`clock-skew.ts` tries another time zone.) A sign that remains is told to the user.
+// of the lines, or of a field. (`clock-skew.ts` tries another time zone.) A sign that remains is reported to the user.
 
 type Statements = readonly NodeStatement[];
 

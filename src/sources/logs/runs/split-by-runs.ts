@@ -21,7 +21,7 @@ export function splitByRuns(
   isOfStudent: (log: readonly NodeStatement[]) => boolean,
 ): readonly (readonly (readonly NodeStatement[])[])[] {
   if (logs.length < 2) return [logs];
-  const spoken = logs.map((statements): LogWithNodes => {
+  const withNodes = logs.map((statements): LogWithNodes => {
     const speakers = new Set(statements.map(({ node }) => node));
     const mainNodes = isOfStudent(statements)
       ? [...speakers].map(nodeIdentityOf)
@@ -32,7 +32,7 @@ export function splitByRuns(
     );
     return { statements, speakers, mainNodes: new Set(showsRun ? mainNodes : []) };
   });
-  const runs = splitByPrograms(spoken).flatMap(splitByNodes);
+  const runs = splitByPrograms(withNodes).flatMap(splitByNodes);
   return runs.map((run) => run.map(({ statements }) => statements));
 }
 

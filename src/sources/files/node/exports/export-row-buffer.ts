@@ -126,11 +126,11 @@ export class ExportRowBuffer {
   /** The log of each node, in the order of their names. */
   async *logs(): AsyncGenerator<ExportedLog> {
     this.#inheritLabels();
-    const slices = new EventLoopYielder();
+    const yielder = new EventLoopYielder();
     const used = new Set<RowLabels>();
     for (const [at, { stream }] of this.#rows.entries()) {
       used.add(stream);
-      if (at % rowsInStep === 0) await slices.rest();
+      if (at % rowsInStep === 0) await yielder.rest();
     }
     const streams = [...used];
     const names = nodeNamesOfStreams(streams);
@@ -139,14 +139,14 @@ export class ExportRowBuffer {
     const byWriter = new Map<string | null, Row[]>();
     for (const [at, row] of this.#rows.entries()) {
       addToGroup(byWriter, writers.get(row.stream) ?? null, row);
-      if (at % rowsInStep === 0) await slices.rest();
+      if (at % rowsInStep === 0) await yielder.rest();
     }
     const direction = directionOf(this.#rows);
     const byName = [...byWriter].toSorted(([one], [other]) =>
       (one ?? "") < (other ?? "") ? -1 : 1,
     );
     for (const [writer, rows] of byName) {
-      await slices.rest();
+      await yielder.rest();
       // Rows with the same time keep their order, so it matters in which direction they run.
       if ((directionOf(rows) || direction) < 0) rows.reverse();
       rows.sort((one, other) => one.time - other.time);

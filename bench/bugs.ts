@@ -15,7 +15,7 @@ import { parseArgs } from "node:util";
 import { findGo, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { requireLab } from "../src/sources/go-tests/lab/lab.ts";
-import { patchCacheFolder } from "../src/sources/go-tests/virtual/index.ts";
+import { userCacheFolder } from "../src/sources/go-tests/virtual/index.ts";
 import { median } from "./median.ts";
 
 /** The seconds of each run; `Infinity` if it has shown no bug. */
@@ -111,7 +111,7 @@ async function secondsToBuild(lab: GoLab): Promise<number> {
 
 async function secondsToBug(command: string, lab: GoLab): Promise<number> {
   await edit(lab);
-  await rm(await patchCacheFolder("checks", env), { recursive: true });
+  await rm(await userCacheFolder("checks", env), { recursive: true });
   const args = ["record", lab.folder, "--check"];
   const begin = performance.now();
   // The command's guards end its programs and remove its folders.

@@ -55,7 +55,7 @@ const unanswered: MessageDelayRule = {
   kinds: ["AppendEntriesReply"],
   from: others,
   to: [crashing],
-  random: 1,
+  probability: 1,
   more: { min: Number.MAX_SAFE_INTEGER / 2, max: Number.MAX_SAFE_INTEGER / 2 },
 };
 

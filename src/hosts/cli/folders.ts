@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { listFolder } from "../../platform/node/index.ts";
 import { errorName } from "../../cluster/index.ts";
-import { isIgnoredFolder, isNamedAsLog, nodeOfFileName } from "../../sources/text/index.ts";
+import { isIgnoredName, isNamedAsLog, nodeOfFileName } from "../../sources/text/index.ts";
 
 /** A folder that could not be read, and the system's name for the error, such as `EACCES`. */
 export interface UnreadableFolder {
@@ -38,7 +38,7 @@ export async function listFoldersRecursively(
       unreadable.push({ folder, error: errorName(error) });
       return;
     }
-    for (const name of below.filter((each) => !isIgnoredFolder(each)).toSorted()) {
+    for (const name of below.filter((each) => !isIgnoredName(each)).toSorted()) {
       await visit(folder === "" ? name : `${folder}/${name}`, depth + 1);
     }
   };

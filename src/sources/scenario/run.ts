@@ -291,7 +291,7 @@ export class ScenarioRun {
     const { members } = this.#cluster;
     const chosen = this.#cluster.choose(nodes);
     const [from, to] = side === "from" ? [chosen, members] : [members, chosen];
-    this.#cluster.slow({ kinds: [messages], from, to, random: 1, more });
+    this.#cluster.slow({ kinds: [messages], from, to, probability: 1, more });
     return true;
   }
 

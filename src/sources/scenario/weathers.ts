@@ -19,7 +19,7 @@ export function namedWeatherOf(name: WeatherName, members: readonly NodeId[]): N
     kinds: ["RequestVoteReply", "AppendEntriesReply"],
     from: members,
     to: members,
-    random: 2 / 3,
+    probability: 2 / 3,
     more: { min: 200, max: 2200 },
   };
   return { weather: unreliable, slowness: [late] };

@@ -34,7 +34,7 @@ export interface MessageDelayRule {
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
   /** The probability that one of these messages takes longer. */
-  readonly random: number;
+  readonly probability: number;
   readonly more: TimeRange;
 }
 
@@ -194,7 +194,8 @@ export class SimulatedNetwork {
     const linkFault = findLinkFault(this.#links, message.from, message.to);
     if (linkFault !== undefined) arrival += random.within(linkFault.delay);
     for (const slow of this.slowness) {
-      if (isSlow(slow, message) && random.happens(slow.random)) arrival += random.within(slow.more);
+      if (isSlow(slow, message) && random.happens(slow.probability))
+        arrival += random.within(slow.more);
     }
     return arrival;
   }

@@ -32,7 +32,7 @@ export {
   conflictCopiesAmong,
   findDuplicateCopies,
   isHidden,
-  isIgnoredFolder,
+  isIgnoredName,
   isSameOriginal,
   originalName,
 } from "./original-name.ts";

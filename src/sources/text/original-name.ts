@@ -77,7 +77,7 @@ export function isHidden(fileName: string): boolean {
 }
 
 /** True for hidden folders, packages, and the folder that macOS adds to a zip. They hold no node files. */
-export function isIgnoredFolder(name: string): boolean {
+export function isIgnoredName(name: string): boolean {
   return isHidden(name) || name === "node_modules" || name === "__MACOSX";
 }
 

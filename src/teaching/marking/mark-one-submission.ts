@@ -185,7 +185,7 @@ interface Candidate extends CheckedSubmission {
   /** The path of the report; null for the files. */
   readonly report: string | null;
   readonly remarks: readonly string[];
-  readonly fingerprints: RunFingerprint;
+  readonly fingerprint: RunFingerprint;
 }
 
 /**
@@ -233,7 +233,7 @@ async function markCluster(
   const row = rowOf(input, task, { problem: null, byHand: false, remarks: [] });
   return {
     submission: { ...row, points: pointsOf(best), requirements, remarks, uncounted },
-    fingerprints: candidates.map(({ fingerprints }) => fingerprints),
+    fingerprints: candidates.map(({ fingerprint }) => fingerprint),
   };
 }
 
@@ -253,7 +253,7 @@ function candidateOf(read: SubmissionContents, page: SubmissionFile | null, task
     ...checked,
     report: page?.path ?? null,
     remarks: [...read.remarks, ...ownLinesRemarks(read, checked, task)],
-    fingerprints: runFingerprint(read.lab, read.run?.opened),
+    fingerprint: runFingerprint(read.lab, read.run?.opened),
   };
 }
 

@@ -28,7 +28,7 @@ export function* findDecisiveDivergence(
   const divergences = yield* divergencesOf(
     level,
     turns,
-    { ignoring: [], stakes: findGoalEntries(won) },
+    { ignoring: [], goalEntries: findGoalEntries(won) },
     t,
   );
   if (divergences[0]?.moves === 0) return divergences[0];
@@ -55,7 +55,7 @@ export function* rulesAffectingMove(
     const divergences = yield* divergencesOf(
       level,
       turns.slice(0, moves),
-      { ignoring, stakes: [] },
+      { ignoring, goalEntries: [] },
       t,
     );
     if (divergences.at(-1)?.moves === moves) acting.push(rule);
@@ -69,8 +69,8 @@ function* divergencesOf(
   turns: readonly GameTurn[],
   {
     ignoring,
-    stakes,
-  }: { readonly ignoring: readonly RuleId[]; readonly stakes: readonly GoalEntry[] },
+    goalEntries,
+  }: { readonly ignoring: readonly RuleId[]; readonly goalEntries: readonly GoalEntry[] },
   t: Translate,
 ): Generator<void, readonly Divergence[]> {
   yield;
@@ -89,7 +89,7 @@ function* divergencesOf(
     const differences = isPossible ? findRuleDifferences(changesOf(last, now), t) : [];
     last = now;
     if (differences.length === 0) continue;
-    const isSuspect = isRuleBroken(without, t) && !isOtherCommit(differences, without, stakes);
+    const isSuspect = isRuleBroken(without, t) && !isOtherCommit(differences, without, goalEntries);
     divergences.push({ moves: at + 1, differences, isSuspect });
   }
   return divergences;
@@ -119,12 +119,12 @@ function changesOf(last: TwoBoards, now: TwoBoards) {
 function isOtherCommit(
   differences: readonly RuleDifference[],
   { nodes }: Game,
-  stakes: readonly GoalEntry[],
+  goalEntries: readonly GoalEntry[],
 ): boolean {
   const early = differences[0]?.uncommitted;
   const log = nodes.find(({ id }) => id === early?.node)?.state?.log;
-  if (early === undefined || log === undefined || stakes.length === 0) return false;
-  return !stakes.some((stake) => stake.index <= early.index && logHolds(log, stake));
+  if (early === undefined || log === undefined || goalEntries.length === 0) return false;
+  return !goalEntries.some((entry) => entry.index <= early.index && logHolds(log, entry));
 }
 
 function* winsBy(level: Level, turns: readonly GameTurn[]): Generator<void, boolean> {

@@ -109,7 +109,7 @@ class Page {
     restoreFocusOnReturn();
     watchFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
     this.#host.listen((update) => {
-      if (update.kind === "paint" || update.kind === "tellLanes") this.#respond(update);
+      if (update.kind === "paint" || update.kind === "requestLanes") this.#respond(update);
       else this.#take(update);
     });
   }

@@ -6,7 +6,7 @@
  *   --seed N          decides the order and the times of the faults; 1 by default
  *   --timeout MILLIS  etcd's election timeout; 1000 by default
  *   --keep FOLDER     keeps n1.log … n3.log and truth.txt in this new folder
- *   --judge FOLDER    runs nothing, and checks a saved run of any program, or all runs in the folder; may be repeated
+ *   --saved FOLDER    runs nothing, and checks a saved run of any program, or all runs in the folder; may be repeated
  *   --form NAME       checks only the forms whose names begin so, such as `files` or `loki`; may be repeated
  *   --write FOLDER    keeps the files of each form, in this new folder
  *
@@ -28,7 +28,7 @@ const { values } = parseArgs({
     seed: { type: "string", default: "1" },
     timeout: { type: "string", default: "1000" },
     keep: { type: "string" },
-    judge: { type: "string", multiple: true },
+    saved: { type: "string", multiple: true },
     form: { type: "string", multiple: true, default: [""] },
     write: { type: "string" },
   },
@@ -40,7 +40,7 @@ if (forms.length === 0)
   refuse(`The forms are ${operatorForms.map(({ name }) => name).join(", ")}.`);
 const written = values.write ?? join(scratch, "forms");
 if (existsSync(written)) refuse(`${written} exists already. --write takes a new folder.`);
-const folders = values.judge?.flatMap(runsIn) ?? [await runEtcd()];
+const folders = values.saved?.flatMap(runsIn) ?? [await runEtcd()];
 if (!(await reportOnRuns(folders, forms, written))) process.exitCode = 1;
 
 function runsIn(folder: string): readonly string[] {

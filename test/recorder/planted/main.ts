@@ -7,7 +7,7 @@
  *   --run TESTS   the tests, as for `go test -run`; by default, seven short ones
  *   --out FILE    appends each result to this file, as a line of JSON
  *   --again FILE  plants the failing mistakes of that file again
- *   --judge FILE  evaluates the results of that file, and runs nothing
+ *   --saved FILE  evaluates the results of that file, and runs nothing
  *
  * The exit code is 1 if no mistake has failed, or if a table of parts is false.
  */
@@ -28,7 +28,7 @@ const { values, positionals: folders } = parseArgs({
     run: { type: "string", default: shortTests },
     out: { type: "string" },
     again: { type: "string" },
-    judge: { type: "string" },
+    saved: { type: "string" },
   },
 });
 
@@ -42,7 +42,7 @@ if (!Number.isInteger(count) || count < 1) throw new Error("--count takes a numb
 const go = await findGo();
 if (go === undefined) throw new Error("there is no Go on this machine");
 
-const results = resultsIn(values.judge);
+const results = resultsIn(values.saved);
 const planting = {
   go: go.path,
   run: values.run,

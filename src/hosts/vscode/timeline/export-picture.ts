@@ -83,7 +83,8 @@ function formatOf({ path }: Uri): PictureFormat | undefined {
  * lanes.
  */
 async function spanOf({ page, isVisible }: ClusterPanel): Promise<PictureRequest["span"]> {
-  const lanes = page && isVisible ? await requestFromPage(page, { kind: "tellLanes" }) : undefined;
+  const lanes =
+    page && isVisible ? await requestFromPage(page, { kind: "requestLanes" }) : undefined;
   return typeof lanes === "object" && lanes !== null ? lanes : undefined;
 }
 

@@ -19,7 +19,7 @@ export async function downloadPicture(raw: unknown, { host, panel }: WebContext)
   if (session === undefined) return;
   const kind = parsePictureKind(argumentFields(raw)["picture"]) ?? (await askPictureKind(host));
   if (kind === undefined) return;
-  const lanes = kind === "time" ? await panel.ask({ kind: "tellLanes", ticket: 0 }) : null;
+  const lanes = kind === "time" ? await panel.ask({ kind: "requestLanes", ticket: 0 }) : null;
   const span = typeof lanes === "object" && lanes !== null ? lanes : undefined;
   // Take the moment now: the run may go on while the user chooses a format.
   const request = pictureRequest(kind, session, span, host);

@@ -22,7 +22,7 @@ export const noDeadlock: ObservedDetector = {
       past.take(fact);
       for (const { node, blockage, isCertain } of faultsIn(fact, "hang")) {
         if (!isCertain && !isFailedTest(fact)) continue;
-        const { text, details, lines } = explained(blockage, past.lastReplyOf(node));
+        const { text, details, lines } = explained(blockage, past.lastHandlerOf(node));
         const suspicion =
           blockage.kind === "twice" ? "seems to hang" : "does not respond for several seconds";
         found({

@@ -28,7 +28,7 @@ export class LastActions {
   }
 
   /** The handler that the node has finished last. */
-  lastReplyOf(node: NodeNumber | undefined): string | undefined {
+  lastHandlerOf(node: NodeNumber | undefined): string | undefined {
     return node === undefined ? undefined : this.#replies.get(node);
   }
 

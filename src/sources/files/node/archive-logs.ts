@@ -5,7 +5,7 @@ import { createGunzip } from "node:zlib";
 import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import type { LineForm } from "../../logs/index.ts";
-import { isArchive, isIgnoredFolder, isNamedAsLog, mayBeLog } from "../../text/index.ts";
+import { isArchive, isIgnoredName, isNamedAsLog, mayBeLog } from "../../text/index.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputLimits } from "./input-limits.ts";
 import { openFlags, type OmittedFile } from "./lab-files.ts";
@@ -111,7 +111,7 @@ function useOf({ name, path, bytes, obstacle }: ArchiveMember): MemberUse {
   const base = posix.basename(path);
   // macOS stores the attributes of each file under such a name.
   if (base.startsWith("._")) return { kind: "ignored", path };
-  if (path.split("/").some(isIgnoredFolder)) return { kind: "otherFile", path };
+  if (path.split("/").some(isIgnoredName)) return { kind: "otherFile", path };
   if (isArchive(base)) return unread({ kind: "archive", why: "nested" });
   if (!mayBeLog(base) || (obstacle === "link" && !isNamedAsLog(base)))
     return { kind: "otherFile", path };

@@ -19,7 +19,7 @@ import {
   detectReportFormat,
   formatDetectionBytes,
   isArchive,
-  isIgnoredFolder,
+  isIgnoredName,
   isNamedAsLog,
   mayBeProgramOutput,
 } from "../../text/index.ts";
@@ -220,7 +220,7 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
 async function foldersIn(root: string, below: string): Promise<readonly string[]> {
   const entries = await listFolder(join(root, below));
   return entries
-    .filter((each) => each.isDirectory() && !isIgnoredFolder(each.name))
+    .filter((each) => each.isDirectory() && !isIgnoredName(each.name))
     .map(({ name }) => posix.join(below, name))
     .toSorted();
 }
@@ -433,7 +433,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
     const { name } = entry;
     if (entry.isDirectory() || leftOut.has(name)) continue;
     if (mayBeOtherProgramLog(name)) await readLog(found, name, join(folder, name), false, options);
-    else if (isArchive(name) && entry.isFile() && !isIgnoredFolder(name)) found.archives.push(name);
+    else if (isArchive(name) && entry.isFile() && !isIgnoredName(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
   return withoutEarlierRuns(finished(found, options));

@@ -5,7 +5,7 @@ import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
 import {
   detectReportFormat,
-  isIgnoredFolder,
+  isIgnoredName,
   mayBeProgramOutput,
   parseRotatedLogName,
 } from "../../text/index.ts";
@@ -35,7 +35,7 @@ export async function logsToLearnFrom(folder: string): Promise<readonly string[]
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       if (areEnough(logs)) break;
       const path = join(here, entry.name);
-      if (entry.isDirectory() && !isIgnoredFolder(entry.name)) folders.push(path);
+      if (entry.isDirectory() && !isIgnoredName(entry.name)) folders.push(path);
       else if (entry.isFile() && (await isPrinted(path, entry.name))) logs.push(path);
     }
   }

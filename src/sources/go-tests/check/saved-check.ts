@@ -3,7 +3,7 @@ import { readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { isNotFoundError, withFileLock, writeAtomically } from "../../../platform/node/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
-import { patchCacheFolder } from "../virtual/index.ts";
+import { userCacheFolder } from "../virtual/index.ts";
 import { decodeCheck, isNewerCheck } from "./check-schema.ts";
 
 /** The last check of the lab in this folder; undefined if there is none, or if it cannot be read. */
@@ -55,5 +55,5 @@ async function pathFor(folder: string): Promise<string> {
   const name = createHash("sha256")
     .update(await realpath(folder))
     .digest("hex");
-  return join(await patchCacheFolder("checks", process.env), `${name.slice(0, 32)}.json`);
+  return join(await userCacheFolder("checks", process.env), `${name.slice(0, 32)}.json`);
 }

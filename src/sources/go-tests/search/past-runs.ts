@@ -3,7 +3,7 @@ import { readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { writeAtomically } from "../../../platform/node/index.ts";
 import { seedText, type CompleteSeed } from "../request/seed.ts";
-import { patchCacheFolder } from "../virtual/index.ts";
+import { userCacheFolder } from "../virtual/index.ts";
 
 /** What is remembered of the run of a seed, so that a later run can be compared with it. */
 export interface PastRun {
@@ -38,7 +38,7 @@ export async function loadSeedRun(lab: string, seed: CompleteSeed): Promise<Past
 }
 
 function runsFolder(): Promise<string> {
-  return patchCacheFolder("runs", process.env);
+  return userCacheFolder("runs", process.env);
 }
 
 function nameOf(lab: string, seed: CompleteSeed): string {

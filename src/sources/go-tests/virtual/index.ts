@@ -1,5 +1,5 @@
 export { readBundledGoFile } from "./go-file.ts";
-export { patchCacheFolder } from "./patch-cache.ts";
+export { userCacheFolder } from "./patch-cache.ts";
 export { virtualGoFor } from "./virtual-go.ts";
 export { realTimeFallbackText, virtualEditionFor } from "./virtual-edition.ts";
 export { memoryTestsAmong } from "./memory-tests.ts";

@@ -5,12 +5,9 @@ import { isAbsolute, join } from "node:path";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The folder that keeps the patch of one Go, and the note that it has proved itself. It may be deleted. */
-export async function patchCacheFolder(
-  identity: string,
-  environment: Environment,
-): Promise<string> {
-  const folder = join(cacheOfUser(environment), "raft-lab", "virtual-time", identity);
+/** Creates a folder in the user's cache, for one Go's patch or for saved results. It may be deleted at any time. */
+export async function userCacheFolder(name: string, environment: Environment): Promise<string> {
+  const folder = join(cacheOfUser(environment), "raft-lab", "virtual-time", name);
   await mkdir(folder, { recursive: true });
   return folder;
 }

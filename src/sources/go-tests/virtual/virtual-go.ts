@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { linkGoRoot, patchCacheFolder, savePatch } from "./patch-cache.ts";
+import { linkGoRoot, userCacheFolder, savePatch } from "./patch-cache.ts";
 import { MissingAnchor, patchIdentityText, patchLibrary } from "./library-patch.ts";
 import { captureOutput } from "./capture-output.ts";
 import { selfTestPatch, type VirtualGoProgress } from "./patch-self-test.ts";
@@ -75,7 +75,7 @@ async function make(config: VirtualGoConfig): Promise<VirtualGo> {
     return minor === newestMinor ? unavailable(withGo, flaw) : unfit(withGo, flaw);
   }
   const identity = `go${version}-${system}-${digestOf(patchIdentityText(fast))}`;
-  const folder = await patchCacheFolder(identity, { ...process.env, ...own });
+  const folder = await userCacheFolder(identity, { ...process.env, ...own });
   // A Go that another Go has downloaded lies among the modules, and refuses to replace files there.
   const isDownloaded = moduleCache !== "" && root.startsWith(join(moduleCache, sep));
   const GOROOT = isDownloaded ? await linkGoRoot(root, folder, `go-${digestOf(root)}`) : root;

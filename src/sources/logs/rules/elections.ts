@@ -70,8 +70,8 @@ export function* checkElections(
     if (each.isFault || !isExcused) reportStorm(each, found);
   if (isExcused) return;
   const elections = yield* electionsOf(cluster);
-  const telling = logsThatShowWins(cluster);
-  if (telling.size === 0 || cluster.mayBeSeveralRuns) return;
+  const logsWithWins = logsThatShowWins(cluster);
+  if (logsWithWins.size === 0 || cluster.mayBeSeveralRuns) return;
   yield;
   const { gaps, leaderships } = successionOf(cluster);
   const mayHideWin = gaps.length > 0 || leaderships.every(({ basis }) => basis !== "win");
@@ -79,14 +79,18 @@ export function* checkElections(
   const reportedSeries: (readonly NodeStatement[])[] = [];
   for (const series of seriesIn(elections)) {
     const candidates = new Set(series.map(({ at }) => at.node));
-    if (!series.every(({ at }) => telling.has(at.log))) continue;
+    if (!series.every(({ at }) => logsWithWins.has(at.log))) continue;
     if (candidates.size === 1 && cluster.test === null) continue;
     for (const candidate of candidates) reportedKeys.add(candidate);
     reportWithoutLeader(series, mayHideWin, found);
     reportedSeries.push(series.map(({ at }) => at));
   }
   if (cluster.test !== null) return;
-  const failing = checkFailingCandidates(cluster, { reportedKeys, telling, mayHideWin }, found);
+  const failing = checkFailingCandidates(
+    cluster,
+    { reportedKeys, logsWithWins, mayHideWin },
+    found,
+  );
   const periods = indexPeriods([...reportedSeries, ...failing].map(periodOf));
   const { ofCluster, ofNodes } = yield* findLeaderlessIntervals(cluster.statements);
   for (const interval of [...ofCluster, ...ofNodes]) {

@@ -36,7 +36,7 @@ interface KnownElections {
   /** The nodes of which a finding already says that they compete. */
   readonly reportedKeys: ReadonlySet<string>;
   /** The logs that would show a win. */
-  readonly telling: ReadonlySet<LabLog>;
+  readonly logsWithWins: ReadonlySet<LabLog>;
   /** True if the history has a gap, or if no line shows what a win looks like. */
   readonly mayHideWin: boolean;
 }
@@ -47,7 +47,7 @@ interface KnownElections {
  */
 export function checkFailingCandidates(
   cluster: LoggedCluster,
-  { reportedKeys, telling, mayHideWin }: KnownElections,
+  { reportedKeys, logsWithWins, mayHideWin }: KnownElections,
   found: ProblemCollector,
 ): readonly (readonly NodeStatement[])[] {
   const reported: (readonly NodeStatement[])[] = [];
@@ -56,7 +56,7 @@ export function checkFailingCandidates(
     const { tries, hadLeader, hasLeader } = series;
     const [first, last] = [tries[0], tries.at(-1)];
     if (first === undefined || last === undefined) continue;
-    if (reportedKeys.has(first.node) || !telling.has(first.log)) continue;
+    if (reportedKeys.has(first.node) || !logsWithWins.has(first.log)) continue;
     if (hasLeader && !hadLeader) continue;
     reported.push(tries);
     found.add(first.log.file, kind, () => {

@@ -237,12 +237,12 @@ function* clustersOfLogs(
 ): Generator<void, readonly LoggedCluster[]> {
   const spelt = isOfStudent ? yield* normalizeNodeNames(printed) : printed;
   const areWhole = group === "" || group === metaGroup || group === replicaSet;
-  const { logs, untold, ...clocks } = yield* onOneClock(spelt, areWhole, reportedClocks);
+  const { logs, unexplained, ...clocks } = yield* onOneClock(spelt, areWhole, reportedClocks);
   if (isOfStudent) {
     // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
     const isUnsure = logs.length > spelt.length && !logs.every(hasDate);
     const runs = yield* runsOfStudent(yield* reinterpretContradictedFields(logs), isUnsure);
-    return named(runs, { name, isApart: false, wrongClocks: untold, ...clocks });
+    return named(runs, { name, isApart: false, wrongClocks: unexplained, ...clocks });
   }
   const ordered = withoutFalseSuccessors(
     yield* resolveStatementsInContext(yield* mergeLogsInOrder(logs)),
@@ -272,7 +272,7 @@ function* clustersOfLogs(
         name: apart.length === 1 ? name : joined(hasReusedName ? name : "", members),
         // Shards, and queues on different nodes, are right to have no node in common.
         isApart: apart.length > 1 && !hasReusedName,
-        wrongClocks: untold.flatMap((clock) => {
+        wrongClocks: unexplained.flatMap((clock) => {
           const node = names.get(clock.node);
           return node === undefined ? [] : { ...clock, node };
         }),
@@ -296,8 +296,8 @@ function* onOneClock(
   );
   const ofSources = whole.map(splitBySource);
   const { wrong, ...left } = yield* detectClockSkew(ofSources.flat(), areWhole);
-  const untold = wrong.filter(({ at }) => !zones.has(at.log));
-  for (const { at, ahead } of untold) {
+  const unexplained = wrong.filter(({ at }) => !zones.has(at.log));
+  for (const { at, ahead } of unexplained) {
     const hasOwnFile = ofSources.flat().filter(([first]) => first?.log === at.log).length === 1;
     zones.set(at.log, hasOwnFile && ahead % quarterHour === 0 ? ahead : 0);
   }
@@ -306,7 +306,7 @@ function* onOneClock(
       wrong.length > 0 || timeGoesBackwards(log) ? (ofSources[at] ?? []) : [log],
     )
     .map((log) => correctClockSkew(log, wrong.find(({ node }) => node === log[0]?.node)?.ahead));
-  return { ...left, logs, untold };
+  return { ...left, logs, unexplained };
 }
 
 /** The runs in a student's logs. Only a common clock shows which runs of several logs belong together. */

@@ -9,7 +9,7 @@ interface LogWithNodes {
   readonly statements: readonly NodeStatement[];
   readonly speakers: ReadonlySet<string>;
   /** The speakers whose names come again in every run, each in one spelling. */
-  readonly mainNodes: ReadonlySet<string>;
+  readonly recurringNames: ReadonlySet<string>;
 }
 
 /**
@@ -23,14 +23,14 @@ export function splitByRuns(
   if (logs.length < 2) return [logs];
   const withNodes = logs.map((statements): LogWithNodes => {
     const speakers = new Set(statements.map(({ node }) => node));
-    const mainNodes = isOfStudent(statements)
+    const recurringNames = isOfStudent(statements)
       ? [...speakers].map(nodeIdentityOf)
       : [...speakers].filter((node) => !isGloballyUniqueName(node));
     // A file without terms, wins and entries, such as a node's saved state, does not show a second run.
     const showsRun = statements.some(
       (each) => termOf(each) !== null || each.said.kind === "leads" || "index" in each.said,
     );
-    return { statements, speakers, mainNodes: new Set(showsRun ? mainNodes : []) };
+    return { statements, speakers, recurringNames: new Set(showsRun ? recurringNames : []) };
   });
   const runs = splitByPrograms(withNodes).flatMap(splitByNodes);
   return runs.map((run) => run.map(({ statements }) => statements));
@@ -62,10 +62,12 @@ function namingStyleOf(node: string): string | undefined {
  * one node each stay together if they have dates, because their times and terms then show the runs.
  */
 function splitByNodes(logs: readonly LogWithNodes[]): readonly (readonly LogWithNodes[])[] {
-  const ofSeveral = new Set(speakingElsewhere(logs).filter(({ mainNodes }) => mainNodes.size > 1));
+  const ofSeveral = new Set(
+    speakingElsewhere(logs).filter(({ recurringNames }) => recurringNames.size > 1),
+  );
   const others = logs.filter((log) => !ofSeveral.has(log));
   const areDated = others.every(
-    ({ statements, mainNodes }) => mainNodes.size < 2 && hasDate(statements),
+    ({ statements, recurringNames }) => recurringNames.size < 2 && hasDate(statements),
   );
   const ofOne = new Set(areDated ? [] : speakingElsewhere(others));
   const together = others.filter((log) => !ofOne.has(log));
@@ -75,9 +77,9 @@ function splitByNodes(logs: readonly LogWithNodes[]): readonly (readonly LogWith
 
 /** The logs of which a node speaks in another of these logs, too. */
 function speakingElsewhere(logs: readonly LogWithNodes[]): readonly LogWithNodes[] {
-  const nodes = logs.flatMap(({ mainNodes }) => [...mainNodes]);
+  const nodes = logs.flatMap(({ recurringNames }) => [...recurringNames]);
   const counts = groupBy(nodes, (node) => node);
-  return logs.filter(({ mainNodes }) =>
-    [...mainNodes].some((node) => counts.get(node)?.length !== 1),
+  return logs.filter(({ recurringNames }) =>
+    [...recurringNames].some((node) => counts.get(node)?.length !== 1),
   );
 }

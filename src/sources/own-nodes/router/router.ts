@@ -71,7 +71,7 @@ const faults = [
 const startMillis = 2000;
 
 /** How long the run waits for the nodes' own addresses, and how often it looks for them. */
-const addressWait = { mostMillis: 10_000, restMillis: 20 };
+const addressWait = { timeoutMillis: 10_000, intervalMillis: 20 };
 
 /** A run may be saved while it goes on, so its description is renewed this often. */
 const describeMillis = 1000;
@@ -310,8 +310,8 @@ export class Router implements WireRouter, OwnNodesControl {
     const isAwaited = (id: NodeId, node: number) =>
       this.isUp(id) && wire.addressOf?.(node) === undefined;
     const mayWait = () =>
-      !signal.aborted && !this.cannotStart && this.#now() < addressWait.mostMillis;
-    do await sleep(addressWait.restMillis, signal);
+      !signal.aborted && !this.cannotStart && this.#now() < addressWait.timeoutMillis;
+    do await sleep(addressWait.intervalMillis, signal);
     while (mayWait() && this.#ids.some(isAwaited));
     return this.members.map((member, node) => ({
       ...member,

@@ -1,6 +1,6 @@
 import { conflictOriginalOf, groupBy } from "../../../platform/index.ts";
 import { readJson, TraceEncoder } from "../../../trace/index.ts";
-import { clusterHistory } from "../reading/remark-authors.ts";
+import { historyAuthor } from "../reading/remark-authors.ts";
 
 // A cluster's history is all its runs. Each run is stored in parts, and each part is a saved run of its own.
 
@@ -95,7 +95,7 @@ export type PartNote = "version 1" | "afterGap" | "goesOn" | "stopped" | Milesto
 
 /** A note as a remark, without its newline. */
 export function noteLine(note: PartNote): string {
-  return [...new TraceEncoder().remark({ by: clusterHistory, text: note, details: "" })].join("");
+  return [...new TraceEncoder().remark({ by: historyAuthor, text: note, details: "" })].join("");
 }
 
 /** A client's command cannot look like a note, because its quotes are escaped. */

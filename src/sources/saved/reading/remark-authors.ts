@@ -14,7 +14,7 @@ export const diagnosis = "diagnosis";
 export const gap = "gap";
 
 /** The author of what a part of a cluster's history says about itself. */
-export const clusterHistory = "story";
+export const historyAuthor = "story";
 
 /** The author of a remark whose details are the summary and the gaps of a played log in JSON. */
 export const logs = "logs";

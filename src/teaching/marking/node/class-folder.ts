@@ -4,7 +4,7 @@ import { readRegular, listFolder } from "../../../platform/node/index.ts";
 import { isReportAt } from "../../../sources/saved/index.ts";
 import { nodeOfFileName } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
-import { isIgnoredFolder } from "../../../sources/text/index.ts";
+import { isIgnoredName } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
 import {
@@ -44,7 +44,7 @@ export async function readClassFolder(
     }));
   // Some course sites write a dot for a person without a first name.
   const isHidden = ({ name }: ClassFolderEntry) =>
-    isIgnoredFolder(name) && parseCourseSiteFileNames([name]).size === 0;
+    isIgnoredName(name) && parseCourseSiteFileNames([name]).size === 0;
   const shown: ClassFolderEntry[] = [];
   for (const entry of entries.filter((each) => !isHidden(each))) {
     shown.push({ ...entry, isWork: await isWork(folder, entry) });

@@ -1,4 +1,4 @@
-import { isIgnoredFolder } from "../../../sources/text/index.ts";
+import { isIgnoredName } from "../../../sources/text/index.ts";
 import { isZip } from "../file-types.ts";
 import type { Upload } from "../marked-submission.ts";
 import { uploadedFiles, type SkippedUpload } from "./node/folder-files.ts";
@@ -77,7 +77,7 @@ class OpenListing implements SubmissionListing {
     const zips: SubmissionFile[] = [];
     for (const file of files) {
       const { path } = file;
-      if (depth > 0 && path.split("/").some(isIgnoredFolder)) {
+      if (depth > 0 && path.split("/").some(isIgnoredName)) {
         this.skipped.push({ path, why: "name" });
       } else if (path === "" || isZip(submissionFileName(file))) zips.push(file);
       else this.files.push(file);

@@ -94,7 +94,7 @@ export type PageExportRequest =
       readonly scale: number;
     }
   /** Asks which part of the run the lanes of the timeline show. */
-  | { readonly kind: "tellLanes"; readonly ticket: number };
+  | { readonly kind: "requestLanes"; readonly ticket: number };
 
 export type PanelClosedReason = "noCluster" | "starting" | "stopping" | "untrusted";
 

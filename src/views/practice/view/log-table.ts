@@ -15,7 +15,7 @@ export interface LogTableOptions {
   /** The indexes that have a column, also beyond the logs. */
   readonly indexes: readonly number[];
   /** A row also tells the role, the term and the vote of its node. */
-  readonly tellsState: boolean;
+  readonly showsState: boolean;
   /** The buttons at the end of a node's row. */
   readonly moves?: (node: BoardNode) => TemplateResult;
   /** Makes a spot something to click. */
@@ -133,7 +133,7 @@ function columnsOf({ board, width, height }: LogTableOptions, indexes: readonly 
 
 function ownerView(
   node: BoardNode,
-  { board, tellsState }: LogTableOptions,
+  { board, showsState }: LogTableOptions,
   t: Translate,
 ): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
@@ -143,9 +143,9 @@ function ownerView(
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
-        ${tellsState ? html`<span class="standing">${role}<span class="in-term">${formatRoleAndTerm(node, t).slice(role.length)}</span></span>` : nothing}</span
+        ${showsState ? html`<span class="standing">${role}<span class="in-term">${formatRoleAndTerm(node, t).slice(role.length)}</span></span>` : nothing}</span
       >
-      ${tellsState ? html`<span class="vote" title=${voters}>${formatVotes(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
+      ${showsState ? html`<span class="vote" title=${voters}>${formatVotes(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;
 }
 

@@ -26,7 +26,7 @@ export function playView(play: PlayState, context: PracticeViewContext): Templat
     width: layout === "tall" || layout === "phone" ? context.ring.width - 108 : page.width - others,
     height: entryHeight(board.nodes.length, isRoomy, play.isFilm),
     indexes: [],
-    tellsState: !isRoomy,
+    showsState: !isRoomy,
     ...(hasMoves
       ? { moves: (node: BoardNode) => moveButtons(play, { kind: "node", node: node.id }, context) }
       : {}),

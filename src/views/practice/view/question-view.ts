@@ -112,7 +112,7 @@ function boardView(
       (page.height * (isBeside ? 0.42 : 0.21)) / board.nodes.length,
     ),
     indexes: [...spots, ...marked].flatMap((spot) => ("index" in spot ? spot.index : [])),
-    tellsState: true,
+    showsState: true,
   };
   const letter = (message: BoardMessage) => {
     const spot: BoardSpot = { kind: "message", key: message.key };

@@ -35,7 +35,7 @@ export interface PanelMoment {
  * The page gets `usually` lines at once. New lines are added until it has `most` lines; then it
  * gets only the newest ones again.
  */
-const lineLimits = { usually: 600, most: 900 };
+const lineLimits = { default: 600, max: 900 };
 
 /**
  * The part of a run's node output that one page shows, and what that page has been sent. This class
@@ -79,7 +79,7 @@ export class NodeOutputSession {
     if (moment !== this.#moment) this.#revealMoment(moment);
     const sent = this.#sent;
     const lines = this.#lines;
-    if (sent === null || (this.#centreLine === null && lines.end - sent.from > lineLimits.most)) {
+    if (sent === null || (this.#centreLine === null && lines.end - sent.from > lineLimits.max)) {
       return this.#open(seq);
     }
     const to = this.#centreLine === null ? lines.end : sent.to;
@@ -104,15 +104,15 @@ export class NodeOutputSession {
   }
 
   #centreOn(at: number | null): void {
-    const isNewest = at === null || at + lineLimits.usually / 2 >= this.#lines.end;
+    const isNewest = at === null || at + lineLimits.default / 2 >= this.#lines.end;
     this.#centreLine = isNewest ? null : at;
     this.#sent = null;
   }
 
   #open(seq: number): NodeOutputUpdate {
     const lines = this.#lines;
-    const to = Math.min(lines.end, (this.#centreLine ?? lines.end) + lineLimits.usually / 2);
-    const from = Math.max(lines.start, to - lineLimits.usually);
+    const to = Math.min(lines.end, (this.#centreLine ?? lines.end) + lineLimits.default / 2);
+    const from = Math.max(lines.start, to - lineLimits.default);
     this.#sent = { from, to };
     const metadata = this.#metadataAt(seq);
     this.#sentMetadataJson = JSON.stringify(metadata);

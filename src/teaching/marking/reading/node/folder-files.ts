@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { retryRead } from "../../../../platform/node/index.ts";
 import { errorName } from "../../../../cluster/index.ts";
 import { readFileStart } from "../../../../sources/files/node/index.ts";
-import { isIgnoredFolder } from "../../../../sources/text/index.ts";
+import { isIgnoredName } from "../../../../sources/text/index.ts";
 import type { Upload } from "../../marked-submission.ts";
 import {
   joinSubmissionPath,
@@ -22,7 +22,7 @@ export interface FilesOnDisk {
   readonly skipped: readonly SkippedUpload[];
 }
 
-/** A link, or a file or folder with a name for which `isIgnoredFolder` is true. */
+/** A link, or a file or folder with a name for which `isIgnoredName` is true. */
 export interface SkippedUpload {
   readonly path: string;
   readonly why: "link" | "name";
@@ -63,7 +63,7 @@ export async function uploadedFiles(
         );
       } else {
         for (const name of await readdir(onDisk)) {
-          if (isIgnoredFolder(name))
+          if (isIgnoredName(name))
             skipped.push({ path: joinSubmissionPath(path, name), why: "name" });
           else await visit(join(onDisk, name), joinSubmissionPath(path, name), depth + 1);
         }

@@ -55,8 +55,13 @@ async function testerFilesOf({ folder, root }: Pick<GoLab, "folder" | "root">) {
 const openLoop =
   /\bfor (?:true |atomic\.Load\w{1,8}\(&?\w{1,80}\) == 0 |\w{1,80} := 0; true; \w{1,80}\+\+ )?\{/g;
 const operation = /(?:Get|Put|Append)(?:Json)?\(/;
+
 /** A test that fails if a number is too small may count operations. */
-const demandsEnough = /\bif [\w.()]{1,80} <=? [^{\n]{1,80}\{[^{}]{0,400}Fatal/;
+function checksMinimum(code: string): boolean {
+  return [...code.matchAll(/\bif [\w.()]{1,80} <=? /g)].some(({ 0: comparison, index }) => {
+    return /^[^{\n]{1,80}\{[^{}]{0,400}Fatal/.test(code.slice(index + comparison.length));
+  });
+}
 
 /**
  * Takes a file of the tester. Each sleep is announced, and a client may rest before each round of an open loop.
@@ -67,7 +72,7 @@ export function withClientPace(text: string, module: string): string | undefined
   const insertions = new Insertions(text);
   for (const { body, end } of goFunctionsIn(code)) {
     const inside = code.slice(body, end);
-    if (demandsEnough.test(inside)) continue;
+    if (checksMinimum(inside)) continue;
     for (const found of inside.matchAll(/\btime\.Sleep\(/g)) {
       const open = body + found.index + found[0].length - 1;
       insertions.add(open + 1, "raftlabPace.RaftLabSleeps(");

@@ -14,8 +14,14 @@ export function formatBoardRole({ isUp, role }: BoardNode, t: Translate): string
 
 /** The role and the term, as far as the board tells them. */
 export function formatRoleAndTerm(node: BoardNode, t: Translate): string {
-  const term = node.currentTerm === null ? "" : t("term {0}", node.currentTerm);
-  return [formatBoardRole(node, t), term].filter((part) => part !== "").join(", ");
+  return formatBoardRole(node, t) + formatTermAfterRole(node, t);
+}
+
+/** The term, with a comma before it if the node's role is shown. */
+export function formatTermAfterRole(node: BoardNode, t: Translate): string {
+  if (node.currentTerm === null) return "";
+  const separator = formatBoardRole(node, t) === "" ? "" : ", ";
+  return separator + t("term {0}", node.currentTerm);
 }
 
 /** The votes that a candidate has, or the vote that another node has given. */

@@ -123,14 +123,19 @@ export function downLegendText({ about }: PanelPicture["source"], t: Translate):
   return about?.kind === "ownNodes" && about.wire === "raftos" ? t("down") : t("crashed");
 }
 
-export function shownRoleText(node: NodePicture, picture: PanelPicture, t: Translate): string {
+export function shownRoleText(
+  node: NodePicture,
+  picture: PanelPicture,
+  t: Translate,
+  { showsVotes = true } = {},
+): string {
   if (node.logged !== undefined && !isStaleLeader(node, picture)) {
     return loggedRoleText(node, node.logged, t);
   }
   if (node.life !== "running") return downNodeText(node, t);
   if (isHanging(node, picture)) return t("hangs");
   if (node.role === "candidate") {
-    return candidateText(node, picture, t);
+    return showsVotes ? candidateText(node, picture, t) : t("candidate");
   }
   if (node.role === "leader") {
     return isStaleLeader(node, picture) ? t("leader (stale)") : t("leader");

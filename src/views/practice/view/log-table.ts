@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardFrame, BoardNode, BoardSpot } from "../board.ts";
-import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
+import { formatBoardRole, formatTermAfterRole, formatVoters, formatVotes } from "../node-labels.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { entryIconView, nodeIconView } from "./icons.ts";
 
@@ -143,7 +143,7 @@ function ownerView(
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
-        ${showsState ? html`<span class="standing">${role}<span class="in-term">${formatRoleAndTerm(node, t).slice(role.length)}</span></span>` : nothing}</span
+        ${showsState ? html`<span class="standing">${role}<span class="in-term">${formatTermAfterRole(node, t)}</span></span>` : nothing}</span
       >
       ${showsState ? html`<span class="vote" title=${voters}>${formatVotes(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;

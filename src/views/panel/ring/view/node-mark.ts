@@ -57,6 +57,7 @@ interface Drawn extends Omit<NodeDrawContext, "picture"> {
   readonly blame: BlameCertainty | undefined;
   /** The text of the node's role. It also depends on other nodes, because they know who is a member. */
   readonly role: string;
+  readonly shortRole: string;
 }
 
 function isSame(drawn: Drawn, before: Drawn | null): boolean {
@@ -133,6 +134,7 @@ export class NodeMark {
       isStale,
       blame,
       role,
+      shortRole: shortRoleText(node, picture, t),
       t,
     };
     if (isSame(drawn, this.#drawn)) return;
@@ -213,8 +215,8 @@ export class NodeMark {
   }
 
   #updateTitle(): void {
-    const role = this.#drawn?.role ?? "";
-    setText(this.#title, this.#isShort ? shortRoleText(role) : role);
+    const title = this.#isShort ? this.#drawn?.shortRole : this.#drawn?.role;
+    setText(this.#title, title ?? "");
   }
 
   #timerRadius({ role, life }: NodePicture, radius: number): number {
@@ -330,7 +332,7 @@ export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): N
     id: node.id,
     ...(showsDetails && { width: Math.max(title, textWidth(sub, "10.5px")) }),
     titleWidth: title,
-    ...(isAsking && { shortWidth: textWidth(shortRoleText(role), "600 12px") }),
+    ...(isAsking && { shortWidth: textWidth(shortRoleText(node, picture, t), "600 12px") }),
     // The inside is for messages and ballots, unless the text is important.
     isOutsideOnly: isPlain || isAsking,
     weight: isPlain ? 0 : isRunning ? 2 : 1,
@@ -339,8 +341,8 @@ export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): N
 }
 
 /** The role without its votes, which the ballots show too. */
-function shortRoleText(role: string): string {
-  return role.split(" · ")[0] ?? role;
+function shortRoleText(node: NodePicture, picture: PanelPicture, t: Translate): string {
+  return shownRoleText(node, picture, t, { showsVotes: false });
 }
 
 /**

@@ -306,6 +306,7 @@ test("§6: the votes of a candidate are counted by its own configuration, of bot
   const candidate = node("n1", { role: "candidate", currentTerm: 4, ballots, configuration });
   const others = ["n2", "n3", "n4", "n5"].map((id) => node(id, { configuration }));
   const whole = picture([candidate, ...others]);
+  assert.equal(shownRoleText(candidate, whole, t, { showsVotes: false }), "candidate");
   assert.equal(shownRoleText(candidate, whole, t), "candidate · 1/2 and 2/2 votes");
   assert.match(
     headlineText(createHeadline(whole, t), t),

@@ -56,7 +56,7 @@ const safety = {
       "If two logs have an entry with the same index and term, they are identical up to that entry.",
     section: "§5.3",
     otherwise:
-      "A follower compares one entry and trusts that all earlier entries are the same. If they were not, the logs would differ and no node would notice.",
+      "A follower compares only the entry at prevLogIndex with the leader's. A difference in an earlier entry would go unnoticed.",
     foundIn: ["trace", "observed", "files"],
     printedAs: { observed: { code: "logs-match" } },
   },
@@ -64,14 +64,14 @@ const safety = {
     claim: "An entry committed in a term is in the log of the leader of every later term.",
     section: "§5.4",
     otherwise:
-      "A new leader makes all other logs match its own. A committed entry that it lacks would disappear from every node: a payment that was confirmed yesterday would be gone.",
+      "A new leader makes all other logs match its own. If the leader lacked a committed entry, such as a confirmed payment, that entry would disappear from every node.",
     foundIn: ["trace"],
   },
   "state-machine-safety": {
     claim: "No two nodes apply different entries at the same index.",
     section: "§5.4.3",
     otherwise:
-      "Two nodes would hold different values under the same name, so your balance would depend on the node that you ask.",
+      "Two nodes would hold different values for the same key. A bank balance would depend on which node you ask.",
     foundIn: ["trace", "observed", "files"],
     printedAs: { observed: { code: "applied-is-the-same" } },
   },
@@ -183,7 +183,7 @@ const safety = {
       "A node acknowledges a client's command only once it is committed, and reports the index at which it was committed.",
     section: "§8",
     otherwise:
-      "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
+      "A client would be told that its command succeeded, although the command could still be lost.",
     foundIn: ["trace", "clients"],
   },
   "promise-after-save": {
@@ -322,7 +322,7 @@ const conduct = {
     claim: "The indexes and terms in a request match the sender's log.",
     section: "Figure 2",
     otherwise:
-      "The receiver compares its log with one that does not exist. It rejects a valid request, votes for a stale log, or stores entries at the wrong index.",
+      "The receiver gets a false description of the sender's log. It rejects a valid request, votes for a stale log, or stores entries at the wrong index.",
     foundIn: ["observed"],
   },
   "previous-entry-is-checked": {
@@ -363,7 +363,7 @@ const conduct = {
   },
   "match-index-is-acknowledged": {
     claim:
-      "Where matchIndex could commit a new entry, a leader raises it only as far as the follower has acknowledged in the current term.",
+      "A leader raises matchIndex only as far as the follower has acknowledged in the current term. A higher value is reported only if it could commit a new entry.",
     section: "Figure 2",
     otherwise:
       "The leader counts a replica that may not exist, and may never send the entry that the follower lacks.",
@@ -449,7 +449,8 @@ const conduct = {
     foundIn: ["observed"],
   },
   "start-returns-index": {
-    claim: "Start returns the index at which the command is applied if it is committed.",
+    claim:
+      "Start returns the log index at which the command will be applied, provided that it gets committed.",
     section: "",
     otherwise:
       "The service waits for the command at the wrong index, and finds another command there, or none.",
@@ -494,7 +495,7 @@ const progress = {
   },
   "calls-return": {
     claim:
-      "A service replies to each client call once the call's entry either is applied or can no longer be committed.",
+      "A service replies to a client once the outcome is known: the client's entry has been applied, or can no longer be committed.",
     section: "§8",
     otherwise:
       "The client waits forever instead of getting its result or retrying at the new leader.",
@@ -536,7 +537,7 @@ const progress = {
       "A node that sees a newer term in a request or a reply adopts that term and becomes a follower.",
     section: "§5.1",
     otherwise:
-      "The other nodes reject all its requests. If it has the newest log, no node can win an election.",
+      "The node stays in its old term, so the others reject its requests. If only its log is up-to-date enough to win, no leader is elected.",
     foundIn: ["observed"],
   },
   "refusal-keeps-timer": {
@@ -601,7 +602,8 @@ const progress = {
     foundIn: ["observed"],
   },
   "committed-is-applied": {
-    claim: "A node applies each entry up to its commitIndex, which follows the leader's.",
+    claim:
+      "A node updates its commitIndex from the leader's, and applies every entry up to that index.",
     section: "Figure 2",
     otherwise: "The service never sees the command, although it is committed.",
     foundIn: ["observed"],
@@ -796,7 +798,7 @@ const form = {
     claim: "The logs in one folder belong to one cluster.",
     section: "",
     otherwise:
-      "Each cluster is checked separately. If they were meant to be one, it has split: each part has its own leader and its own data.",
+      "Each cluster is checked separately. If you expected a single cluster, it has split into parts with separate leaders and data.",
     foundIn: ["files"],
   },
   "too-many-problems": {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
@@ -57,9 +57,20 @@ test("a leader whose links are cut cannot commit, and after they heal the others
   assert.equal(answer?.answer.kind, "superseded");
 });
 
+/** The clock ends a turn after a few milliseconds. A slow machine cannot send eight replies in that time. */
+function freezeTimeWithinTurns(context: TestContext): void {
+  const realNow = performance.now.bind(performance);
+  let frozen: number | undefined;
+  context.mock.method(performance, "now", () => {
+    if (frozen === undefined) queueMicrotask(() => (frozen = undefined));
+    return (frozen ??= realNow());
+  });
+}
+
 longTest(
   "the heartbeats of a cluster at rest arrive together, and so do the replies",
   async (context) => {
+    freezeTimeWithinTurns(context);
     const preset = {
       timing: { electionTimeoutMillis: { min: 1000, max: 2000 }, heartbeatMillis: 250 },
       delayMillis: { min: 10, max: 200 },

@@ -14,8 +14,8 @@ import { isTapComplete, testsInTap } from "./tap.mjs";
 import { expectedFailures, skippedTestFiles } from "./wine-limits.mjs";
 import { startWine } from "./wine.mjs";
 
-/** A process that takes longer is ended. */
-const timeoutMillis = 600_000;
+/** A process that takes longer is ended. The editor's tests need nine minutes on two slow cores. */
+const timeoutMillis = 900_000;
 
 /** So many files of tests that only compute share a process. Starting one takes seconds. */
 const filesTogether = 40;

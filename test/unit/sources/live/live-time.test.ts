@@ -86,13 +86,12 @@ longTest(
             ? [`${event.time} ${event.arrival}`]
             : [],
         );
+    await lab.until("eight rounds", () => sent("AppendEntriesReply").length >= 64 || undefined);
     // The first heartbeats may have to wait for messages that are still on their way. If the machine is busy, not
-    // all replies of a round leave at the same time. So we wait for one round that is together.
+    // all replies of a round leave at the same time. So one round must be together, not each.
     for (const kind of ["AppendEntries", "AppendEntriesReply"]) {
-      await lab.until(`eight ${kind} that leave and arrive together`, () => {
-        const all = sent(kind);
-        return all.find((one) => all.filter((other) => other === one).length === 8);
-      });
+      const all = sent(kind);
+      assert(all.some((one) => all.filter((other) => other === one).length === 8));
     }
   },
 );

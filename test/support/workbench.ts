@@ -286,7 +286,7 @@ export class Workbench {
   /** Opens a file of the workspace with Quick Open. The title of its tab is the file's name, or `title`. */
   async openFile(name: string, title = basename(name)): Promise<void> {
     const tab = this.page.locator(".editor-group-container.active > .title", { hasText: title });
-    // Quick Open first lists the recent files, and replaces them with the results, so a click can miss its row.
+    // A click can miss its row, probably when Quick Open replaces the recent files with the results.
     await until(`${name} to open`, async () => {
       // Uses the whole path, because the server of 1.100 has no program that searches for file names.
       await this.#pick("Control+p", join(this.workspace, name), basename(name));

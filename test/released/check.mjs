@@ -27,6 +27,7 @@ const releases = {
   bc53a7f: { opened: [], isRead: true },
   "393e0ce": { opened: ["5-crashed"], isRead: true },
   "6086e86": { opened: [], isRead: true },
+  "7f486c4": { opened: [], isRead: true },
 };
 
 const here = import.meta.dirname;

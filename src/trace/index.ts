@@ -110,6 +110,13 @@ export { Recorder } from "./recorder.ts";
 export { changesLogs, ReplacementTracker, type Replacement } from "./replacements.ts";
 export { Replay } from "./replay.ts";
 export { isIdenticalEntry } from "./stored-logs.ts";
+export {
+  termColourCount,
+  termColourNumber,
+  termColoursIn,
+  termColoursOf,
+  type TermColours,
+} from "./term-colours.ts";
 export { messageIdSchema, messageSchema, refusalSchema, responseSchema } from "./schema.ts";
 export {
   recogniseVariables,

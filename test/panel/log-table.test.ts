@@ -69,6 +69,33 @@ test("the bar names each leader, and only Details adds marks and legends", async
   assert.equal(await legend.last().innerText(), "not durable");
 });
 
+test("a term that would look like the term before it has another colour, all over the page", async (context) => {
+  const { page, post } = await open(context, 700);
+  const cluster = new SampleCluster(3, 7);
+  cluster.elect();
+  await post(cluster.update());
+  const terms = () => [...cluster.history.view.nodes.values()].map((node) => node.currentTerm);
+  const [first = 0] = terms();
+  const down = [cluster.leader ?? "", cluster.follower(0)];
+  for (const node of down) cluster.act({ kind: "crash", node });
+  cluster.run(60_000, () => terms().includes(first + 5));
+  cluster.run(700);
+  for (const node of down) cluster.act({ kind: "restart", node });
+  cluster.elect();
+  assert.deepEqual(terms(), [first + 6, first + 6, first + 6]);
+  await post(cluster.session.nextUpdate() ?? assert.fail("no update"));
+  await waitUntilDrawn(page);
+  const coloursOf = (selector: string) =>
+    page
+      .locator(selector)
+      .evaluateAll((all) => [
+        ...new Set(all.map((each) => getComputedStyle(each).getPropertyValue("--term"))),
+      ]);
+  const [, second, ...more] = await coloursOf(".log-table .cell.is-committed");
+  assert(second !== undefined && more.length === 0);
+  assert.deepEqual(await coloursOf(".ring .node, .say .term-chip"), [second]);
+});
+
 test("heartbeats change nothing in the log table", async (context) => {
   const { page, post } = await open(context, 700);
   const cluster = new SampleCluster(3, 7);

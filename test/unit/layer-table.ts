@@ -134,7 +134,7 @@ export const layerTable: readonly Layer[] = [
     job: "says why a node did something, short or long",
     imports: [...core, "views/wording"],
   },
-  { folder: "views/frame", job: "connects a page to its host", imports: [] },
+  { folder: "views/frame", job: "connects a page to its host", imports: ["trace"] },
   {
     folder: "views/counterexample",
     job: "draws the steps to a failure of a short test",
@@ -158,7 +158,7 @@ export const layerTable: readonly Layer[] = [
   {
     folder: "views/node-output",
     job: "the page with the nodes' output side by side",
-    imports: ["raft", "run/node-output", "views/wording", "views/frame"],
+    imports: ["raft", "trace", "run/node-output", "views/wording", "views/frame"],
     packages: ["lit", "valibot"],
   },
   {

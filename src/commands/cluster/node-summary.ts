@@ -1,5 +1,12 @@
 import { isQuorum, unreachable, type Role, type Term } from "../../raft/index.ts";
-import { hasScriptEnded, type ClusterView, type NodeView } from "../../trace/index.ts";
+import {
+  hasScriptEnded,
+  termColourNumber,
+  termColoursIn,
+  type ClusterView,
+  type NodeView,
+  type TermColours,
+} from "../../trace/index.ts";
 import { roleText, type Translate } from "../../views/wording/index.ts";
 
 /** A node in a row of a list. As on the panel, the icon shows its role or state, and the colour its term. */
@@ -43,7 +50,7 @@ function appearanceOf(node: NodeView | undefined, view: ClusterView, t: Translat
     return { word: t("stopped by an error"), icon: "error", colour: "errorForeground" };
   }
   const { id, role, configuration, currentTerm } = node;
-  const colour = termColourId(currentTerm);
+  const colour = termColourId(currentTerm, termColoursIn(view));
   if (isStaleLeaderIn(view, node)) return { word: t("leader (stale)"), icon: "warning", colour };
   if (role !== "follower" || isVoterItself(node)) {
     return { word: roleText(role, t), icon: iconOf(role), colour };
@@ -53,8 +60,8 @@ function appearanceOf(node: NodeView | undefined, view: ClusterView, t: Translat
 }
 
 /** The id of a term's theme colour. */
-export function termColourId(term: Term): string {
-  return term === 0 ? "foreground" : `raftLab.term${((term - 1) % 6) + 1}`;
+export function termColourId(term: Term, colours?: TermColours): string {
+  return term === 0 ? "foreground" : `raftLab.term${termColourNumber(term, colours)}`;
 }
 
 /** True if the node's vote counts, by the configuration in its own log (§6). */

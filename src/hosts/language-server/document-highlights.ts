@@ -2,6 +2,7 @@ import type { TextDocument } from "vscode-languageserver-textdocument";
 import {
   highlightsIn,
   logFooterOf,
+  termColoursOfFolder,
   type Highlights,
   type HighlightsParameters,
   type LabFolder,
@@ -35,6 +36,7 @@ export async function documentHighlights(
   return {
     version: document.version,
     lines: highlights,
+    termColours: termColoursOfFolder(analysis),
     footer: isEdited ? { ...footer, status: "changed on disk" } : footer,
     appended: appendedTo(document, file, lab.folder),
   };

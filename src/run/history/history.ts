@@ -3,12 +3,14 @@ import type { Finding } from "../../rules/index.ts";
 import {
   initialMoment,
   ReplacementTracker,
+  termColoursIn,
   viewAfter,
   type ClusterView,
   type FigureRule,
   type MessageId,
   type Moment,
   type NodeStep,
+  type TermColours,
   type TraceEvent,
 } from "../../trace/index.ts";
 import { AppliedStates, type AppliedValuesQuery } from "./applied-state.ts";
@@ -345,6 +347,11 @@ export class History {
   /** Whether the entry at an index is committed at a moment, and why or why not. */
   entryStatus(index: number, moment: Moment): EntryStatus {
     return computeEntryStatus(index, moment, this.commitOf(index));
+  }
+
+  /** A term has the same colour in the past as now. In a recording, each test has terms of its own. */
+  termColoursAt({ view }: Moment): TermColours {
+    return this.isObserved ? termColoursIn(view) : termColoursIn(view, this.view);
   }
 
   /** The step of a node that caused the event before the moment `seq`. Undefined if no step did. */

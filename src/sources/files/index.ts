@@ -18,6 +18,7 @@ export {
 } from "./causes/condensed-problems.ts";
 export { isErrorOrWarning } from "./causes/cause.ts";
 export { entryMarks, type EntryMark } from "./editor/entry-notes.ts";
+export { termColoursOfFolder } from "./editor/folder-colours.ts";
 export { highlightsIn, type LineHighlight } from "./editor/highlights.ts";
 export { logCaptionsOf, logFooterOf, type LogCaption } from "./editor/log-captions.ts";
 export { extractFirstLookText } from "./editor/first-look.ts";

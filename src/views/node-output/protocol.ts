@@ -1,5 +1,6 @@
 import type { NodeOutputLine } from "../../run/node-output/index.ts";
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import type { TermColours } from "../../trace/index.ts";
 import type { Translations } from "../wording/index.ts";
 
 export type { Translations };
@@ -42,6 +43,7 @@ export interface NodeOutputMetadata {
   /** Lines that are this close in time stand at the same height. */
   readonly closeMillis: Millis;
   /** Whether there are lines before and after those that the page has. */
+  readonly termColours: TermColours;
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
   /** Whether the node output is in files. That of a simulation is not. */

@@ -1,4 +1,4 @@
-import { connectToHost } from "../frame/view/index.ts";
+import { connectToHost, setTermColours } from "../frame/view/index.ts";
 import { IdleTracker, isHeartbeatOnlyChange } from "./idle-tracker.ts";
 import { BeatView } from "./beats/view/beat-view.ts";
 import { DisplayClock } from "./display-clock.ts";
@@ -144,6 +144,7 @@ class Page {
     this.#model = applyPanelUpdate(before, update);
     const { picture, phase, run, selection } = this.#model;
     if (run !== null && run !== before.run) this.#beginRun();
+    setTermColours(document.body, picture?.termColours ?? {}, before.picture?.termColours);
     const isSelected = selection !== null && selection !== before.selection;
     if (phase !== before.phase || run !== before.run || isSelected) this.#keep();
     // After the panel was closed and opened again, the page or the host may have lost the

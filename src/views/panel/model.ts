@@ -139,7 +139,7 @@ export function choiceForSelection(
 export function applyPictureChange(picture: PanelPicture, change: PictureChange): PanelPicture {
   const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
   const { events, episodes, entryTally, event, reason, findings, detail, beat, runs } = change;
-  const { bookmarks, rules, forecast, replaced, prints, printMarks } = change;
+  const { bookmarks, rules, forecast, replaced, prints, printMarks, termColours } = change;
   return {
     ...picture,
     ...(bookmarks === undefined ? {} : { bookmarks }),
@@ -151,6 +151,7 @@ export function applyPictureChange(picture: PanelPicture, change: PictureChange)
     ...(cutLinks === undefined ? {} : { cutLinks }),
     ...(disturbances === undefined ? {} : { disturbances }),
     ...(logTable === undefined ? {} : { logTable }),
+    ...(termColours === undefined ? {} : { termColours }),
     ...(episodes === undefined ? {} : { episodes }),
     ...(entryTally === undefined ? {} : { entryTally }),
     ...(event === undefined ? {} : { event }),

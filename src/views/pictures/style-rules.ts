@@ -39,13 +39,6 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   ],
   ["svg text.mono", { "font-family": "var(--mono)" }],
   [".mono", { "font-family": "var(--mono)" }],
-  [".of-term1", { "--term": "var(--term1)" }],
-  [".of-term2", { "--term": "var(--term2)" }],
-  [".of-term3", { "--term": "var(--term3)" }],
-  [".of-term4", { "--term": "var(--term4)" }],
-  [".of-term5", { "--term": "var(--term5)" }],
-  [".of-term6", { "--term": "var(--term6)" }],
-  [".of-no-term", { "--term": "var(--muted)" }],
   [".head-area", { fill: "transparent", stroke: "none" }],
   [".hatch-line", { opacity: "0.6" }],
   [

@@ -2,6 +2,7 @@ import { ThemeColor, type DecorationRenderOptions } from "vscode";
 import { termColourId } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { entryMarks, type EntryMark, type LineHighlight } from "../../../sources/files/index.ts";
+import type { TermColours } from "../../../trace/index.ts";
 
 /** Each state of an entry has its own sign and its own outline, so none depends on colour. */
 type Shape = "text" | "note" | "filled" | "outlined" | "dashed" | "boxed" | EntryMark;
@@ -25,8 +26,9 @@ const differing = "editorError.foreground";
 export function styledSpansOf(
   { line, term, termAt, entry }: LineHighlight,
   isSelected: boolean,
+  termColours: TermColours,
 ): readonly StyledSpan[] {
-  const ofTerm = termColourId(term);
+  const ofTerm = termColourId(term, termColours);
   const spans: StyledSpan[] = [{ shape: "text", colour: ofTerm, line, ...termAt }];
   if (entry === undefined) return spans;
 

@@ -124,7 +124,7 @@ export class Highlighter implements Disposable {
     const { document, selections } = editor;
     state.role = this.#roleOf(document);
     if (state.highlights === null) return this.#painter.paint(editor, []);
-    const { version, lines, footer } = state.highlights;
+    const { version, lines, footer, termColours } = state.highlights;
     // The newer text causes a request of its own.
     if (version !== document.version) return;
 
@@ -132,7 +132,7 @@ export class Highlighter implements Disposable {
       selections.some(
         ({ isEmpty, start, end }) => !isEmpty && start.line <= line && line <= end.line,
       );
-    const spans = lines.flatMap((each) => styledSpansOf(each, isSelected(each.line)));
+    const spans = lines.flatMap((each) => styledSpansOf(each, isSelected(each.line), termColours));
     if (footer !== null) {
       const text = [footer.node, state.role, footer.status].filter(Boolean).join(" · ");
       spans.push(noteSpan(pastLastLine, 0, text));

@@ -1,3 +1,4 @@
+import type { TermColours } from "../../../trace/index.ts";
 import type { LogReadStatistics } from "../../logs/index.ts";
 import type { LineHighlight } from "./highlights.ts";
 import type { LogFooter } from "./log-captions.ts";
@@ -64,6 +65,7 @@ export interface Highlights {
   /** The version of the document that they describe. */
   readonly version: number;
   readonly lines: readonly LineHighlight[];
+  readonly termColours: TermColours;
   readonly footer: LogFooter | null;
   readonly appended: AppendedLines | null;
 }

@@ -1,3 +1,3 @@
 export { isolateTextBoxKeys } from "./isolate-text-box-keys.ts";
 export { connectToHost } from "./page-host.ts";
-export { termClass } from "./term-class.ts";
+export { setTermColours, termColour, termColourStyle } from "./term-colour.ts";

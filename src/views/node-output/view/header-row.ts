@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import type { NodeId } from "../../../raft/index.ts";
-import { termClass } from "../../frame/view/index.ts";
+import { termColourStyle } from "../../frame/view/index.ts";
 import type { OutputArrangement } from "../model.ts";
 import type { NodeOutputMetadata, OutputNodeStatus } from "../protocol.ts";
 import { roleText, type Translate } from "../../wording/index.ts";
@@ -46,10 +46,13 @@ function headOf(
   const role = node.isScriptEnd === true ? t("script ended") : formatRoleOrDown(what, t);
   const label = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
-  const look = `node is-${what} ${termClass(term)}`;
-  if (!hasFile) return html`<div class=${look} role="columnheader"><span>${label}</span></div>`;
+  const look = `node is-${what}`;
+  if (!hasFile)
+    return html`<div class=${look} .style=${termColourStyle(term)} role="columnheader">
+      <span>${label}</span>
+    </div>`;
   const title = t("Open the output of {0}", name);
-  return html`<div class=${look} role="columnheader">
+  return html`<div class=${look} .style=${termColourStyle(term)} role="columnheader">
     <button title=${title} data-node=${id} @click=${() => open(id)}>
       ${label} <i class="codicon codicon-go-to-file" aria-hidden="true"></i>
     </button>

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { NodeId } from "../../../raft/index.ts";
-import { termClass } from "../../frame/view/index.ts";
+import { termColourStyle } from "../../frame/view/index.ts";
 import type { OpenNodeOutputModel, OutputArrangement } from "../model.ts";
 import type { NumberedLine } from "../protocol.ts";
 import {
@@ -77,12 +77,16 @@ function rowOf({ time, cells }: Row, context: RowContext): TemplateResult {
 function cellOf({ node, lines, lane }: Cell, context: RowContext): TemplateResult {
   return html`<div class="cell" role="gridcell">
     ${lines.map((line) => lineOf(node, line, context))}
-    <div class=${`rest ${lookOf(lane)}`}></div>
+    <div class=${`rest ${lookOf(lane)}`} .style=${styleOf(lane)}></div>
   </div>`;
 }
 
 function lookOf(lane: NodeAfterLine | null): string {
-  return lane === null ? "" : `lane-${lane.what} ${termClass(lane.term)}`;
+  return lane === null ? "" : `lane-${lane.what}`;
+}
+
+function styleOf(lane: NodeAfterLine | null): string {
+  return lane === null ? "" : termColourStyle(lane.term);
 }
 
 function lineOf(
@@ -98,6 +102,7 @@ function lineOf(
   const icon = iconOfLine(line);
   return html`<div
     class=${`line ${lookOf(lane)} ${line.sign ?? "plain"} ${state}`}
+    .style=${styleOf(lane)}
     role="button"
     tabindex="-1"
     data-at=${line.at}

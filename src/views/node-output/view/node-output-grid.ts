@@ -1,4 +1,5 @@
 import { html, render } from "lit";
+import { setTermColours } from "../../frame/view/index.ts";
 import { copiedText } from "../copied-text.ts";
 import { arrangementFor, type OpenNodeOutputModel, type OutputArrangement } from "../model.ts";
 import { timeTravelKeys, type NodeOutputCommand } from "../protocol.ts";
@@ -86,6 +87,7 @@ export class NodeOutputGrid {
     const anchor = this.#anchor();
     this.#grid.className = arrangement;
     this.#grid.style.setProperty("--columns", String(nodes.length));
+    setTermColours(this.#grid, metadata.termColours, before?.metadata.termColours);
     const longest = bareTimeText(model.lines.at(-1)?.time ?? 0).length;
     this.#grid.style.setProperty("--time-length", String(longest));
     this.#title.textContent = t("Node output");

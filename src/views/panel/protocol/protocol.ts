@@ -18,7 +18,13 @@ import type {
 } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { CitedSentence, ForecastSentence, Translations } from "../../wording/index.ts";
-import type { Disturbance, FigureRule, LoggedNode, OriginalMessage } from "../../../trace/index.ts";
+import type {
+  Disturbance,
+  FigureRule,
+  LoggedNode,
+  OriginalMessage,
+  TermColours,
+} from "../../../trace/index.ts";
 import type { BeatPicture } from "./beat-picture.ts";
 import type { HostLimits } from "./commands.ts";
 import type { PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
@@ -112,6 +118,7 @@ export interface PanelPicture extends ReadingAids {
   /** The delays and losses that users have set. `findLinkFault` tells which one applies to a link. */
   readonly disturbances: readonly Disturbance[];
   readonly logTable: LogTablePicture;
+  readonly termColours: TermColours;
   readonly timeline: TimelinePicture;
   /** Messages that were on their way around this moment, for the lanes; newest last. */
   readonly messages: readonly FlightPicture[];

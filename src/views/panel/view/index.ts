@@ -34,7 +34,8 @@ export {
   roleShape,
   type NodeLook,
 } from "../drawing/view/shapes.ts";
-export { svg, termColour } from "../drawing/view/svg.ts";
+export { svg } from "../drawing/view/svg.ts";
+export { setTermColours, termColour } from "../../frame/view/index.ts";
 export { timelineHatch, TimelineLanes } from "../timeline/view/lanes.ts";
 export type { TimelineLanesContext } from "../timeline/view/context.ts";
 export { laneY, type TimelineDimensions } from "../timeline/view/dimensions.ts";

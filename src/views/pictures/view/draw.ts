@@ -5,6 +5,7 @@ import {
   loadingPanelModel,
   maxNodesInRing,
   nodeLabel,
+  setTermColours,
 } from "../../panel/view/index.ts";
 import type { PictureRenderer, PictureRequest } from "../picture-renderer.ts";
 import { FakeElement } from "../fake-dom.ts";
@@ -18,6 +19,7 @@ export const drawPicture: PictureRenderer["draw"] = (request) => {
   const { element, height, description = nodesOf(request) } = sheetOf(request);
   const { title } = request;
   const width = Math.round(request.width);
+  setTermColours(element, request.opened.picture.termColours);
   const page: unknown = element;
   if (!(page instanceof FakeElement)) throw new Error("another page has taken the place of ours");
   return { svg: serializeSvg(page, { width, height, title, description }), width, height };

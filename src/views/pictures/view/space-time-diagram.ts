@@ -186,7 +186,7 @@ function messageItem(message: TimelineMessage, text: string): LegendItem {
   const start = message.isLost ? { x: 14, y: 15 } : { x: 0, y: 9 };
   const end = { x: 22, y: message.isLost ? 4 : 9 };
   const layer = new MessageLayer("is-sent");
-  layer.draw([{ ...message, start, end }]);
+  layer.draw([{ ...message, start, end }], {});
   return { sign: [layer.element], signWidth: 27, signHeight: 18, text };
 }
 

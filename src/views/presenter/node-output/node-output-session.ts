@@ -130,6 +130,7 @@ export class NodeOutputSession {
       nodes: this.#members(seq, from, to).map((member) => nodeOf(member, moment)),
       moment: this.#moment,
       closeMillis: heartbeatMillis / 2,
+      termColours: history.termColoursAt(moment),
       hasEarlier: from > this.#lines.start,
       hasLater: to < this.#lines.end,
       hasFiles,

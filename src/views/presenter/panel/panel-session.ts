@@ -513,6 +513,7 @@ export class PanelSession {
       cutLinks: cutLinksAmong(members, moment.view),
       disturbances: moment.view.disturbances,
       logTable: logTablePicture(moment, members, this.#window, this.#format),
+      termColours: this.#options.history.termColoursAt(moment),
       event: this.#event(),
       reason: this.#reason(),
       prints: hasPrints ? this.#prints.picture(moment.seq, this.#events.listed) : null,

@@ -26,7 +26,7 @@ test("the web page defines every variable of the theme that is used without a fa
   ];
   const ofIcons = [
     ...found(/colour: "([\w.]+)"/g, ["src/commands"]),
-    ...[0, 1, 6].map(termColourId),
+    ...[0, 1, 6].map((term) => termColourId(term)),
   ];
   assert(inStyles.length > 20 && ofIcons.length > 3);
   const defined = themeVariables("light");

@@ -22,6 +22,7 @@ const metadata: NodeOutputMetadata = {
   hasEarlier: false,
   hasLater: false,
   hasFiles: true,
+  termColours: {},
 };
 
 function line(at: number): NumberedLine {

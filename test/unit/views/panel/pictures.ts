@@ -95,6 +95,7 @@ export function picture(
     rules: { followed: [], counts: {} },
     forecast: { about: "cluster", lines: [] },
     replaced: "",
+    termColours: {},
     ...more,
   };
 }

@@ -1,5 +1,5 @@
 import { nothing, svg, type TemplateResult } from "lit";
-import { termColour } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { lostMessageBar } from "../../drawing/view/shapes.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import type { SceneMessage } from "../../protocol/protocol.ts";

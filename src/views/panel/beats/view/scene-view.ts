@@ -6,7 +6,7 @@ import { html as element } from "../../drawing/view/html.ts";
 import { figureRadius, nodeFigure } from "../../drawing/view/node-figure.ts";
 import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
 import { arc, circle, nodeClasses } from "../../drawing/view/shapes.ts";
-import { termColour } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { cutToFit } from "../../drawing/view/text-size.ts";
 import type { Send, View } from "../../drawing/view/view.ts";
 import type { PanelModel } from "../../model.ts";

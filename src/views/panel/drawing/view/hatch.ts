@@ -1,13 +1,12 @@
+import { termColourCount, termColourNumber, type TermColours } from "../../../../trace/index.ts";
 import { svg } from "./svg.ts";
-
-const colours = 6;
 
 /**
  * Diagonal stripes in the colour of each term. Each picture needs stripes of its own, because the
  * stripes of a hidden picture are not drawn. The prefix keeps their ids different.
  */
 export function hatchPatterns(prefix: string, width: number): SVGDefsElement {
-  const patterns = Array.from({ length: colours }, (_, at) =>
+  const patterns = Array.from({ length: termColourCount }, (_, at) =>
     svg(
       "pattern",
       {
@@ -29,6 +28,6 @@ export function hatchPatterns(prefix: string, width: number): SVGDefsElement {
 }
 
 /** The `fill` of an element that shows the stripes of a term. */
-export function hatchOf(prefix: string, term: number): string {
-  return `url(#${prefix}${term < 1 ? 1 : ((term - 1) % colours) + 1})`;
+export function hatchOf(prefix: string, term: number, colours: TermColours): string {
+  return `url(#${prefix}${Math.max(1, termColourNumber(term, colours))})`;
 }

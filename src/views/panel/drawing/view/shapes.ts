@@ -1,6 +1,7 @@
 import { unreachable } from "../../../../raft/index.ts";
 import type { LoggedNode } from "../../../../trace/index.ts";
-import { setAttributes, svg, termColour } from "./svg.ts";
+import { setAttributes, svg } from "./svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 
 /** The look of a node. Its shape shows the role, and its colour the term. */
 export interface NodeLook {

@@ -95,8 +95,3 @@ export class ElementPool<Key, Item extends { readonly element: Element }> {
     }
   }
 }
-
-/** The colour of a term. There are six colours, which repeat. The theme or the user may change them. */
-export function termColour(term: number): string {
-  return term === 0 ? "var(--faint)" : `var(--term${((term - 1) % 6) + 1})`;
-}

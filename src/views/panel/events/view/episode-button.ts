@@ -1,5 +1,5 @@
 import { html as template, nothing, render } from "lit";
-import { termClass } from "../../../frame/view/index.ts";
+import { termColourStyle } from "../../../frame/view/index.ts";
 import { minutesText } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import type { EpisodeRow } from "../../protocol/protocol.ts";
@@ -24,7 +24,7 @@ export function drawEpisode(
   const chip =
     entry === undefined
       ? nothing
-      : template`<span class="episode-entry ${termClass(entry.term)} ${entry.isCommitted ? "is-committed" : ""}">${entry.text}</span>`;
+      : template`<span class="episode-entry ${entry.isCommitted ? "is-committed" : ""}" .style=${termColourStyle(entry.term)}>${entry.text}</span>`;
   render(
     template`<span class="episode-time">${minutesText(time)}</span> ${chip}
       <span class="episode-text">${text}</span> <span class="event-section">${section}</span>

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { termClass } from "../../../frame/view/index.ts";
+import { termColourStyle } from "../../../frame/view/index.ts";
 import { filterAvailableButtons } from "../../cluster/available-commands.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import type { CommandTarget, PanelPicture } from "../../protocol/protocol.ts";
@@ -20,7 +20,7 @@ export interface InspectorContext extends ViewContext {
  * sets the colour.
  */
 export function termChip(term: number): TemplateResult {
-  return html`<span class=${`term-chip ${termClass(term)}`}>t${term}</span>`;
+  return html`<span class="term-chip" .style=${termColourStyle(term)}>t${term}</span>`;
 }
 
 /** Sentences that build on one another. The sentence `deciding` stands out, if there is one. */

@@ -1,7 +1,8 @@
 import { cellFonts, cellPadding, noOpDot, prefixGap } from "../columns.ts";
 import type { LogTableCell } from "../model.ts";
 import { noOpCommand } from "../../protocol/protocol.ts";
-import { setAttributes, setText, svg, termColour } from "../../drawing/view/svg.ts";
+import { setAttributes, setText, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface CellLook extends Pick<LogTableCell, "kind" | "term" | "command"> {

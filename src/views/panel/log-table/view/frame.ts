@@ -8,14 +8,8 @@ import {
 } from "../../protocol/protocol.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
-import {
-  ElementPool,
-  setAttributes,
-  setText,
-  setVisible,
-  svg,
-  termColour,
-} from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, setText, setVisible, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { captionFont, gridMargin, type LogTableContext } from "./context.ts";
 
 /** The baselines of the two lines of text above the rows. */

@@ -1,5 +1,6 @@
 import { html } from "../../drawing/view/html.ts";
-import { svg, termColour } from "../../drawing/view/svg.ts";
+import { svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import type { LogTableContext } from "./context.ts";
 
 /** Explains the signs that Details adds to the log table. */

@@ -2,14 +2,8 @@ import { cellPrefix } from "../columns.ts";
 import type { LogTableModel, LogTableRow } from "../model.ts";
 import { rowNotes, stateMachineValueTexts } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
-import {
-  ElementPool,
-  move,
-  setAttributes,
-  setText,
-  svg,
-  termColour,
-} from "../../drawing/view/svg.ts";
+import { ElementPool, move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { LogCellView } from "./cell.ts";
 import { RowLabel } from "./row-label.ts";

@@ -1,4 +1,5 @@
-import { svg, termColour } from "../../drawing/view/svg.ts";
+import { svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
 

@@ -5,7 +5,8 @@ import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
 import { pointOnLane, type Box, type LinkLane } from "../ring-layout.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { checkMarkPath, circle, cross, square } from "../../drawing/view/shapes.ts";
-import { move, setAttributes, setVisible, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, setAttributes, setVisible, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { entryChip, type EntryChip } from "./entry-chip.ts";
 
 /** How to draw a message. */

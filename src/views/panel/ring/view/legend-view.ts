@@ -8,7 +8,8 @@ import { FlightMark } from "./flight-mark.ts";
 import { BallotMark } from "./node-mark.ts";
 import { html } from "../../drawing/view/html.ts";
 import { arc, circle, lostMessageBar, NodeIcon, type NodeLook } from "../../drawing/view/shapes.ts";
-import { move, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import type { View } from "../../drawing/view/view.ts";
 
 /** A meaning, and a function that draws its sign. */

@@ -37,8 +37,8 @@ import {
   setText,
   setVisible,
   svg,
-  termColour,
 } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { cutToFit, setTextSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface NodeDrawContext {

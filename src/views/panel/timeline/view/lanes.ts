@@ -15,8 +15,8 @@ import {
   setText,
   setVisible,
   svg,
-  termColour,
 } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { MessageLayer, timelineMessagesOf } from "./message-layer.ts";
 import type { TimelineLanesContext } from "./context.ts";
 import { laneY, type TimelineDimensions } from "./dimensions.ts";
@@ -135,9 +135,10 @@ export class TimelineLanes {
     const { time, position } = picture.clock;
     const messages = timelineMessagesOf(context);
     const sent = messages.filter(({ flight }) => flight.sent <= time);
-    this.#sent.draw(sent);
+    this.#sent.draw(sent, picture.termColours);
     this.#later.draw(
       position === "past" ? messages.filter(({ flight }) => flight.sent > time) : [],
+      picture.termColours,
     );
     this.#flying = messages.filter(({ flight }) => {
       return (flight.end?.time ?? flight.arrival ?? 0) > time - 2000;
@@ -276,14 +277,14 @@ class Piece {
     this.element.append(this.#line, this.#inner, this.#down, this.#cross);
   }
 
-  draw(piece: LanePiece, { scale, shape }: TimelineLanesContext): void {
+  draw(piece: LanePiece, { picture, scale, shape }: TimelineLanesContext): void {
     const { what, term, hasStart } = piece;
     const x = scale.at(piece.from);
     const width = Math.max(0.5, scale.at(piece.to) - x - 1);
     const isDown = what === "down";
     const high = shape.isDense ? denseHeight(what, shape) : barHeight(what, shape);
     this.element.style.setProperty("--term", termColour(term));
-    const fill = what === "candidate" ? hatchOf(timelineHatch, term) : null;
+    const fill = what === "candidate" ? hatchOf(timelineHatch, term, picture.termColours) : null;
     const box = {
       x,
       y: -high / 2,

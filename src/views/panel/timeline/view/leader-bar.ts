@@ -1,7 +1,8 @@
 import type { LeaderSpan } from "../../../../run/history/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { shortNames } from "../../cluster/short-names.ts";
-import { ElementPool, setAttributes, setText, svg, termColour } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { isRunInProgress } from "../../protocol/protocol.ts";
 import type { LeaderBand } from "../leader-bands.ts";

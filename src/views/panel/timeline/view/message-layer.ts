@@ -1,3 +1,4 @@
+import { termColourNumber, type TermColours } from "../../../../trace/index.ts";
 import { groupBy } from "../../../../platform/index.ts";
 import {
   messageLinePath,
@@ -5,7 +6,8 @@ import {
   timelineMessageOf,
   type TimelineMessage,
 } from "../message-paths.ts";
-import { ElementPool, setAttributes, svg, termColour } from "../../drawing/view/svg.ts";
+import { ElementPool, setAttributes, svg } from "../../drawing/view/svg.ts";
+import { termColour } from "../../../frame/view/index.ts";
 import type { TimelineLanesContext } from "./context.ts";
 import { laneY } from "./dimensions.ts";
 
@@ -38,8 +40,11 @@ export class MessageLayer {
     this.#bundles = new ElementPool(this.element, () => new Bundle());
   }
 
-  draw(messages: readonly TimelineMessage[]): void {
-    const bundles = groupBy(messages, ({ look, flight }) => `${look} ${(flight.term - 1) % 6}`);
+  draw(messages: readonly TimelineMessage[], colours: TermColours): void {
+    const bundles = groupBy(
+      messages,
+      ({ look, flight }) => `${look} ${termColourNumber(flight.term, colours)}`,
+    );
     this.#bundles.draw(bundles, (bundle, alike) => bundle.draw(alike));
   }
 }

@@ -35,7 +35,7 @@ import { runSwitcher } from "../../headers/view/run-switcher.ts";
 import { recordingHeader, savedRunHeader } from "../../headers/view/run-header.ts";
 import { scenarioHeader } from "../../headers/view/scenario-header.ts";
 import { simulationHeader } from "../../headers/view/simulation-header.ts";
-import { termClass } from "../../../frame/view/index.ts";
+import { termColourStyle } from "../../../frame/view/index.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** A screen reader gets a new text at most this often. */
@@ -285,7 +285,7 @@ function titleLine({ title, term }: ClusterHeadline, t: Translate): TemplateResu
   const end =
     term === undefined
       ? null
-      : template`<span class="term-chip ${termClass(term)}">${t("term {0}", term)}</span>`;
+      : template`<span class="term-chip" .style=${termColourStyle(term)}>${t("term {0}", term)}</span>`;
   return template`<div class="say-title">${title} ${end}</div>`;
 }
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { highlightsIn } from "../../../../../src/sources/files/index.ts";
+import { highlightsIn, termColoursOfFolder } from "../../../../../src/sources/files/index.ts";
 import { fileKindOfName } from "../../../../../src/sources/text/index.ts";
-import { termClass } from "../../../../../src/views/frame/view/term-class.ts";
+import { termColourNumber } from "../../../../../src/trace/index.ts";
 import { lab, log, nodeOutput, one, two } from "../../../sources/files/lab.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -16,10 +16,10 @@ type Texts = Readonly<Record<string, string>>;
 
 function spansOf(files: Texts, file = one.log, isSelected = false) {
   const lines = files[file]?.split("\n") ?? [];
-  return highlightsIn(
-    { file, kind: fileKindOfName(file), from: 0, lines },
-    lab(files).analysis(),
-  ).flatMap((each) => styledSpansOf(each, isSelected));
+  const analysis = lab(files).analysis();
+  return highlightsIn({ file, kind: fileKindOfName(file), from: 0, lines }, analysis).flatMap(
+    (each) => styledSpansOf(each, isSelected, termColoursOfFolder(analysis)),
+  );
 }
 
 /** Each span of a file with one line, as `SHAPE COLOUR TEXT`. */
@@ -67,12 +67,25 @@ test("a term has the panel's colour in a log, a storage and a node's output", ()
       [one.storage]: `{"voted_for": null, "term": ${term}}`,
       "node1.log": nodeOutput(`${term} follower crashed`),
     };
-    const style = termClass(term).replace("of-", "text ");
+    const style = `text term${termColourNumber(term)}`;
     assert.deepEqual(
       Object.keys(files).map((file) => drawn(files, file)[0]),
       [`${style} "term": ${term}`, `${style} "term": ${term}`, `${style} term ${term}`],
     );
   }
+});
+
+test("neighbouring terms in a log differ in colour, and the other files follow the log", () => {
+  const files = {
+    [one.log]: log("1:1 7:2 7:3 13:4 19:5"),
+    [two.storage]: '{"voted_for": null, "term": 19}',
+  };
+  const coloursIn = (file: string) =>
+    spansOf(files, file).flatMap(({ shape, colour }) =>
+      shape === "text" ? (/term\d/.exec(colour) ?? []) : [],
+    );
+  assert.deepEqual(coloursIn(one.log), ["term1", "term4", "term4", "term1", "term4"]);
+  assert.deepEqual(coloursIn(two.storage), ["term4"]);
 });
 
 test("decorations are sent again only if they have changed, or an edit may have moved them", () => {

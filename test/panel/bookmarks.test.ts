@@ -76,14 +76,20 @@ test("by keys one goes through them, reads each, travels to one, and removes it"
 
 test("the menu sets one, and leads from one to the next", async () => {
   await withPage("marked", 1000, async ({ page, requests }) => {
+    // When the menu closes, the mouse may point at the grid behind it, which is a request too.
+    const lastRun = async () =>
+      (await requests()).findLast((request) => JSON.stringify(request).includes('"kind":"run"'));
+    await page.locator(".toolbar .details").click();
     await clickInMenu(page, '[data-command="addBookmark"]');
-    assert.deepEqual((await requests()).at(-1), { kind: "run", command: "addBookmark" });
+    assert.deepEqual(await lastRun(), { kind: "run", command: "addBookmark" });
     await page.locator(".toolbar .more").click();
     await page.locator(".menu .item", { hasText: "Go to the Next Bookmark" }).click();
-    assert.deepEqual((await requests()).at(-1), { kind: "run", command: "nextBookmark" });
+    assert.deepEqual(await lastRun(), { kind: "run", command: "nextBookmark" });
   });
   await withPage("normal", 1000, async ({ page }) => {
+    await page.locator(".toolbar .details").click();
     await page.locator(".toolbar .more").click();
+    await page.locator(".menu .item", { hasText: "Set Bookmark" }).waitFor();
     const next = page.locator(".menu .item", { hasText: "Go to the Next Bookmark" });
     assert.equal(await next.count(), 0);
   });

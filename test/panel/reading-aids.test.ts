@@ -109,6 +109,24 @@ test("a tool without room in the toolbar is in its menu", async () => {
   });
 });
 
+test("the menu and each of its key caps are in sight, at every width", async () => {
+  await withPage("marked", null, 1000, async ({ page }) => {
+    await page.locator(".toolbar .more").click();
+    for (const width of [1000, 370, 260]) {
+      await page.setViewportSize({ width, height: 900 });
+      await waitUntilDrawn(page);
+      const cut = await page.locator(".menu").evaluate((menu) => {
+        const { left, right } = menu.getBoundingClientRect();
+        const isInPage = left >= 0 && right <= window.innerWidth;
+        return [...menu.querySelectorAll("kbd")]
+          .filter((key) => !isInPage || key.getBoundingClientRect().right > right)
+          .map((key) => key.textContent);
+      });
+      assert.deepEqual(cut, [], `at ${width} px`);
+    }
+  });
+});
+
 test("with Details, the toolbar has the buttons of the lab and of its past, each with a word", async () => {
   await withPage("n5", null, 1100, async ({ page, requests }) => {
     assert.deepEqual(

@@ -7,7 +7,7 @@ import { after, before, suite, test } from "node:test";
 import type { Frame } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
-import { pressTool } from "../support/panel-controls.ts";
+import { pressDetailTool } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -40,9 +40,9 @@ suite(`branches in VS Code ${version}`, () => {
 
   test("by clicks: back in time, on from there without the leader, and back to the cluster", async () => {
     const first = await leader(panel);
-    await pressTool(panel, "previousEvent");
+    await pressDetailTool(panel, "previousEvent");
     await panel.locator(".chip.past").waitFor();
-    await pressTool(panel, "goOnFromHere");
+    await pressDetailTool(panel, "goOnFromHere");
     await shown(panel, "Branch 1");
     await panel.locator(".chip", { hasText: "Paused" }).waitFor();
 

@@ -8,7 +8,7 @@ import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
-import { pressTool, submitInBox } from "../support/panel-controls.ts";
+import { pressDetailTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -113,7 +113,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator(ring(candidate)).click();
     // Until the details show the candidate, the menu belongs to the node that was selected before.
     await panel.locator(".inspector h2", { hasText: candidate.replace("n", "node") }).waitFor();
-    await pressTool(panel, "timeOutNode");
+    await pressDetailTool(panel, "timeOutNode");
     const requests = panel.locator('.ring [data-flight][aria-label^="RequestVote from"]:visible');
     await requests.nth(3).waitFor();
     await clearOf(panel.locator(`${ring(candidate)} .node-outline`), requests.first());

@@ -9,7 +9,12 @@ import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
-import { pressTool, submitInBox, switchDetails } from "../support/panel-controls.ts";
+import {
+  pressDetailTool,
+  pressTool,
+  submitInBox,
+  switchDetails,
+} from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -146,7 +151,7 @@ suite(`a journey in VS Code ${version}`, () => {
     await workbench.page.waitForTimeout(500);
     await workbench.picture("journey-submitted");
 
-    await backBeforeCrash(panel, () => pressTool(panel, "previousEvent"));
+    await backBeforeCrash(panel, () => pressDetailTool(panel, "previousEvent"));
     assert.match(await sentence(panel), new RegExp(`^${first} leads`));
     await workbench.picture("journey-past");
     await panel.locator(".chip.past").click();
@@ -220,7 +225,7 @@ suite(`a journey in VS Code ${version}`, () => {
       (await panel.locator(".ring .node.is-down").count()) === 1 ? true : undefined,
     );
     assert.match(await nodeOutputs.locator(".is-now").innerText(), /crashed/);
-    await pressTool(panel, "previousEvent");
+    await pressDetailTool(panel, "previousEvent");
     await until("the mark to follow", async () =>
       /crashed/.test(await nodeOutputs.locator(".is-now").last().innerText()) ? undefined : true,
     );

@@ -16,7 +16,7 @@ import {
   questionTitleOf,
 } from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
-import { pressTool, submitInBox } from "../support/panel-controls.ts";
+import { pressDetailTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench, type ThemeName } from "../support/workbench.ts";
 import { brokenLab } from "./broken-lab.ts";
@@ -145,8 +145,8 @@ async function branchScenes(): Promise<void> {
   await closeSideBar();
   await submit(panel, "x=1");
   await take("branch-origin");
-  for (let i = 0; i < 3; i++) await pressTool(panel, "previousEvent");
-  await pressTool(panel, "goOnFromHere");
+  for (let i = 0; i < 3; i++) await pressDetailTool(panel, "previousEvent");
+  await pressDetailTool(panel, "goOnFromHere");
   await panel.locator(".run", { hasText: "Branch 1" }).waitFor();
   await take("branch-begun");
   const leader = /^(node\d)/.exec(await sentence(panel))?.[1] ?? "node1";
@@ -209,8 +209,7 @@ async function panelScenes(): Promise<void> {
   await take("lagging");
   await jumpTo(panel, async () => (await panel.locator(".ring .node.is-candidate").count()) > 0);
   for (let step = 0; step < 3; step++) {
-    await panel.locator(".toolbar .more").click();
-    await panel.locator('.toolbar [data-command="stepForward"]').click();
+    await pressDetailTool(panel, "stepForward");
   }
   await take("election");
   await jumpTo(panel, async () => (await panel.locator(".ring .node.is-down").count()) > 0);
@@ -474,7 +473,7 @@ async function submit(panel: Frame, text: string): Promise<void> {
 /** Goes back from event to event until `isSo` returns true. */
 async function jumpTo(panel: Frame, isSo: () => Promise<boolean>): Promise<void> {
   await until("that moment", async () => {
-    await pressTool(panel, "previousEvent");
+    await pressDetailTool(panel, "previousEvent");
     await workbench.page.waitForTimeout(150);
     return (await isSo()) ? true : undefined;
   });

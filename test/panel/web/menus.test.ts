@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { test, type TestContext } from "node:test";
 import type { BrowserContextOptions } from "playwright-core";
 import { hostSpecificCommands } from "../../support/host-commands.ts";
+import { switchDetails } from "../../support/panel-controls.ts";
 import { addressOf, visitor } from "./site.ts";
 
 /** The page with its simulation, which is paused by a key while the focus is outside the panel. */
@@ -65,6 +66,7 @@ test("the mouse and the keys reach the menu of a node, and a picture is download
     assert.match(await readFile(await file.path(), "latin1"), start);
   }
 
+  await switchDetails(panel, true);
   const shown = await panel.locator("[data-command]").evaluateAll((buttons) => {
     return buttons.map((button) => button.getAttribute("data-command"));
   });

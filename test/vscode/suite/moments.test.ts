@@ -50,11 +50,16 @@ suite("moments of a run", function () {
       const said = await texts(".say").catch(() => []);
       return /leads/.test(said.join()) ? true : undefined;
     });
+    await click('.toolbar .details[aria-pressed="false"]');
+    await texts('.toolbar .details[aria-pressed="true"]');
     await click(".toolbar .more");
     await click('.toolbar [data-command="addBookmark"]');
     await texts(".quick-input-widget");
     await type("It *leads*");
     await press("Enter");
+    // Details would stay on for the later tests.
+    await click('.toolbar .details[aria-pressed="true"]');
+    await texts('.toolbar .details[aria-pressed="false"]');
     await hover(".timeline-flag");
     const [note] = await texts(".timeline-note");
     assert.match(note ?? "", / s It \*leads\*$/);

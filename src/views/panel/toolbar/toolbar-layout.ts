@@ -52,6 +52,24 @@ const detailButtons: readonly PanelCommand[] = [
   "writeReport",
 ];
 
+/** The lab needs none of these, so the menu has them only with Details. Their keys work without it. */
+const detailItems: ReadonlySet<PanelCommand> = new Set([
+  "timeOutNode",
+  "openNodeAccount",
+  "previousEvent",
+  "stepBack",
+  "stepForward",
+  "nextEvent",
+  "goOnFromHere",
+  "runUntil",
+  "addBookmark",
+  "nextBookmark",
+  "previousBookmark",
+  "goToBookmark",
+  "checkCluster",
+  "exportPicture",
+]);
+
 /** These show their icon, unless the space is at least `minWidthForAllLabels` wide. */
 const steps: ReadonlySet<PanelCommand> = new Set([
   "previousEvent",
@@ -83,11 +101,13 @@ export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout 
     buttons.set(tool, { ...tool, label, width });
   }
   const buttonsOf = (group: readonly Tool[]) => group.flatMap((tool) => buttons.get(tool) ?? []);
+  const isOffered = ({ command, isEnabled }: Tool) =>
+    isEnabled && (space.showsDetails || wanted.includes(command) || !detailItems.has(command));
   return {
     left: buttonsOf([...(hasCluster ? cluster : time), ...files]),
     right: buttonsOf(hasCluster ? time : []),
     menu: groups
-      .map((group) => group.filter((tool) => tool.isEnabled && !buttons.has(tool)))
+      .map((group) => group.filter((tool) => isOffered(tool) && !buttons.has(tool)))
       .filter((group) => group.length > 0),
   };
 }

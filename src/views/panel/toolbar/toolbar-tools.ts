@@ -210,7 +210,7 @@ function report({ source }: PanelPicture, t: Translate): Tool {
 
 function fileTools(node: NodePicture | undefined, t: Translate): readonly Tool[] {
   return [
-    tool("openReplicatedLog", "list-ordered", t("Open Log Files"), {
+    tool("openReplicatedLog", "list-ordered", t("Open Replicated Log"), {
       key: "G",
       label: t("Log Files"),
     }),

@@ -101,7 +101,7 @@ export class ToolbarView implements View {
         </button>
         <div class="menu" role="menu" aria-label=${t("More Actions…")} ?hidden=${!this.#isMenuOpen}>
           ${menu.map((group) => template`<div role="group">${repeat(group, commandOf, (tool) => this.#item(tool))}</div>`)}
-          <div role="group">${this.#rulesItem(hasRules, t)}</div>
+          ${showsDetails || hasRules ? template`<div role="group">${this.#rulesItem(hasRules, t)}</div>` : nothing}
         </div>`,
       this.element,
     );
@@ -147,7 +147,7 @@ export class ToolbarView implements View {
     const key = tool.key ? template`<kbd>${tool.key}</kbd>` : null;
     return template`<button class="item" role="menuitem" tabindex="-1" data-command=${tool.command}
       @click=${() => this.#run(tool)}
-    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}${key}</button>`;
+    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i><span>${tool.title}</span>${key}</button>`;
   }
 
   /** Opens the list of rules in the inspector. The page does that without the host. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { toolbarLayout } from "../../../../../src/views/panel/toolbar/toolbar-layout.ts";
-import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
+import { toolsOf, type Tool } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { node, picture } from "../pictures.ts";
 
@@ -20,7 +20,20 @@ test("by default, the toolbar has the buttons of the lab, and the menu has the r
     [left, right].map((buttons) => buttons.map(({ label }) => label).join(", ")),
     ["Submit, Crash, Restart, Partition, Log Files", "Pause, 1×"],
   );
-  assert.equal(menu.flat().length, 15);
+  assert.deepEqual(
+    menu.flat().map(({ command }) => command),
+    ["readValue", "addNode", "followAccounts", "writeReport", "saveRun", "stopCluster"],
+  );
+});
+
+test("the menu of a narrow panel is short, until Details adds every other tool", () => {
+  const shown = { ...live, clock: { ...live.clock, seq: 1 } };
+  assert(layoutOf(shown, 260).menu.flat().length <= 10);
+  const { left, right, menu } = layoutOf(shown, 260, true);
+  const enabled = (tools: readonly Tool[]) =>
+    new Set(tools.filter(({ isEnabled }) => isEnabled).map(({ command }) => command));
+  const all = Object.values(toolsOf(shown, undefined, createTranslator({}))).flat();
+  assert.deepEqual(enabled([...left, ...right, ...menu.flat()]), enabled(all));
 });
 
 test("no crash, pause, speed, stop or visit to the past moves a button", () => {

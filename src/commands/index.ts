@@ -64,6 +64,7 @@ export type {
   TextInputResult,
   TextValidation,
 } from "./host/prompts.ts";
+export { clauseHolds, type ContextValues } from "./host/when-clause.ts";
 export { notifyOfProblems } from "./lab/notify-of-problems.ts";
 export type { CommandContext, CommandHandler } from "./lab/command.ts";
 export { Emitter } from "./lab/emitter.ts";

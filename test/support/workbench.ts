@@ -173,6 +173,15 @@ export class Workbench {
     return this.#pick("F1", `>${title}`, title);
   }
 
+  /** Runs a command by its title under Raft Lab: More…. */
+  async more(title: string): Promise<void> {
+    const input = this.page.getByPlaceholder("Type to search the commands that you can use now");
+    await until(`More… to offer ${title}`, async () => {
+      await this.palette("Raft Lab: More…");
+      return await this.#chooseByTyping(input, title, title);
+    });
+  }
+
   /** Starts a cluster in the folder of the workspace. If one of this size is there, starts all its nodes. */
   async startCluster(nodes: number): Promise<void> {
     const size = nodes === 1 ? "1 node" : `${nodes} nodes`;
@@ -224,20 +233,24 @@ export class Workbench {
 
   /** Opens one of VS Code's lists with a key, types `text`, and chooses the row with the text `found`. */
   async #pick(key: string, text: string, found: string): Promise<void> {
-    const row = this.#row(found);
     const input = this.page.locator(".quick-input-widget input").first();
     await until(`VS Code to offer ${found}`, async () => {
       await this.page.keyboard.press(key);
-      const isTyped = await input.fill(text, { timeout: listMillis }).then(
-        () => true,
-        () => false,
-      );
-      if (!isTyped) return undefined;
-      if (await clicked(row)) return true;
-      // An open list does not take in what VS Code has learnt since, such as the commands of an extension.
-      await this.page.keyboard.press("Escape");
-      return undefined;
+      return await this.#chooseByTyping(input, text, found);
     });
+  }
+
+  /** Types `text` into a list that is opening, and chooses the row with the text `found`. Undefined if that fails. */
+  async #chooseByTyping(input: Locator, text: string, found: string): Promise<true | undefined> {
+    const isTyped = await input.fill(text, { timeout: listMillis }).then(
+      () => true,
+      () => false,
+    );
+    if (!isTyped) return undefined;
+    if (await clicked(this.#row(found))) return true;
+    // An open list does not take in what VS Code has learnt since, such as the commands of an extension.
+    await this.page.keyboard.press("Escape");
+    return undefined;
   }
 
   /** Chooses the row of a quick pick that holds `text`. */

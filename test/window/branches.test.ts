@@ -79,9 +79,9 @@ suite(`branches in VS Code ${version}`, () => {
       });
       await workbench.press("H");
       await shown(panel, "Branch 2");
-      await workbench.palette("Raft Lab: Close Simulation");
+      await workbench.more("Close Simulation");
       await shown(panel, "Branch 1");
-      await workbench.palette("Raft Lab: Close Simulation");
+      await workbench.more("Close Simulation");
       await until("the cluster alone", async () =>
         (await panel.locator(".run").count()) === 0 ? true : undefined,
       );

@@ -295,7 +295,7 @@ suite(`a journey in VS Code ${version}`, () => {
 
   test("the files of a cluster that was stopped are opened by their commands, at their end", async () => {
     const file = join(workbench.workspace, "raft-lab", "node3.log");
-    await workbench.palette("Raft Lab: Open Node Output");
+    await workbench.more("Open Node Output");
     await workbench.choose("node3");
     await workbench.page.locator(".tab.active", { hasText: "node3.log" }).waitFor();
     const lines = (await readFile(file, "utf8")).split("\n").length;
@@ -429,7 +429,7 @@ suite(`the next day in VS Code ${version}`, () => {
     );
 
     await workbench.crashTab();
-    await workbench.palette("Raft Lab: Show Cluster Panel");
+    await workbench.more("Show Cluster Panel");
     const panel = await workbench.panel();
     await panel.locator("h1", { hasText: "in this window" }).waitFor();
     await workbench.palette("Raft Lab: Start Raft Cluster");

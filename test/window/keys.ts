@@ -23,6 +23,15 @@ export async function runByKeys(page: Page, title: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
+/** Runs a command by its title under Raft Lab: More…. */
+export async function runFromMoreByKeys(page: Page, title: string): Promise<void> {
+  await runByKeys(page, "Raft Lab: More…");
+  await page.locator('.quick-input-widget input[placeholder^="Type to search"]:focus').waitFor();
+  await page.keyboard.insertText(title);
+  await page.locator(".quick-input-list .focused", { hasText: title }).waitFor();
+  await page.keyboard.press("Enter");
+}
+
 /** Presses Tab or Shift+Tab until a control in a webview has the focus. The command `enter` focuses that webview. */
 export async function tabTo(control: Locator, enter: string): Promise<void> {
   await control.waitFor({ timeout: 60_000 });

@@ -15,7 +15,7 @@ import { onScreen } from "../support/on-screen.ts";
 import { until } from "../support/until.ts";
 import { untilDecorated } from "../support/editor-decorations.ts";
 import { Workbench } from "../support/workbench.ts";
-import { runByKeys, tabTo } from "./keys.ts";
+import { runByKeys, runFromMoreByKeys, tabTo } from "./keys.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const root = join(import.meta.dirname, "..", "..");
@@ -51,7 +51,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     groups().locator(".view-lines", { hasText: text }).nth(2).waitFor({ timeout: 60_000 });
   /** Opens the walkthrough, and waits until it has ticked exactly these steps. */
   const walkthroughTicks = async (names: string) => {
-    await palette("Raft Lab: Getting Started");
+    await runFromMoreByKeys(workbench.page, "Getting Started");
     const ticks = workbench.page.locator('[data-done-step-id*="raftLab"][aria-checked="true"]');
     await until(`ticks at ${names}`, async () => {
       const ids = await ticks.evaluateAll((all) =>

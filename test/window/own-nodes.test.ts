@@ -29,7 +29,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
       list.locator(`[data-item="${id}"].is-done`).waitFor({ timeout: 60_000 });
     const offered = (label: string | RegExp) => workbench.pressInList(label);
 
-    await page.getByText("start your own nodes").click();
+    await workbench.palette("Raft Lab: Start My Own Nodes");
     await workbench.choose("Try the sample");
     const dialog = page.locator(".monaco-dialog-box", { hasText: "python3 raft.py {folder}" });
     await dialog.getByRole("button", { name: "Start" }).click();

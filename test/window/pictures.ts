@@ -91,7 +91,7 @@ try {
 async function practiceScenes(): Promise<void> {
   if (!isWanted("practice") && only?.some((start) => start.startsWith("practice")) !== true) return;
   const t = createTranslator({});
-  await workbench.palette("Raft Lab: Practise");
+  await workbench.more("Practise");
   const page = await workbench.practice();
   // Each series of pictures changes the size of the window.
   const mouse = () => PracticeMouse.on(page);
@@ -138,7 +138,7 @@ async function practiceScenes(): Promise<void> {
 /** A simulation, and a branch of it in which the leader was crashed. */
 async function branchScenes(): Promise<void> {
   if (!isWanted("branch")) return;
-  await workbench.palette("Raft Lab: Start Simulation");
+  await workbench.more("Start Simulation");
   await workbench.choose("5 nodes");
   const panel = await workbench.panel();
   await waitForText(panel, /^node\d leads/);
@@ -167,7 +167,7 @@ async function recordingScenes(): Promise<void> {
   const lens = page.locator(".codelens-decoration a", { hasText: "Run and Record" });
   await lens.first().waitFor({ timeout: 40_000 });
   await take("recording-lenses");
-  await workbench.palette("Raft Lab: Record a Test of My Own Raft");
+  await workbench.more("Record a Test of My Own Raft");
   await workbench.choose("TestRejoin2B");
   await workbench.choose("Run and Record");
   const panel = await workbench.panel();
@@ -264,7 +264,7 @@ async function scenarioScenes(): Promise<void> {
   await waitForText(panel, /is broken/);
   await take("scenario-lesson");
   await workbench.openFile("failing.raft");
-  await workbench.palette("Raft Lab: Play Lesson");
+  await workbench.more("Play Lesson");
   await waitForText(await workbench.panel(), /^The scenario fails/m);
   await take("scenario-failing");
 }
@@ -274,7 +274,7 @@ async function runScenes(): Promise<void> {
   if (!isWanted("run")) return;
   const path = join(workbench.workspace, "my-cluster.rafttrace");
   const save = async (name: string) => {
-    await workbench.palette("Raft Lab: Save Run");
+    await workbench.more("Save Run");
     await workbench.saveAs(name);
   };
   await workbench.startCluster(5);
@@ -300,13 +300,13 @@ async function runScenes(): Promise<void> {
   await runPanel("torn");
   await take("run-torn");
   await workbench.openFile(lesson);
-  await workbench.palette("Raft Lab: Play Lesson");
+  await workbench.more("Play Lesson");
   await waitForText(await workbench.panel(), /is broken/);
   await save("lesson.rafttrace");
   await workbench.openFile("lesson.rafttrace", "Raft Cluster");
   await runPanel("lesson");
   await take("run-of-scenario");
-  await workbench.palette("Raft Lab: Close Run");
+  await workbench.more("Close Run");
   await workbench.reload();
   await (await workbench.panel()).locator("button", { hasText: "Open the Last Run" }).waitFor();
   await take("run-offered");
@@ -327,7 +327,7 @@ function runPanel(name: string): Promise<Frame> {
 /** A cluster with a learner, in the panel and in the tree. */
 async function membersScene(panel: Frame): Promise<void> {
   if (!isWanted("members")) return;
-  await workbench.palette("Raft Lab: Add Node");
+  await workbench.more("Add Node");
   await workbench.choose("As a learner");
   await panel.locator(".ring [data-node]", { hasText: "node6" }).waitFor({ timeout: 40_000 });
   // Waits until the learner has the log and messages to it are on their way.
@@ -368,7 +368,7 @@ async function playedScenes(): Promise<void> {
   ];
   await writeFile(join(workbench.workspace, "output.log"), `${lines.join("\n")}\n`);
   await workbench.openFile("output.log");
-  await workbench.palette("Raft Lab: Play These Logs");
+  await workbench.more("Play These Logs");
   const panel = await runPanel("output.log");
   await workbench.palette("View: Close Editors in Other Groups");
   await closeSideBar();
@@ -379,13 +379,13 @@ async function playedScenes(): Promise<void> {
 
 async function tourScenes(): Promise<void> {
   if (!isWanted("tour") && !isWanted("walkthrough")) return;
-  await workbench.palette("Raft Lab: Getting Started");
+  await workbench.more("Getting Started");
   await workbench.page
     .locator(".getting-started-step, .step-title")
     .first()
     .waitFor({ timeout: 40_000 });
   await take("walkthrough");
-  await workbench.palette("Raft Lab: Take the Guided Tour");
+  await workbench.more("Take the Guided Tour");
   const panel = await workbench.panel();
   const goOnTo = async (selector: string) => {
     for (let click = 0; click < 300 && (await panel.locator(selector).count()) === 0; click++) {
@@ -408,7 +408,7 @@ async function nodeOutputsScene(): Promise<void> {
     const panel = await workbench.panel();
     await waitForText(panel, / leads/);
     await closeSideBar();
-    await workbench.palette("Raft Lab: Show Node Output");
+    await workbench.more("Show Node Output");
     const nodeOutputs = await workbench.nodeOutputs();
     await submit(panel, "x=1");
     const leader = await nodeOutputs.locator(".head .is-leader b").innerText();

@@ -113,7 +113,7 @@ suite(`a saved run in VS Code ${version}`, () => {
     await openInExplorer("failure.rafttrace");
     await (await workbench.panel()).locator(".diagnosis").waitFor({ timeout: 40_000 });
 
-    await workbench.palette("Raft Lab: Export as Web Page");
+    await workbench.more("Export as Web Page");
     const dialog = page.locator(".monaco-dialog-box", { hasText: "your code (from raft.go)" });
     await dialog.waitFor();
     await workbench.picture("run-export");

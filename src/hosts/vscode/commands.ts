@@ -2,6 +2,7 @@ import {
   isInvokedByUser,
   isPanelMenuArgument,
   sharedCommands,
+  type ContextValues,
   type TourGuide,
 } from "../../commands/index.ts";
 import { liveClusterCommands } from "./cluster/commands.ts";
@@ -23,6 +24,7 @@ import { breakFile } from "./tour/break-file.ts";
 import { openWalkthrough } from "./tour/walkthrough-contexts.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import type { WindowCommand } from "./window/command.ts";
+import { showMore } from "./window/more-command.ts";
 import type { WindowContext } from "./window/window-context.ts";
 
 /** The type checker names a command of `commandIds` that no feature has. */
@@ -35,6 +37,8 @@ export interface FeatureState extends LogCommandServices {
   readonly practice: Practice;
   readonly guide: TourGuide;
   readonly recordings: () => Recordings;
+  /** The values of our own contexts. VS Code lets no extension read them back. */
+  readonly contextValues: () => Promise<ContextValues>;
 }
 
 export function allCommands(state: FeatureState): AllCommands {
@@ -74,6 +78,8 @@ export function allCommands(state: FeatureState): AllCommands {
     "raftLab.practise": (raw) => state.practice.guide.practise(raw),
     "raftLab.markClass": markClassCommand,
     "raftLab.showOutput": (_raw, { channel }) => channel.show(true),
+    "raftLab.more": async (_raw, { extension }) =>
+      showMore(extension.extension.packageJSON.contributes, await state.contextValues()),
   };
 }
 

@@ -80,6 +80,7 @@ export class Features {
         this.practice.refresh();
       }),
       recordings: () => this.#openRecordings(),
+      contextValues: async () => ({ ...(await inWorkspace.values()), ...contexts.values }),
     });
     contexts.follow(panel);
     logEventsToOutput(channel, lab);

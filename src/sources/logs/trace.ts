@@ -69,7 +69,7 @@ export function* buildTraceFromLogs(
 }
 
 const guessedPictureText =
-  'Shown: only leaders and errors, in their order. For votes, entries and times, run "Describe My Log Format…".';
+  'Shown: only leaders and errors, in their order. For votes, entries and times, choose "Describe My Log Format…" under "Raft Lab: More…".';
 
 class Writer implements TraceInProgress {
   readonly events: TraceEvent[] = [];

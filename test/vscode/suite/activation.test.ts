@@ -43,7 +43,7 @@ suite("activation", () => {
     const offered = await texts(".quick-input-list .monaco-list-row");
     await screenshot("palette");
     await press("Escape");
-    // The palette sorts by its own rules, and may put Getting Started before this command.
+    // The palette sorts by its own rules, and may put Start My Own Nodes before this command.
     assert(
       offered.some((row) => row.includes("Raft Lab: Start Raft Cluster")),
       offered.join(),

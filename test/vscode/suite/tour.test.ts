@@ -44,7 +44,11 @@ async function palette(title: string): Promise<void> {
 async function openWalkthrough(): Promise<void> {
   // Without the side bar, there is room for the pictures beside the steps.
   await vscode.commands.executeCommand("workbench.action.closeSidebar");
-  await palette("Raft Lab: Getting Started");
+  await palette("Raft Lab: More…");
+  await texts('.quick-input-title:has-text("More Commands")');
+  await type("Getting Started");
+  await texts('.quick-input-list .focused:has-text("Getting Started")');
+  await press("Enter");
   await texts(".gettingStartedContainer .getting-started-step");
 }
 

@@ -64,7 +64,7 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
   if (names.length === 0) return [];
   return [
     l10n.t(
-      'Not checked, because they are archives: {0}. Unpack them, choose "Play These Logs", or run raft-lab check on them in a terminal.',
+      'Not checked, because they are archives: {0}. Unpack them, choose "Play These Logs" under "Raft Lab: More…", or run raft-lab check on them in a terminal.',
       formatLimitedList(names, 4),
     ),
   ];

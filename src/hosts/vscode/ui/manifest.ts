@@ -89,6 +89,7 @@ export const commandIds = [
   "raftLab.startOwnNodes",
   "raftLab.runFaultSeries",
   "raftLab.openNodesFile",
+  "raftLab.more",
 ] as const;
 
 export type CommandId = (typeof commandIds)[number];
@@ -165,7 +166,7 @@ export const contextKeys = [
 
 export type ContextKey = (typeof contextKeys)[number];
 
-/** The contexts that say what the workspace holds. The palette shows the commands that can open it. */
+/** The contexts that say what the workspace holds. The commands that can open it are offered. */
 export const workspaceContextKeys = [
   "raftLab.hasLastRun",
   "raftLab.hasStoredCluster",
@@ -174,6 +175,9 @@ export const workspaceContextKeys = [
 ] as const;
 
 export type WorkspaceContextKey = (typeof workspaceContextKeys)[number];
+
+/** VS Code never gets this context. So a command whose entry in the palette needs it appears only under More…. */
+export const inMoreKey = "raftLab.inMore";
 
 /** A folder with one of these files holds the Raft lab of MIT 6.5840. VS Code then starts the extension. */
 export const goLabFiles = ["src/labrpc/labrpc.go", "labrpc/labrpc.go"] as const;

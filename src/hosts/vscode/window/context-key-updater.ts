@@ -1,5 +1,5 @@
 import { commands, type Disposable } from "vscode";
-import { currentContextKeys, type Lab } from "../../../commands/index.ts";
+import { currentContextKeys, type ContextValues, type Lab } from "../../../commands/index.ts";
 import { contextKeys, type ContextKey } from "../ui/manifest.ts";
 import type { ClusterPanel } from "./panel.ts";
 import { Throttle } from "../ui/throttle.ts";
@@ -21,6 +21,11 @@ export class ContextKeyUpdater implements Disposable {
     });
     // After a restart of the extension host, the window may still have the old contexts.
     this.#throttle.schedule();
+  }
+
+  /** The contexts as VS Code has them. */
+  get values(): ContextValues {
+    return Object.fromEntries(this.#lastValues);
   }
 
   follow(panel: ClusterPanel): void {

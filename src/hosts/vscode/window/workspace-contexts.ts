@@ -1,5 +1,5 @@
 import { commands, Uri, workspace, type Disposable, type ExtensionContext } from "vscode";
-import type { Lab } from "../../../commands/index.ts";
+import type { ContextValues, Lab } from "../../../commands/index.ts";
 import { membersFileName } from "../../../sources/files/index.ts";
 import { goLabFiles, workspaceContextKeys, type WorkspaceContextKey } from "../ui/manifest.ts";
 import { readSettings } from "../ui/settings.ts";
@@ -14,7 +14,7 @@ export class WorkspaceContexts implements Disposable {
   #isGoLabOpened = false;
   #hasRaftFiles = false;
   /** Settles when the last look at the disk is over. An older look must not overwrite a newer one. */
-  #pendingScan = Promise.resolve();
+  #pendingScan = Promise.resolve<ContextValues>({});
 
   constructor(extension: ExtensionContext, lab: Lab) {
     this.#extension = extension;
@@ -38,6 +38,11 @@ export class WorkspaceContexts implements Disposable {
     this.#refresh();
   }
 
+  /** The contexts, once the last look at the disk is over. */
+  values(): Promise<ContextValues> {
+    return this.#pendingScan;
+  }
+
   async hasGoLab(): Promise<boolean> {
     return this.#isGoLabOpened || (await workspaceHasOneOf(goLabFiles));
   }
@@ -50,7 +55,7 @@ export class WorkspaceContexts implements Disposable {
     this.#pendingScan = this.#pendingScan.then(() => this.#scanWorkspace());
   }
 
-  async #scanWorkspace(): Promise<void> {
+  async #scanWorkspace(): Promise<ContextValues> {
     const settings = readSettings(this.#extension);
     const clusters =
       settings.kind === "bad"
@@ -67,6 +72,7 @@ export class WorkspaceContexts implements Disposable {
     };
     for (const key of workspaceContextKeys)
       void commands.executeCommand("setContext", key, contexts[key]);
+    return contexts;
   }
 }
 

@@ -1,5 +1,5 @@
+import { clauseHolds, type ContextValues } from "../../../commands/index.ts";
 import { groupBy } from "../../../platform/index.ts";
-import { clauseHolds, type ContextValues } from "./when-clause.ts";
 
 /** What package.json contributes to the panel. tools/web-menus.ts takes it from there. */
 export interface PanelContributions {

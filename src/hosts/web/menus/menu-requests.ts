@@ -1,5 +1,5 @@
 import { argumentFields } from "../../../commands/index.ts";
-import type { ContextValues } from "./when-clause.ts";
+import type { ContextValues } from "../../../commands/index.ts";
 
 /** The user asks for the menu of something, at a point of its page. */
 export interface MenuRequest {

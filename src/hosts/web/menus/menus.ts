@@ -1,5 +1,5 @@
 import { html } from "lit";
-import { currentContextKeys } from "../../../commands/index.ts";
+import { currentContextKeys, type ContextValues } from "../../../commands/index.ts";
 import { showDialog } from "../ui/dialog.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { chooseInMenu } from "./context-menu.ts";
@@ -10,7 +10,6 @@ import {
   type PanelContributions,
 } from "./contributions.ts";
 import { eventTargetElement, onMenuRequest, type MenuRequest } from "./menu-requests.ts";
-import type { ContextValues } from "./when-clause.ts";
 
 /** tools/web-page.ts puts the value into the script. */
 declare const contributedToPanel: PanelContributions;

@@ -70,7 +70,7 @@ async function runOnce(
 }
 
 export const unrecordedRunNotice =
-  "Nothing is recorded: each server of this lab is a separate process, so Raft Lab records it only in virtual time (Find a Failure in VS Code, --virtual in the terminal).";
+  'Nothing is recorded: each server of this lab is a separate process, so Raft Lab records it only in virtual time (Find a Failure under "Raft Lab: More…" in VS Code, --virtual in the terminal).';
 
 export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
   if (!isUnrecordedInRealTime(lab)) return writeOverlay(lab, folder);

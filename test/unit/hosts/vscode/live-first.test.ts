@@ -47,7 +47,7 @@ function extension(shows: PanelContent) {
     channel: { info: nothing, show: nothing },
     lastRun: { settled: nothing, saveForgotten: nothing, saveClusterHistory: nothing },
     extension: {
-      extension: { id: "" },
+      extension: { id: "", packageJSON: { contributes: { menus: { commandPalette: [] } } } },
       extensionUri: {},
       globalState: { get: nothing },
       workspaceState: { get: nothing },
@@ -69,6 +69,7 @@ function extension(shows: PanelContent) {
     language: { restart: nothing },
     practice: { guide: { practise: nothing } },
     recordings: () => recordings,
+    contextValues: () => ({}),
   };
   const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
   const run = (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>

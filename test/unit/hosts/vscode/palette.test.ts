@@ -4,9 +4,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import { builtInNodeCommands } from "../../../../src/views/panel/cluster/available-commands.ts";
-import { clauseHolds, type ContextValues } from "../../../../src/hosts/web/menus/when-clause.ts";
+import { clauseHolds, type ContextValues } from "../../../../src/commands/host/when-clause.ts";
+import { recordVscodeCalls } from "./vscode-calls.ts";
+import { standInForVscode } from "./vscode-stand-in.ts";
 
-// Tests which commands the palette shows, by the clauses of package.json.
+standInForVscode();
+const vscode = await import("vscode");
+const { moreItems, showMore } = await import("../../../../src/hosts/vscode/window/more-command.ts");
+
+// Tests which commands the palette and its More… show, by the clauses of package.json.
 
 /** The palette's clauses also match patterns, with `=~`. */
 function holds(clause: string, contexts: ContextValues): boolean {
@@ -32,7 +38,9 @@ const { commands, menus, keybindings } = v.parse(
         }),
       ),
       menus: v.object({
-        commandPalette: conditional,
+        commandPalette: v.array(
+          v.object({ ...conditional.item.entries, group: v.exactOptional(v.string()) }),
+        ),
         "explorer/context": conditional,
         "view/title": conditional,
         "view/item/context": conditional,
@@ -55,21 +63,47 @@ function shown(contexts: ContextValues): readonly string[] {
     .map(({ command }) => command.replace("raftLab.", ""));
 }
 
+function underMore(contexts: ContextValues): readonly string[] {
+  return moreItems({ commands, menus }, contexts).flatMap(
+    ({ command }) => command?.replace("raftLab.", "") ?? [],
+  );
+}
+
+/** The commands in the palette or under More…. */
+function offered(contexts: ContextValues): readonly string[] {
+  return [...new Set([...shown(contexts), ...underMore(contexts)])];
+}
+
 /** The commands that these contexts add to those of the first screen, sorted. */
 function added(contexts: ContextValues): readonly string[] {
-  const first = shown({});
-  return shown(contexts)
+  const first = offered({});
+  return offered(contexts)
     .filter((id) => !first.includes(id))
     .toSorted();
 }
 
-function assertShown(contexts: ContextValues, ids: readonly string[]): void {
-  const all = shown(contexts);
+function assertOffered(contexts: ContextValues, ids: readonly string[]): void {
+  const all = offered(contexts);
   assert.deepEqual(
     ids.filter((id) => !all.includes(id)),
     [],
   );
 }
+
+function titleOf(id: string): string {
+  return titles[`command.${id}`] ?? assert.fail(id);
+}
+
+/** The rows for "Raft", as VS Code sorts them. It adds a command for each view. */
+function rows(contexts: ContextValues): readonly string[] {
+  const views = ["Your Lab", "Nodes", "Practice"];
+  if (contexts["raftLab.panel.hadRun"] === true) views.push("Node Output");
+  const focusing = views.map((view) => `Focus on ${view} View`);
+  return [...shown(contexts).map(titleOf), ...focusing].toSorted();
+}
+
+/** The palette has room for this many rows in a window of 1366×768. */
+const rowsInSight = 12;
 
 function on(...names: readonly string[]): ContextValues {
   return Object.fromEntries(names.map((name) => [`raftLab.${name}`, true]));
@@ -110,10 +144,7 @@ const states: Readonly<Record<string, ContextValues>> = {
   otherLog: editing("etcd.log", "log"),
 };
 
-/**
- * What a user asks a cluster by name. If the palette hides a command, it offers a similar one in its place,
- * and Enter runs that: "Restart Node" would crash a node. So these stay while there is a cluster to harm.
- */
+/** What a user asks a cluster by name. These are offered in any state of the cluster, and say what is missing. */
 const askedByName = [
   "startCluster",
   "stopCluster",
@@ -131,27 +162,75 @@ const askedByName = [
   "saveRun",
 ];
 
-test("the first screen has at most 15 commands, with the ways to begin and to hand in", () => {
-  assert(shown({}).length <= 15, shown({}).join());
-  assertShown({}, ["startCluster", "startSimulation", "startTour", "playScenario", "openRun"]);
-  assertShown({}, ["openWalkthrough", "checkLogs", "writeReport", "markClass", "startOwnNodes"]);
-  assertShown({}, ["practise"]);
+test("before a start, the palette has the way into the lab, and one command for each other kind of user", () => {
+  assert.deepEqual(shown({}).map(titleOf).toSorted(), [
+    "Crash Node",
+    "Mark a Class…",
+    "More…",
+    "Play These Logs",
+    "Practise",
+    "Start My Own Nodes…",
+    "Start Raft Cluster",
+    "Submit Entry",
+    "Take the Guided Tour",
+    "Write Lab Report…",
+  ]);
+  assert(shown(on("hasGoLab")).includes("checkLab"));
+  assertOffered({}, ["startSimulation", "playScenario", "openRun", "openWalkthrough", "checkLogs"]);
 });
 
-test("with a cluster the palette has at most 21 commands, and 2 more to heal and to close; only one of them pauses", () => {
-  const troubledSimulation = { ...states["troubled"], ...states["simulation"] };
-  for (const [state, contexts] of Object.entries({ ...states, troubledSimulation })) {
-    const max = contexts["raftLab.running"] === true ? 23 : 30;
-    assert(shown(contexts).length <= max, `${state}: ${shown(contexts).join()}`);
+test("before a start, Start Raft Cluster is in sight, whatever the workspace holds and whichever file is open", () => {
+  const workspace = on("hasStoredCluster", "hasLastRun", "hasGoLab", "hasRaftFiles");
+  for (const language of ["markdown", "plaintext", "go", "log", "raft-log"]) {
+    const all = rows({ ...workspace, ...editing("a.log", language) });
+    assert(all.slice(0, rowsInSight).includes("Start Raft Cluster"), all.join());
   }
-  assert(shown(running).length <= 21, shown(running).join());
+});
+
+test("while a cluster runs, the commands of the main path are in sight", () => {
+  const main = ["stopCluster", "crashNode", "restartNode", "submitEntry", "openReplicatedLog"];
+  for (const state of ["running", "troubled", "allDown"]) {
+    const inSight = rows(states[state] ?? {}).slice(0, rowsInSight);
+    for (const id of main) assert(inSight.includes(titleOf(id)), `${state}: ${id}`);
+  }
+});
+
+test("the palette never has more than 13 of our commands, and only one command pauses", () => {
+  for (const [state, contexts] of Object.entries(states)) {
+    assert(shown(contexts).length <= 13, `${state}: ${shown(contexts).join()}`);
+  }
   assert.deepEqual(
-    shown(running).filter((id) => /pause|resume/i.test(id)),
+    offered(running).filter((id) => /pause|resume/i.test(id)),
     ["playOrPause"],
   );
 });
 
-test("what the palette hides while a cluster runs has a key, a button or a menu that the keyboard reaches", () => {
+test("More… lists its commands under headings, and runs the chosen one without an argument", async () => {
+  const calls = recordVscodeCalls(vscode);
+  const executed: unknown[] = [];
+  Object.assign(vscode.commands, { executeCommand: (...call: unknown[]) => executed.push(call) });
+  const translated = commands.map((each) => {
+    return { ...each, title: { value: titles[each.title.slice(1, -1)] ?? "" } };
+  });
+  await showMore({ commands: translated, menus }, {});
+  assert.deepEqual(executed, []);
+  calls.press(1);
+  await showMore({ commands: translated, menus }, on("scenario"));
+  assert.deepEqual(calls.shown.at(-1)?.choices.slice(0, 2), ["On the panel", "Close Lesson"]);
+  assert.deepEqual(executed, [["raftLab.closeScenario"]]);
+});
+
+test("the conditions under More… name only contexts that it knows", () => {
+  for (const { command, when, group } of menus.commandPalette) {
+    assert.equal(group !== undefined, when.includes("raftLab.inMore"), command);
+    if (group === undefined) continue;
+    const { enablement } = commands.find((each) => each.command === command) ?? assert.fail();
+    const names = `${when} ${enablement}`.replaceAll(/[=!]= \S+/g, "").match(/[\w.]+/g) ?? [];
+    for (const name of names) assert.match(name, /^(?:raftLab\..+|editorLangId|debugType|true)$/);
+  }
+});
+
+test("what neither the palette nor More… offers while a cluster runs has a key, a button or a menu that the keyboard reaches", () => {
   const panel = join(root, "src/views/panel");
   const buttons = readdirSync(panel, { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".ts") && !name.startsWith("protocol"))
@@ -171,10 +250,10 @@ test("what the palette hides while a cluster runs has a key, a button or a menu 
   const never = menus.commandPalette.filter(({ when }) => when === "false");
   const hidden = [
     ...never.map(({ command }) => command.replace("raftLab.", "")),
-    ...shown(stopped),
+    ...offered(stopped),
   ];
   assert.deepEqual(
-    hidden.filter((id) => !shown(running).includes(id) && !isReached(id)),
+    hidden.filter((id) => !offered(running).includes(id) && !isReached(id)),
     // The quick fix of a problem runs this one.
     ["showFinding"],
   );
@@ -188,11 +267,11 @@ test("the Explorer's menu has our items only in a workspace with Raft files, but
   assert.deepEqual(items({ explorerResourceIsFolder: true }), []);
   assert.deepEqual(items(editing("127.0.0.1_8080.log", "raft-log")), []);
   assert.equal(items({ explorerResourceIsFolder: true, ...on("hasRaftFiles") }).length, 3);
-  assertShown({}, ["checkLogs", "playLogs", "markClass"]);
+  assertOffered({}, ["checkLogs", "playLogs", "markClass"]);
 });
 
 test("a teacher can mark a class while a cluster runs", () => {
-  assertShown(running, ["markClass"]);
+  assertOffered(running, ["markClass"]);
 });
 
 test("an open file that is no log adds no command", () => {
@@ -212,10 +291,10 @@ test("Start Raft Cluster is always shown, and no other title has its words", () 
   );
 });
 
-test("whatever state a cluster is in, the commands that are asked by name are shown", () => {
+test("whatever state a cluster is in, the commands that are asked by name are offered", () => {
   for (const contexts of Object.values(states)) {
     if (contexts["raftLab.running"] !== true || contexts["raftLab.ownNodes"] === true) continue;
-    assertShown(contexts, askedByName);
+    assertOffered(contexts, askedByName);
   }
 });
 
@@ -228,9 +307,9 @@ test("no palette, menu or key offers what a student's own nodes cannot do", () =
     "playOrPause",
     "breakFile",
   ];
-  const offered = (ids: readonly string[]) => ids.filter((id) => impossible.includes(id));
-  assert.deepEqual(offered(shown(contexts)), []);
-  assertShown(contexts, [
+  const impossibleIn = (ids: readonly string[]) => ids.filter((id) => impossible.includes(id));
+  assert.deepEqual(impossibleIn(offered(contexts)), []);
+  assertOffered(contexts, [
     ...askedByName.filter((id) => !impossible.includes(id)),
     "runFaultSeries",
   ]);
@@ -252,21 +331,21 @@ test("no palette, menu or key offers what a student's own nodes cannot do", () =
   ];
   const active = items.filter(({ when }) => sections.some((section) => holds(when, section)));
   assert(active.length > 40, `only ${active.length} items`);
-  assert.deepEqual(offered(active.map(({ command }) => command.replace("raftLab.", ""))), []);
+  assert.deepEqual(impossibleIn(active.map(({ command }) => command.replace("raftLab.", ""))), []);
 });
 
 test("the past of a student's own nodes can be played at any speed", () => {
-  assertShown({ ...running, ...on("ownNodes", "panel.past") }, ["playOrPause", "setSpeed"]);
+  assertOffered({ ...running, ...on("ownNodes", "panel.past") }, ["playOrPause", "setSpeed"]);
 });
 
-test("without a cluster, no command that acts on one is shown but Crash Node, which offers to start one", () => {
+test("without a cluster, no command that acts on one is offered but Crash Node and Submit Entry, which offer to start one", () => {
   const readers = ["startCluster", "playOrPause", "followAccounts", "openReplicatedLog", "saveRun"];
   const acting = askedByName.filter((id) => !readers.includes(id));
   for (const [state, contexts] of Object.entries(states)) {
     if (contexts["raftLab.running"] === true) continue;
     assert.deepEqual(
-      shown(contexts).filter((id) => acting.includes(id)),
-      contexts["raftLab.savedRun"] === true ? [] : ["crashNode"],
+      offered(contexts).filter((id) => acting.includes(id)),
+      contexts["raftLab.savedRun"] === true ? ["submitEntry"] : ["crashNode", "submitEntry"],
       state,
     );
   }
@@ -274,31 +353,31 @@ test("without a cluster, no command that acts on one is shown but Crash Node, wh
 
 test("the files and the run of a cluster can be opened after it has stopped, and the next day", () => {
   const opening = ["breakFile", "openLastRun", "openNodeAccount", "openReplicatedLog"];
-  assertShown(stopped, [...opening, "saveRun"]);
+  assertOffered(stopped, [...opening, "saveRun"]);
   assert.deepEqual(added(on("hasStoredCluster", "hasLastRun")), opening);
 });
 
 test("any run on the panel can be saved, branched and drawn", () => {
-  assertShown(onPanel, ["saveRun", "goOnFromHere", "exportPicture", "followAccounts"]);
+  assertOffered(onPanel, ["saveRun", "goOnFromHere", "exportPicture", "followAccounts"]);
 });
 
 test("Go to Bookmark appears with the first bookmark", () => {
   const ofBookmarks = (contexts: ContextValues) =>
-    shown(contexts).filter((id) => id.endsWith("Bookmark"));
+    offered(contexts).filter((id) => id.endsWith("Bookmark"));
   assert.deepEqual(ofBookmarks(onPanel), []);
   assert.deepEqual(ofBookmarks({ ...onPanel, ...on("panel.hasBookmarks") }), ["goToBookmark"]);
 });
 
 test("a log brings the commands that read it", () => {
-  assertShown(editing("127.0.0.1_8000.log", "raft-log"), ["goToSameEntry", "showOutput"]);
-  assertShown(editing("etcd.log", "log"), ["playLogs", "teachForm", "treatAsRaftLog"]);
-  assertShown(editing("test.out", "raft-output"), ["playLogs", "restartLanguageServer"]);
-  assertShown({ ...running, ...editing("Untitled-1", "plaintext") }, ["playLogs"]);
-  assertShown({ ...running, ...editing("mongod.json", "json") }, ["playLogs"]);
+  assertOffered(editing("127.0.0.1_8000.log", "raft-log"), ["goToSameEntry", "showOutput"]);
+  assertOffered(editing("etcd.log", "log"), ["playLogs", "teachForm", "treatAsRaftLog"]);
+  assertOffered(editing("test.out", "raft-output"), ["playLogs", "restartLanguageServer"]);
+  assertOffered({ ...running, ...editing("Untitled-1", "plaintext") }, ["playLogs"]);
+  assertOffered({ ...running, ...editing("mongod.json", "json") }, ["playLogs"]);
 });
 
 test("a Go lab brings the commands that record it", () => {
-  assertShown(on("hasGoLab"), [
+  assertOffered(on("hasGoLab"), [
     "checkLab",
     "recordTest",
     "findFailure",
@@ -307,8 +386,8 @@ test("a Go lab brings the commands that record it", () => {
   ]);
 });
 
-test("every command is shown in some state, except those that the palette always hides", () => {
-  const ever = new Set(Object.values(states).flatMap(shown));
+test("every command is offered in some state, except those that the palette always hides", () => {
+  const ever = new Set(Object.values(states).flatMap(offered));
   assert.deepEqual(
     commands
       .map(({ command }) => command)
@@ -323,7 +402,7 @@ test("a command that the first screen hides still answers its key", () => {
     const { enablement = "false" } = commands.find((each) => each.command === command) ?? {};
     return holds(when, {}) && holds(enablement, {});
   });
-  for (const id of ["stopCluster", "restartNode", "submitEntry", "openNodeAccount", "saveRun"]) {
+  for (const id of ["stopCluster", "restartNode", "openNodeAccount", "saveRun"]) {
     assert(!shown({}).includes(id), id);
     assert(
       answering.some(({ command }) => command === `raftLab.${id}`),

@@ -9,6 +9,7 @@ import {
   contextKeys,
   courseViewId,
   goLabFiles,
+  inMoreKey,
   labResultViewType,
   logDetectionModes,
   nodeStates,
@@ -151,6 +152,7 @@ test("what is asked by name is always enabled, and other commands when they make
       "raftLab.chooseGoFolder",
       "raftLab.markClass",
       "raftLab.startOwnNodes",
+      "raftLab.more",
     ].toSorted(),
   );
 });
@@ -159,6 +161,7 @@ test("conditions name only contexts, views and nodes that the source knows", () 
   const known = new Set<string>([
     ...contextKeys,
     ...workspaceContextKeys,
+    inMoreKey,
     practisingKey,
     nodesViewId,
     panelView,

@@ -1,0 +1,78 @@
+import { commands, debug, l10n, window } from "vscode";
+import { clauseHolds, type ContextValues, type PickItem } from "../../../commands/index.ts";
+import { pickOne } from "../ui/ask.ts";
+import { inMoreKey } from "../ui/manifest.ts";
+
+/** The parts of package.json that More… reads, as VS Code has loaded them. */
+export interface PaletteContributions {
+  readonly commands: readonly {
+    readonly command: string;
+    /** A translated title comes with its original. */
+    readonly title: string | { readonly value: string };
+    readonly enablement?: string;
+  }[];
+  readonly menus: {
+    readonly commandPalette: readonly {
+      readonly command: string;
+      readonly when: string;
+      readonly group?: string;
+    }[];
+  };
+}
+
+interface MoreItem extends PickItem {
+  /** Missing in a heading. */
+  readonly command?: string;
+}
+
+/** Lets the user choose one of the commands that would crowd the palette, and runs it as the palette does. */
+export async function showMore(
+  contributions: PaletteContributions,
+  contexts: ContextValues,
+): Promise<unknown> {
+  const items = moreItems(contributions, {
+    ...contexts,
+    editorLangId: window.activeTextEditor?.document.languageId,
+    debugType: debug.activeDebugSession?.type,
+  });
+  const chosen = await pickOne({
+    title: l10n.t("More Commands of Raft Lab"),
+    placeholder: l10n.t("Type to search the commands that you can use now"),
+    items,
+    active: undefined,
+  });
+  return chosen?.command === undefined ? undefined : await commands.executeCommand(chosen.command);
+}
+
+/** The palette's entries that have a group, and whose conditions hold once `inMoreKey` is true. */
+export function moreItems(
+  contributions: PaletteContributions,
+  contexts: ContextValues,
+): readonly MoreItem[] {
+  const holds = (clause: string) => clauseHolds(clause, { ...contexts, [inMoreKey]: true });
+  return Object.entries(groupHeadings()).flatMap(([group, heading]) => {
+    const items = contributions.menus.commandPalette
+      .filter((entry) => entry.group === group && holds(entry.when))
+      .flatMap((entry) => contributions.commands.filter(({ command }) => command === entry.command))
+      .filter(({ enablement = "true" }) => holds(enablement))
+      .map(({ command, title }) => ({
+        command,
+        label: typeof title === "string" ? title : title.value,
+      }));
+    return items.length === 0 ? [] : [{ label: heading, isHeading: true }, ...items];
+  });
+}
+
+/** In the order of the list: first the groups that appear only while the user works with them. */
+function groupHeadings(): Readonly<Record<string, string>> {
+  return {
+    shown: l10n.t("On the panel"),
+    cluster: l10n.t("Cluster"),
+    go: l10n.t("Your Go lab"),
+    learn: l10n.t("Learn and teach"),
+    run: l10n.t("Runs"),
+    logs: l10n.t("Logs"),
+    ownNodes: l10n.t("Your own nodes"),
+    help: l10n.t("Troubleshooting"),
+  };
+}

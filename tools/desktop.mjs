@@ -1,7 +1,7 @@
 /** Finds the VS Code on a user's desktop, installs the extension there, and opens a window. */
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, extname, join } from "node:path";
 import { cleanEnvironment, pathFolders, runQuietly } from "./npm.mjs";
 
 /**
@@ -11,7 +11,10 @@ import { cleanEnvironment, pathFolders, runQuietly } from "./npm.mjs";
  * @property {string} program
  * @property {readonly string[]} first the parameters before ours
  * @property {NodeJS.ProcessEnv} env more environment variables
+ * @property {true} [isRemote] it passes each command to the remote window in whose terminal we run
  */
+
+const remoteTimeoutMillis = 30_000;
 
 /**
  * Finds the command line of desktop VS Code.
@@ -23,8 +26,9 @@ import { cleanEnvironment, pathFolders, runQuietly } from "./npm.mjs";
  * @returns {Desktop | undefined} undefined if there is none, or if it could not open a window for this user
  */
 export function findDesktop({ platform, env, getuid } = process) {
-  // Desktop VS Code refuses to start as root. In a terminal of a remote window, `code` is another program.
-  if (env["VSCODE_IPC_HOOK_CLI"] !== undefined || getuid?.() === 0) return undefined;
+  if (env["VSCODE_IPC_HOOK_CLI"] !== undefined) return findRemoteWindow(env);
+  // Desktop VS Code refuses to start as root.
+  if (getuid?.() === 0) return undefined;
   if (platform === "win32") return findOnWindows(env);
   if (!hasDisplay(platform, env)) return undefined;
   const inApplications = (platform === "darwin" ? [env["HOME"] ?? "/", "/"] : []).map((home) =>
@@ -33,6 +37,31 @@ export function findDesktop({ platform, env, getuid } = process) {
   const isOnPath = spawnSync("code", ["--version"], { env }).status === 0;
   const program = isOnPath ? "code" : inApplications.find((path) => existsSync(path));
   return program === undefined ? undefined : { program, first: [], env: {} };
+}
+
+/**
+ * A window of WSL, SSH or Codespaces puts a folder `remote-cli` on the path of its terminals. The program in it is
+ * named after the editor, such as `code` or `code-insiders`, and reaches the window through a socket.
+ *
+ * @param {NodeJS.ProcessEnv} env
+ * @returns {Desktop | undefined}
+ */
+function findRemoteWindow(env) {
+  const folder = pathFolders(env).find(
+    (each) => basename(each) === "remote-cli" && existsSync(each),
+  );
+  if (folder === undefined) return undefined;
+  const name = readdirSync(folder).find((each) => extname(each) === "");
+  if (name === undefined) return undefined;
+  const program = join(folder, name);
+  // A terminal can outlive its window, as in tmux.
+  const { status } = spawnSync(program, ["--list-extensions"], {
+    env,
+    stdio: "ignore",
+    timeout: remoteTimeoutMillis,
+  });
+  const socket = { VSCODE_IPC_HOOK_CLI: env["VSCODE_IPC_HOOK_CLI"] };
+  return status === 0 ? { program, first: [], env: socket, isRemote: true } : undefined;
 }
 
 /**
@@ -71,23 +100,26 @@ function findOnWindows(env) {
 }
 
 /**
+ * The extensions of the profile into which `installIn` installs, each as in `raft-lab.raft-lab@1.0.0`.
+ *
  * @param {Desktop} desktop
- * @param {string} extension its id and version, as in `raft-lab.raft-lab@1.0.0`
  */
-export async function isInstalledIn(desktop, extension) {
+export async function extensionsIn(desktop) {
   const list = await runCode(desktop, ["--list-extensions", "--show-versions"]);
-  return list.split(/\s+/).includes(extension);
+  return list.split(/\s+/);
 }
 
 /**
+ * Installs into the default profile, or into the profile of a remote window.
+ *
  * @param {Desktop} desktop
  * @param {string} extension its id and version
  * @param {string} vsix
  */
 export async function installIn(desktop, extension, vsix) {
   const printed = await runCode(desktop, ["--install-extension", vsix, "--force"]);
-  // WSL's `code` exits with 0 even if the installation fails.
-  if (!(await isInstalledIn(desktop, extension))) {
+  // The `code` of WSL and of a remote window exits with 0 even if the installation fails.
+  if (!(await extensionsIn(desktop)).includes(extension)) {
     throw new Error(`VS Code does not list ${extension}.\n${printed}`.trim());
   }
 }
@@ -98,12 +130,17 @@ export async function installIn(desktop, extension, vsix) {
  *
  * @param {Desktop} desktop
  * @param {string} folder
+ * @param {readonly string[]} extensions those that are installed
  * @returns {Promise<number>} an exit code
  */
-export function openIn({ program, first, env }, folder) {
+export function openIn({ program, first, env, isRemote }, folder, extensions) {
+  // A new window takes the profile of the last active one, which may lack Raft Lab. But a language pack
+  // translates the name "Default", and VS Code creates an empty profile for a name that it does not know.
+  const mayBeTranslated = extensions.some((each) => /language-pack/i.test(each));
+  const profile = isRemote || mayBeTranslated ? [] : ["--profile", "Default"];
   return new Promise((resolve, reject) => {
     // If the application inherited a pipe, we would wait until its last window closes.
-    const child = spawn(program, [...first, "--new-window", folder], {
+    const child = spawn(program, [...first, ...profile, "--new-window", folder], {
       env: { ...cleanEnvironment(), ...env },
       stdio: "inherit",
     });

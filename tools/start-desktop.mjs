@@ -1,7 +1,7 @@
-/** `npm start` with a desktop VS Code. */
+/** `npm start` with a desktop VS Code, or in the terminal of a remote window. */
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { installIn, isInstalledIn, openIn } from "./desktop.mjs";
+import { extensionsIn, installIn, openIn } from "./desktop.mjs";
 import { timed } from "./npm.mjs";
 import { unlessUpToDate } from "./source-stamp.mjs";
 
@@ -19,10 +19,13 @@ import { unlessUpToDate } from "./source-stamp.mjs";
 export async function startDesktop(desktop, { project, lab, pack }) {
   const manifest = JSON.parse(await readFile(join(project, "package.json"), "utf8"));
   const extension = `${manifest.publisher}.${manifest.name}@${manifest.version}`;
-  const stamp = join(project, ".vscode-test", "start", "desktop.stamp");
+  // A computer's own VS Code and its remote windows have separate extensions.
+  const stampName = desktop.isRemote ? "remote.stamp" : "desktop.stamp";
+  const stamp = join(project, ".vscode-test", "start", stampName);
   await mkdir(dirname(stamp), { recursive: true });
+  const extensions = await extensionsIn(desktop);
   // The user may have removed the extension, or installed another version.
-  if (!(await isInstalledIn(desktop, extension))) await rm(stamp, { force: true });
+  if (!extensions.includes(extension)) await rm(stamp, { force: true });
   let isNew = false;
   try {
     await unlessUpToDate(project, stamp, async () => {
@@ -42,8 +45,10 @@ export async function startDesktop(desktop, { project, lab, pack }) {
   const state = isNew
     ? "Raft Lab is now installed in your VS Code. If the lab is open already, close its window and open it again."
     : "Raft Lab is installed in your VS Code, and up to date.";
+  const profile = desktop.isRemote ? "the profile of this window" : "the default profile";
   console.log(`
 ${state}
+It is in ${profile}. If a window lacks it, choose "Profiles: Switch Profile" there.
 To remove it, open the Extensions view, select Raft Lab, and choose Uninstall.
 
 Opening the lab. Your work is saved in this folder:
@@ -52,7 +57,7 @@ Opening the lab. Your work is saved in this folder:
 
 To come back, choose it under File > Open Recent, or run npm start again.
 `);
-  return await openIn(desktop, lab);
+  return await openIn(desktop, lab, extensions);
 }
 
 class InstallError extends Error {

@@ -1,7 +1,8 @@
 /**
  * `npm start`: opens VS Code with the extension and a folder for the lab.
  *
- * It installs the extension into desktop VS Code if it finds one. Otherwise it runs a VS Code server for the browser.
+ * It installs the extension into desktop VS Code, or into the remote window in whose terminal it runs. If it
+ * finds neither, it runs a VS Code server for the browser.
  *   --server     the server, even if there is a desktop
  *   --port N     the server's port, if it matters
  *   --check      start the server with a new lab, check that it opens only with its token, check
@@ -29,10 +30,11 @@ const { values: flags } = parseArgs({
 
 const desktop = flags.server || flags.check ? undefined : findDesktop();
 if (desktop === undefined && process.platform === "win32") {
-  console.error(
-    "On Windows, Raft Lab needs the desktop VS Code, and there is none.\n" +
-      "Install it from https://code.visualstudio.com, then run npm start again.",
-  );
+  console.error(`On Windows, npm start needs desktop VS Code, and did not find it.
+Install it from https://code.visualstudio.com, then run npm start again.
+
+If you use Cursor, VSCodium or VS Code Insiders, run npm run package instead.
+Then choose "Extensions: Install from VSIX…" in your editor, with the file raft-lab.vsix.`);
   process.exit(1);
 }
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
+import { chmod, copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, extname, join } from "node:path";
+import { delimiter, dirname, extname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { findDesktop } from "../../../tools/desktop.mjs";
 import { isNewEnough, nodePackageFor } from "../../../tools/node-package.mjs";
@@ -89,6 +89,26 @@ test("desktop VS Code is used only if its window can reach the user", async (t) 
     assert.equal(found?.program, program, `${system} ${JSON.stringify(env)}`);
   }
 });
+
+test(
+  "the terminal of a remote window uses that window while it is open, even as root and without a display",
+  { skip: process.platform === "win32" && "the stand-in is a shell script" },
+  async (t) => {
+    const name = "bin/remote-cli/code-insiders";
+    const folder = await installed(t, {
+      [name]: '#!/bin/sh\n[ "$VSCODE_IPC_HOOK_CLI" = open ]',
+      "bin/remote-cli/code-darwin.sh": "",
+    });
+    const program = join(folder, name);
+    await chmod(program, 0o755);
+    const find = (VSCODE_IPC_HOOK_CLI: string, PATH = folder + delimiter + dirname(program)) =>
+      findDesktop({ platform: "linux", env: { PATH, VSCODE_IPC_HOOK_CLI }, getuid: () => 0 });
+    const env = { VSCODE_IPC_HOOK_CLI: "open" };
+    assert.deepEqual(find("open"), { program, first: [], env, isRemote: true });
+    assert.equal(find("closed"), undefined);
+    assert.equal(find("open", folder), undefined);
+  },
+);
 
 test("the user's own Node serves from version 24 on", () => {
   const versions = ["20.20.2", "22.24.0", "23.11.1", "24.0.0", "26.1.0", "100.0.0"];

@@ -16,7 +16,7 @@ const code = String.raw`
   else fs.appendFileSync(__dirname + "/calls", process.argv.slice(2).join(" ") + "\n");
   if (command === "--install-extension") fs.copyFileSync(path, list);`;
 
-async function laptop(t: TestContext) {
+async function laptop(t: TestContext, kind: { readonly isRemote?: true } = {}) {
   const home = await mkdtemp(join(tmpdir(), "raft lab-"));
   t.after(() => rm(home, { recursive: true, force: true }));
   const at = (name: string) => join(home, name);
@@ -29,7 +29,7 @@ async function laptop(t: TestContext) {
   await writeFile(at("cli.cjs"), code);
   await writeFile(at("list"), "");
   const env = { ELECTRON_RUN_AS_NODE: "1" };
-  const desktop = { program: process.execPath, first: [at("cli.cjs")], env };
+  const desktop = { program: process.execPath, first: [at("cli.cjs")], env, ...kind };
   const start = async (packed = "a.b@1.0.0") => {
     await writeFile(at("calls"), "");
     let printed = "";
@@ -40,8 +40,8 @@ async function laptop(t: TestContext) {
     for (const { mock } of mocks) mock.restore();
     return { exitCode, printed, calls: (await readFile(at("calls"), "utf8")).trim().split("\n") };
   };
-  const [install, open] = [`--install-extension ${vsix} --force`, `--new-window ${lab}`];
-  return { at, start, install, open };
+  const install = `--install-extension ${vsix} --force`;
+  return { at, start, install, open: `--profile Default --new-window ${lab}` };
 }
 
 test("the first start installs the extension, opens an ordinary window, and says so", async (t) => {
@@ -49,7 +49,21 @@ test("the first start installs the extension, opens an ordinary window, and says
   const { exitCode, printed, calls } = await start();
   assert.deepEqual([exitCode, calls], [0, [install, open]]);
   assert.match(printed, /is now installed[^]*choose Uninstall[^]*Open Recent/);
+  assert.match(printed, /in the default profile.*Switch Profile/);
   assert(printed.includes(at("lab")));
+});
+
+test("a translated VS Code is not asked for a profile named Default, which it would create", async (t) => {
+  const { at, start, install } = await laptop(t);
+  await writeFile(at("list"), "MS-CEINTL.vscode-language-pack-de@1.100.0");
+  assert.deepEqual((await start()).calls, [install, `--new-window ${at("lab")}`]);
+});
+
+test("a remote window installs into its own profile, and opens the lab with it", async (t) => {
+  const { at, start, install } = await laptop(t, { isRemote: true });
+  const { printed, calls } = await start();
+  assert.deepEqual(calls, [install, `--new-window ${at("lab")}`]);
+  assert.match(printed, /in the profile of this window/);
 });
 
 longTest(

@@ -55,11 +55,10 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
   let workbench: Workbench;
   let panel: Frame;
   before(async () => {
-    workbench = await Workbench.open({
-      version,
-      settings: { "raftLab.timing": "watch" },
-      theme: "dark",
-    });
+    // The old leader steps down if the follower beside it times out. With the timing "watch", that can happen
+    // when a busy computer delays a heartbeat by 0.3 s. With this one, it takes 1.2 s.
+    const settings = { "raftLab.timing": "raftos" };
+    workbench = await Workbench.open({ version, settings, theme: "dark" });
     await workbench.startCluster(5);
     panel = await workbench.panel();
   });
@@ -99,9 +98,17 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     assert.notEqual(healed, old, `${next} was elected`);
     await workbench.picture("faults-healed");
   });
+});
 
-  // test/panel/faults.test.ts presses these buttons, and test/vscode/suite/faults.test.ts runs their commands.
-  test("one vote request is dropped on its way", repeatedTestOptions(), async () => {
+// test/panel/faults.test.ts presses these buttons, and test/vscode/suite/faults.test.ts runs their commands.
+suite(`a lost message in VS Code ${version}`, repeatedTestOptions(), () => {
+  test("one vote request is dropped on its way", async (context) => {
+    const settings = { "raftLab.timing": "watch" };
+    const workbench = await Workbench.open({ version, settings, theme: "dark" });
+    context.after(() => workbench.close());
+    await workbench.startCluster(5);
+    const panel = await workbench.panel();
+    await waitForText(panel, /^node\d leads/);
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
     // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
     await workbench.choose("Another Speed…");

@@ -62,7 +62,7 @@ for (const engine of engines) {
       await browser.find(".ring .is-down");
       await browser.find('.ring [aria-label*=", leader"][aria-label*="committed up to 2"]');
       await browser.click('.toolbar [data-command="submitEntry"]');
-      await browser.find(".say", "1 entry committed.");
+      await browser.find(".say", "x=1 is committed.");
     });
 
     test("a drag out of the timeline shows the past, and selects no text", async () => {

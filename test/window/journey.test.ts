@@ -36,16 +36,15 @@ async function leader(panel: Frame): Promise<string> {
   });
 }
 
-/** Waits until the leader has committed its empty entry, which the sentence does not count. */
+/** Waits until the leader has committed its empty entry, which the sentence does not name. */
 async function settled(panel: Frame): Promise<void> {
   await panel.locator(".log-table .cell.is-committed").first().waitFor({ timeout: 40_000 });
 }
 
-async function committed(panel: Frame, count: number): Promise<void> {
-  await until(`${count} committed entries`, async () => {
-    const found = /(\d+) entr(?:y|ies) committed/.exec(await sentence(panel))?.[1];
-    return Number(found) >= count ? true : undefined;
-  });
+async function committed(panel: Frame, command: string): Promise<void> {
+  await until(`the commit of ${command}`, async () =>
+    (await sentence(panel)).includes(`${command} is committed.`) ? true : undefined,
+  );
 }
 
 /**
@@ -146,7 +145,7 @@ suite(`a journey in VS Code ${version}`, () => {
     assert.notEqual(second, first);
 
     await panel.locator('.toolbar [data-command="submitEntry"]').click();
-    await committed(panel, 1);
+    await committed(panel, "x=1");
     // The cells of a committed entry fill up slowly, and the picture must show them full.
     await workbench.page.waitForTimeout(500);
     await workbench.picture("journey-submitted");
@@ -371,7 +370,7 @@ suite(`the same journey in VS Code ${version}, with keys alone`, repeatedTestOpt
 
     await workbench.press("c");
     await workbench.answer("y=2");
-    await committed(panel, 1);
+    await committed(panel, "y=2");
 
     await backBeforeCrash(panel, () => workbench.press("Shift+;"));
     assert.match(await sentence(panel), new RegExp(`^${first} leads`));
@@ -423,10 +422,7 @@ suite(`the next day in VS Code ${version}`, () => {
     const old = await workbench.panel();
     await submitInBox(old, "survivor=1");
     await old.locator(".log-table", { hasText: "survivor" }).waitFor({ timeout: 40_000 });
-    await until(
-      "no waiting entry",
-      async () => /entr(?:y|ies) committed\./.exec(await sentence(old))?.[0],
-    );
+    await committed(old, "survivor=1");
 
     await workbench.crashTab();
     await workbench.more("Show Cluster Panel");

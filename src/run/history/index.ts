@@ -11,6 +11,7 @@ export {
   type EntriesEpisode,
   type Episode,
   type EventGroup,
+  type EventTime,
   type RestartEpisode,
   type TermElection,
   type WonElection,
@@ -40,3 +41,4 @@ export { firstMomentToShow } from "./first-moment-to-show.ts";
 export type { LeaderSpan, Mark, MarkKind, RoleSpan, TestSpan, Timeline } from "./timeline.ts";
 export { NewestEvents } from "./newest-events.ts";
 export { liveRetention } from "./retention.ts";
+export type { DatedReplacement } from "./replacement-history.ts";

@@ -90,6 +90,7 @@ export function electionsTable(
         { title: t("Leader") },
         { title: t("Votes"), looks: "number" },
         { title: t("Start"), looks: "number" },
+        { title: t("Elected"), looks: "number" },
         { title: t("Duration"), looks: "number" },
       ],
       rows: shown.map((election) => electionRow(election, election.without, format)),
@@ -141,11 +142,12 @@ function electionRow(
   // If the start of the election was not recorded, we do not know how long it took.
   const isWhole = first !== undefined && first !== leader;
   const begins = isWhole ? timeText(first.time, 10) : "";
-  if (leader === null) return [String(term), candidateNames, without, "", begins, ""];
+  if (leader === null) return [String(term), candidateNames, without, "", begins, "", ""];
   const millis = isWhole ? leader.time - first.time : 0;
+  const elected = isWhole ? timeText(leader.time, 10) : "";
   const takes = isWhole ? timeText(millis, millis < 100 ? 1 : 10) : "";
   const count = votes.length === 0 ? "" : String(votes.length);
-  return [String(term), candidateNames, format.nameOf(leader.node), count, begins, takes];
+  return [String(term), candidateNames, format.nameOf(leader.node), count, begins, elected, takes];
 }
 
 /** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */

@@ -25,9 +25,9 @@ export function bareTimeText(time: Millis, exactness: Millis = 1): string {
   return `${clock}:${padded(seconds, digits === 0 ? 2 : digits + 3)}`;
 }
 
-/** `0:07`, `12:30`. */
+/** `0:07`, `12:30`. It rounds the hundredths that a report shows, so 2.50 s there is always 0:03 here. */
 export function minutesText(time: Millis): string {
-  const seconds = Math.floor(time / 1000);
+  const seconds = Math.round(Math.round(time / 10) / 100);
   return seconds < 60
     ? `0:${String(seconds).padStart(2, "0")}`
     : bareTimeText(seconds * 1000, 1000);

@@ -1,9 +1,17 @@
-import { isQuorum, lastIndex, type NodeId, type Term } from "../../../raft/index.ts";
+import {
+  isJoint,
+  isQuorum,
+  lastIndex,
+  majorityOf,
+  type NodeId,
+  type Term,
+} from "../../../raft/index.ts";
 import type { ClusterView, EventOf, NodeView, TraceEvent } from "../../../trace/index.ts";
 import { lacksMajority } from "../event-annotations.ts";
 import { canRoundTrip, canRoundTripToQuorum } from "../reachability.ts";
 import {
   createEventGroup,
+  eventTimeOf,
   withEventAdded,
   type ElectionObstacle,
   type ElectionSeries,
@@ -66,15 +74,20 @@ export function episodesAfterElectionEvent(
 export function episodesAfterWin(
   episodes: readonly Episode[],
   event: EventOf<"roleChanged">,
-  { id, log }: NodeView,
+  { id, log, configuration }: NodeView,
 ): readonly Episode[] {
   const election = episodes
     .flatMap(electionsIn)
     .findLast((each) => matchesElection(each, event.term, id));
+  const { voters } = configuration;
+  const isPlainVote = !isJoint(configuration) && voters.includes(id);
   const won: Episode = {
     ...(election === undefined ? electionFrom(event) : withEventAdded(election, event)),
     kind: "won",
     winner: id,
+    wonAt: eventTimeOf(event),
+    // A candidate becomes leader with the vote that completes its majority (§5.2).
+    winningVotes: isPlainVote ? majorityOf(voters.length) : null,
     index: lastIndex(log) + 1,
   };
   // Restarted nodes may elect a third candidate in a term whose vote had looked split.

@@ -13,7 +13,13 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import { canRoundTripToQuorum } from "../reachability.ts";
-import { createEventGroup, withEventAdded, type EntriesEpisode, type Episode } from "./episode.ts";
+import {
+  createEventGroup,
+  eventTimeOf,
+  withEventAdded,
+  type EntriesEpisode,
+  type Episode,
+} from "./episode.ts";
 
 /** Entries that follow each other faster than a user can click share an episode. */
 const burstMillis = 50;
@@ -26,7 +32,7 @@ export function episodesAfterSubmit(
   const { first, entries, time, seq } = event;
   const [entry] = entries;
   if (entry === undefined) return episodes;
-  const end = { last: first + entries.length - 1, lastTime: time };
+  const end = { last: first + entries.length - 1, lastTime: time, committedAt: null };
   const latest = episodes.at(-1);
   const follows =
     latest?.kind === "entries" && latest.entry.term === entry.term && latest.last + 1 === first;
@@ -43,6 +49,7 @@ export function episodesAfterSubmit(
 /** Notes a commit. Index and term identify an entry (§5.3), and terms never decrease along a log. */
 export function episodesAfterCommit(
   episodes: readonly Episode[],
+  event: TraceEvent,
   { log, commitIndex }: NodeView,
 ): readonly Episode[] {
   return episodes.map((episode) => {
@@ -50,7 +57,8 @@ export function episodesAfterCommit(
       return episode;
     const held = Math.min(countHeldEntries(log, episode), commitIndex - episode.first + 1);
     const isSuperseded = (termAt(log, commitIndex) ?? 0) > episode.entry.term;
-    return { ...episode, committed: Math.max(episode.committed, held), isSuperseded };
+    const after = { ...episode, committed: Math.max(episode.committed, held), isSuperseded };
+    return countUncommitted(after) === 0 ? { ...after, committedAt: eventTimeOf(event) } : after;
   });
 }
 

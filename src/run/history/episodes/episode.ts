@@ -9,10 +9,14 @@ export type Episode =
   | RestartEpisode
   | SimpleEpisode;
 
-export interface EventGroup {
-  /** The moment after the first event. No two episodes have the same. */
+/** The moment after an event, and the time of that event. */
+export interface EventTime {
   readonly seq: number;
   readonly time: Millis;
+}
+
+/** `seq` and `time` are those of the first event. No two episodes have the same `seq`. */
+export interface EventGroup extends EventTime {
   /** The moments after the newest events, in order. */
   readonly moments: readonly number[];
 }
@@ -27,6 +31,8 @@ export interface EntriesEpisode extends EventGroup {
   readonly lastTime: Millis;
   /** How many of the entries are committed. */
   readonly committed: number;
+  /** When the last of them was committed; null until then. */
+  readonly committedAt: EventTime | null;
   /** An entry of a newer term is committed, so no more of these can be. */
   readonly isSuperseded: boolean;
 }
@@ -46,6 +52,9 @@ export interface TermElection extends EventGroup {
 export interface WonElection extends TermElection {
   readonly kind: "won";
   readonly winner: NodeId;
+  readonly wonAt: EventTime;
+  /** The votes with which it won. Later ones do not count. Null during a change of the members. */
+  readonly winningVotes: number | null;
   /** Where the winner's no-op is. */
   readonly index: LogIndex;
 }
@@ -78,8 +87,12 @@ export interface SimpleEpisode extends EventGroup {
 /** An episode refers to at most this many events. An election among 25 nodes has fewer. */
 export const maxEpisodeEvents = 200;
 
-export function createEventGroup({ seq, time }: TraceEvent): EventGroup {
-  return { seq: seq + 1, time, moments: [seq + 1] };
+export function eventTimeOf({ seq, time }: TraceEvent): EventTime {
+  return { seq: seq + 1, time };
+}
+
+export function createEventGroup(event: TraceEvent): EventGroup {
+  return { ...eventTimeOf(event), moments: [event.seq + 1] };
 }
 
 export function withEventAdded<Group extends EventGroup>(group: Group, { seq }: TraceEvent): Group {

@@ -111,7 +111,8 @@ function afterNodeEvent(
       );
     }
     case "committed": {
-      const decided = event.index > furthest.commitIndex ? episodesAfterCommit(list, node) : list;
+      const decided =
+        event.index > furthest.commitIndex ? episodesAfterCommit(list, event, node) : list;
       const from = (old?.commitIndex ?? 0) + 1;
       return episodesAfterLogEvent(
         episodesAfterCatchUp(decided, event, node),

@@ -22,7 +22,7 @@ import {
   describeUnreachableNodes,
   withDeadLinksCut,
 } from "./network-notes.ts";
-import { joinWithAnd, namesOrCount, withFullStop, type Translate } from "../../wording/index.ts";
+import { joinWithAnd, withFullStop, type Translate } from "../../wording/index.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -39,7 +39,10 @@ export interface ClusterHeadline {
   readonly term?: Term;
   /** The rule that is broken, in whole sentences. */
   readonly alarm?: string;
-  /** Whole sentences, the most important first. A narrow panel leaves out the last ones. */
+  /**
+   * Whole sentences, the most important first. A narrow panel leaves out the last ones. None begins with a
+   * number, which would read as a fraction after a sentence that ends with one.
+   */
   readonly notes: readonly string[];
 }
 
@@ -171,7 +174,8 @@ function loggedElectionNote(picture: PanelPicture, term: Term, t: Translate): st
 function downNote(picture: PanelPicture, t: Translate): string {
   const down = picture.nodes.filter(({ life }) => life !== "running");
   if (down.length === 0) return "";
-  const names = namesOrCount(namesOf(down, picture), t);
+  if (down.length > 2) return t("In all, {0} nodes are down.", down.length);
+  const names = joinWithAnd(namesOf(down, picture), t);
   return down.length === 1 ? t("{0} is down.", names) : t("{0} are down.", names);
 }
 
@@ -208,8 +212,7 @@ function electionNote(picture: PanelPicture, t: Translate): string {
       ? ""
       : t("The first node to time out becomes a candidate.");
   }
-  if (candidates.length > 3)
-    return t("{0} nodes are candidates in term {1}.", candidates.length, term);
+  if (candidates.length > 3) return t("Term {0} has {1} candidates.", term, candidates.length);
   const names = joinWithAnd(namesOf(candidates, picture), t);
   const votes = allVotesText(candidates, picture, t);
   return candidates.length === 1
@@ -304,7 +307,7 @@ function asidesOf(
             ? t("{0} is a learner", learners[0] ?? "")
             : t("{0} are learners", joinWithAnd(learners, t)),
         ]),
-    ...(lagging.length > 3 ? [t("{0} nodes lag behind", lagging.length)] : lagging),
+    ...(lagging.length > 3 ? [t("The logs of {0} nodes lag behind", lagging.length)] : lagging),
     ...describeUnreachableNodes(picture, leader, t),
   ];
 }

@@ -60,7 +60,7 @@ export function describeUnreachableNodes(
       ? [t("{0} gets no replies from {1}", leading, nameOf(id))]
       : [];
   });
-  return notes.length > 2 ? [t("{0} nodes have a cut link to {1}", notes.length, leading)] : notes;
+  return notes.length > 2 ? [t("{0} has cut links to {1} nodes", leading, notes.length)] : notes;
 }
 
 /** Says where messages are late or lost; empty if nowhere. */
@@ -92,7 +92,7 @@ export function describeLinkFaults(picture: PanelPicture, t: Translate): string 
     faulty.length === pairs.length && faulty.every((each) => each.isAlike && each.text === text);
   return isEverywhere
     ? t("Messages on all links: {0}.", text)
-    : t("{0} links are slow or lose messages.", faulty.length);
+    : t("Messages on {0} links are late or lost.", faulty.length);
 }
 
 /** Says how cut links keep a leader from committing; empty if they do not. */

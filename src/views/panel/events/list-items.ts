@@ -22,9 +22,9 @@ export function episodeItems(
   { events, event, reason }: Pick<PanelPicture, "events" | "event" | "reason">,
 ): readonly EventListItem[] {
   const items = episodes.flatMap((episode): readonly EventListItem[] => {
-    const { seq, time, lines = [] } = episode;
+    const { seq, saidAt, time, lines = [] } = episode;
     return [
-      { kind: "episode", key: String(seq), seq, time, episode },
+      { kind: "episode", key: String(seq), seq: saidAt, time, episode },
       ...lines.map((line) => lineItem(line, episode)),
     ];
   });

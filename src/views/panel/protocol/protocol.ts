@@ -350,6 +350,8 @@ export type MarkPictureKind = Exclude<MarkKind, "test"> | "branch";
 export interface EpisodeRow {
   /** The moment at which it began. An `openEpisode` request names the row by it. */
   readonly seq: number;
+  /** The moment and the time of what `text` says, such as the win of an election. The rows are in this order. */
+  readonly saidAt: number;
   readonly time: Millis;
   /** The subject of `text`, if that is an entry. */
   readonly entry?: { readonly text: string; readonly term: Term; readonly isCommitted: boolean };
@@ -364,6 +366,8 @@ export interface EntryTally {
   readonly commitIndex: LogIndex;
   /** Null if they cannot be counted. */
   readonly committed: number | null;
+  /** The command of the newest committed one; null if there is none, or if it is not known. */
+  readonly newestCommitted: string | null;
   readonly waiting: number;
   /** These cannot be committed with the present nodes, links and leader. */
   readonly stuck: number;

@@ -1,8 +1,11 @@
-import { submittedCount } from "../../../cluster/index.ts";
-import { termAt } from "../../../raft/index.ts";
+import { isSubmitted, submittedCount } from "../../../cluster/index.ts";
+import { entryAt, termAt } from "../../../raft/index.ts";
 import { findPendingEntries, type Episodes } from "../../../run/history/index.ts";
-import type { ClusterView, Replacement } from "../../../trace/index.ts";
+import type { ClusterView, NodeView, Replacement } from "../../../trace/index.ts";
 import type { EntryTally } from "../../panel/index.ts";
+import { commandText } from "../../wording/sentences/index.ts";
+
+const maxCommandLength = 25;
 
 /** Counts the submitted entries that are in some log, by what has become of them. */
 export function entryTally({ list, view, furthest }: Episodes): Omit<EntryTally, "lost"> {
@@ -14,10 +17,20 @@ export function entryTally({ list, view, furthest }: Episodes): Omit<EntryTally,
   return {
     commitIndex: furthest.commitIndex,
     committed: submittedCount(furthest.log, furthest.commitIndex),
+    newestCommitted: newestCommittedCommand(furthest),
     waiting: sum(pending) - sum(stuck),
     stuck: sum(stuck),
     stuckOn: [...new Set(stuck.flatMap(({ holders }) => holders))],
   };
+}
+
+function newestCommittedCommand({ log, commitIndex }: NodeView): string | null {
+  for (let index = commitIndex; index > log.start; index--) {
+    const entry = entryAt(log, index);
+    if (entry?.kind === "command" && isSubmitted(entry))
+      return commandText(entry.command, maxCommandLength);
+  }
+  return null;
 }
 
 /** An entry is lost when the last node has deleted it, unless its client had sent it to a newer leader. */

@@ -99,7 +99,7 @@ export class EpisodeFeed {
     const begun = this.#formatted(now, seq);
     const later = isPast ? this.#laterRows(now) : [];
     const coming = later.filter((row) => row.seq > seq).map((row) => this.#withoutOutcome(row));
-    const rows = [...begun, ...coming];
+    const rows = [...begun, ...coming].toSorted((one, other) => one.saidAt - other.saidAt);
     const newest = isPast && !isPlaying && seq !== this.#closedAt ? events.newest(seq) : undefined;
     const holding =
       newest === undefined ? [] : rows.filter(({ moments }) => moments.includes(newest));
@@ -126,9 +126,11 @@ export class EpisodeFeed {
 
   /** An entry that comes after the shown moment must not look committed. */
   #withoutOutcome(row: FormattedEpisode): FormattedEpisode {
-    const { t } = this.#options.format;
+    const { history, format } = this.#options;
     if (row.entry === undefined) return row;
-    return { ...row, entry: { ...row.entry, isCommitted: false }, text: t("is submitted") };
+    const entry = { ...row.entry, isCommitted: false };
+    const submitted = { saidAt: row.seq, time: history.timeAt(row.seq) };
+    return { ...row, ...submitted, entry, text: format.t("is submitted") };
   }
 
   #formatted({ list, view }: Episodes, seq: number): readonly FormattedEpisode[] {
@@ -137,7 +139,6 @@ export class EpisodeFeed {
     const oldest = history.start.seq;
     return list
       .flatMap((episode) => episodeRows(episode, context))
-      .filter(({ moments }) => (moments.at(-1) ?? 0) > oldest)
-      .toSorted((one, other) => one.seq - other.seq);
+      .filter(({ moments }) => (moments.at(-1) ?? 0) > oldest);
   }
 }

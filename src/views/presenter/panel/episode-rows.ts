@@ -5,11 +5,13 @@ import {
   electionObstacle,
   findPendingEntries,
   holdsCommitted,
+  type DatedReplacement,
   type ElectionObstacle,
   type ElectionSeries,
   type EntriesEpisode,
   type Episode,
   type EventGroup,
+  type EventTime,
   type History,
   type PendingEntries,
   type RestartEpisode,
@@ -21,7 +23,6 @@ import {
   linkName,
   scriptEndAction,
   type ClusterView,
-  type Replacement,
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { EpisodeRow } from "../../panel/index.ts";
@@ -30,14 +31,14 @@ import { entryText, type FormatContext } from "../../wording/sentences/index.ts"
 import { eventLineText } from "./event-line.ts";
 import { areLinkEvents } from "./link-lines.ts";
 
-export type FormattedEpisode = Omit<EpisodeRow, "lines"> & EventGroup;
+export type FormattedEpisode = Omit<EpisodeRow, "lines"> & Pick<EventGroup, "moments">;
 
 /** The moment for which episodes are put into words. */
 export interface EpisodeContext {
   readonly history: History;
   readonly format: FormatContext;
   readonly view: ClusterView;
-  readonly replacements: readonly Replacement[];
+  readonly replacements: readonly DatedReplacement[];
 }
 
 const maxChipLength = 16;
@@ -53,10 +54,11 @@ export function episodeRows(
       const { entry, committed } = episode;
       const text = shortened(entryText(entry, format), maxChipLength);
       const chip = { text, term: entry.term, isCommitted: committed > 0 };
-      return [{ ...row(episode, entriesText(episode, context), "§5.3"), entry: chip }];
+      const outcome = episode.committedAt ?? finalReplacement(episode, context);
+      return [{ ...row(episode, entriesText(episode, context), "§5.3", outcome), entry: chip }];
     }
     case "won":
-      return [row(episode, wonText(episode, format), "§5.2")];
+      return [row(episode, wonText(episode, format), "§5.2", episode.wonAt)];
     case "elections":
       return seriesRows(episode, context);
     case "restart":
@@ -70,8 +72,21 @@ export function episodeRows(
   }
 }
 
-function row({ seq, time, moments }: EventGroup, text: string, section: string): FormattedEpisode {
-  return { seq, time, moments, text, section };
+/** `said` is the event that the text tells of. */
+function row(
+  group: EventGroup,
+  text: string,
+  section: string,
+  said: EventTime = group,
+): FormattedEpisode {
+  return {
+    seq: group.seq,
+    saidAt: said.seq,
+    time: said.time,
+    moments: group.moments,
+    text,
+    section,
+  };
 }
 
 function formatNodeNames(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
@@ -115,16 +130,24 @@ function pendingText(
   return t("is on {0}, not committed yet", where);
 }
 
-function goneText(
-  { first, entry: { term } }: EntriesEpisode,
-  { replacements, format: { t } }: EpisodeContext,
-): string {
-  const replacement = replacements.findLast(({ commands }) =>
-    commands.some(({ index, entry }) => index === first && entry.term === term),
+/** The replacement of the last copy of a single entry; undefined while a log has the entry. */
+function finalReplacement(
+  episode: EntriesEpisode,
+  { view, replacements }: EpisodeContext,
+): DatedReplacement | undefined {
+  const { first, last, entry: own } = episode;
+  if (last > first || findPendingEntries(episode, view) !== undefined) return undefined;
+  return replacements.findLast(({ commands }) =>
+    commands.some(({ index, entry }) => index === first && entry.term === own.term),
   );
+}
+
+function goneText(episode: EntriesEpisode, context: EpisodeContext): string {
+  const { t } = context.format;
+  const replacement = finalReplacement(episode, context);
   if (replacement?.fate === "neverCommitted") return t("is lost: it was never committed");
   if (replacement?.fate === "resubmitted") return t("was resent to a newer leader");
-  return t("of term {0} is in no log", term);
+  return t("of term {0} is in no log", episode.entry.term);
 }
 
 function burstText(
@@ -144,11 +167,12 @@ function burstText(
   return t("and {0} more: {1}", last - first, counts.join(", "));
 }
 
-function wonText({ winner, term, votes }: WonElection, { t, nameOf }: FormatContext): string {
-  const count = [...votes.values()].filter((candidate) => candidate === winner).length;
-  // Without the winner's own vote, the run began in the middle of the election.
-  return count > 1 && votes.has(winner)
-    ? t("{0} wins term {1} with {2} votes", nameOf(winner), term, count)
+function wonText(
+  { winner, term, winningVotes }: WonElection,
+  { t, nameOf }: FormatContext,
+): string {
+  return winningVotes !== null && winningVotes > 1
+    ? t("{0} wins term {1} with {2} votes", nameOf(winner), term, winningVotes)
     : t("{0} wins term {1}", nameOf(winner), term);
 }
 

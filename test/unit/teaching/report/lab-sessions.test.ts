@@ -500,14 +500,14 @@ longTest(
       const { leaders, crashes } = truthOf(lab.runs);
       const elections = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
       const winners = (elections?.rows ?? [])
-        .map((row) => row.at(-4))
+        .map((row) => row.at(-5))
         .filter((name) => name?.startsWith("node"));
       assert.deepEqual(
         winners,
         leaders.map(({ node }) => node),
         `seed ${seed}`,
       );
-      for (const row of elections?.rows ?? []) assert.notEqual(row.at(-2), "", `seed ${seed}`);
+      for (const row of elections?.rows ?? []) assert.notEqual(row.at(-3), "", `seed ${seed}`);
       if (points["crash"] === 2) assert.match(text, /"The crash of node\d/, `seed ${seed}`);
       if (crashes.length === 0) assert.doesNotMatch(text, /"The crash of/, `seed ${seed}`);
       assert.equal(text.includes("cannot reach"), points["partition"] !== 0, `seed ${seed}`);

@@ -64,7 +64,7 @@ test("a node that was down while others elected a leader is no candidate of that
   // The others begin again in terms in which the last node has stood already.
   run.act({ kind: "restart", node: first }).act({ kind: "restart", node: second }).elect(second);
   const table = blocksOf(run.report(), "table").find(({ caption }) => caption === "Elections");
-  for (const [term, candidates = "", leader = "", , , takes = ""] of table?.rows ?? []) {
+  for (const [term, candidates = "", leader = "", , , , takes = ""] of table?.rows ?? []) {
     if (!leader.startsWith("node")) continue;
     assert.equal(candidates, leader, `the candidates of term ${term}`);
     assert.match(takes, /^[0-3]\.\d+ s$/);

@@ -180,7 +180,7 @@ export class EventsView implements View {
     if (item.kind === "episode") {
       const isOpen = button.ariaExpanded !== "true";
       this.#toggled = { key, isOpen };
-      return this.#send({ kind: "openEpisode", seq, isOpen });
+      return this.#send({ kind: "openEpisode", seq: item.episode.seq, isOpen });
     }
     const hasFocus = button === document.activeElement;
     this.#clicked = { key, top: button.getBoundingClientRect().top, hasFocus };

@@ -30,7 +30,7 @@ test("it says who leads, what is committed and what can still be lost", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 entries committed, 2 waiting. The cluster can survive 2 crashes.",
+    "node1 leads term 4. Committed up to index 12. Uncommitted entries: 2 waiting. The cluster can survive 2 crashes.",
   );
 });
 
@@ -42,7 +42,7 @@ test("it names who is down and who lags", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 entries committed, 2 waiting. node2 is down. One more crash can stop all commits. node3 is 6 entries behind.",
+    "node1 leads term 4. Committed up to index 12. Uncommitted entries: 2 waiting. node2 is down. One more crash can stop all commits. node3 is 6 entries behind.",
   );
 });
 
@@ -50,7 +50,7 @@ test("of many that lag it says how many", () => {
   const lagging = ["n2", "n3", "n4", "n5"].map((id) => nodeWithEntries(id, 1, 1));
   assert.match(
     sentence([nodeWithEntries("n1", 9, 9, leading), ...lagging]),
-    /4 nodes lag behind\.$/,
+    /The logs of 4 nodes lag behind\.$/,
   );
 });
 
@@ -62,7 +62,7 @@ test("without a majority it says that nothing can commit", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 2 entries committed, 1 waiting. node2 and node3 are down. Without a majority, nothing can be committed.",
+    "node1 leads term 4. Committed up to index 2. Uncommitted entries: 1 waiting. node2 and node3 are down. Without a majority, nothing can be committed.",
   );
 });
 
@@ -77,7 +77,7 @@ test("the smaller side of a partition is no reserve", () => {
   ]);
   assert.equal(
     headlineText(createHeadline(picture(nodes, { cutLinks }), t), t),
-    "node1 leads term 4. 3 entries committed. One crash can stop all commits.",
+    "node1 leads term 4. Committed up to index 3. One crash can stop all commits.",
   );
 });
 
@@ -90,7 +90,7 @@ test("what is still on its way is no lag, and a cut link is named as its reason"
   const cutLinks = [{ from: "n3", to: "n1" }];
   assert.equal(
     headlineText(createHeadline(picture(nodes, { cutLinks }), t), t),
-    "node1 leads term 4. 12 entries committed, 2 waiting. One crash can stop all commits. node3 is 6 entries behind and cannot reach node1.",
+    "node1 leads term 4. Committed up to index 12. Uncommitted entries: 2 waiting. One crash can stop all commits. node3 is 6 entries behind and cannot reach node1.",
   );
 });
 
@@ -267,7 +267,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 entries committed. The cluster can survive 1 crash. node4 and node5 are learners.",
+    "node1 leads term 4. Committed up to index 3. The cluster can survive 1 crash. node4 and node5 are learners.",
   );
   const whole = picture(nodes);
   const roles = nodes.map((each) => shownRoleText(each, whole, t));
@@ -322,7 +322,7 @@ test("a node that nobody has taken in is no member, and counts for nothing", () 
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 entries committed. The cluster can survive 1 crash.",
+    "node1 leads term 4. Committed up to index 3. The cluster can survive 1 crash.",
   );
   const [, , , late = node("n4")] = nodes;
   assert.equal(shownRoleText(late, picture(nodes), t), "not a member");
@@ -340,12 +340,23 @@ test("what a node kept in memory is lost with it, what is on its disk is told as
   );
 });
 
+test("no sentence begins with a number, which would read as a fraction", () => {
+  const many = (changes: Partial<NodePicture>) =>
+    ["n2", "n3", "n4", "n5"].map((id) => nodeWithEntries(id, 3, 3, changes));
+  const leader = nodeWithEntries("n1", 4, 3, leading);
+  const down = sentence([leader, ...many({ life: "crashed" })]);
+  const electing = sentence([nodeWithEntries("n1", 3, 3), ...many({ role: "candidate" })]);
+  assert.match(down, /In all, 4 nodes are down/);
+  assert.match(electing, /has 4 candidates/);
+  for (const text of [down, electing]) assert.doesNotMatch(text, /\. \d/);
+});
+
 test("what an earlier leader has committed counts, but what a later one has is not this leader's entry", () => {
   const withDown = (lastLogTerm: number) =>
     sentence([
       nodeWithEntries("n1", 3, 1, leading),
       nodeWithEntries("n2", 3, 3, { life: "crashed", lastLogTerm }),
     ]);
-  assert.match(withDown(3), / 3 entries committed\./);
+  assert.match(withDown(3), / Committed up to index 3\./);
   assert.match(withDown(5), /Committed up to index 3\./);
 });

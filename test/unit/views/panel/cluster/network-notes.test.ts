@@ -52,7 +52,7 @@ test("a leader that is cut off with one other commits nothing, and the others ca
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
   assert.equal(
     sentence(picture(nodes(), { cutLinks })),
-    "node1 leads term 4. 3 entries committed. node1 is cut off with node2, so it cannot commit. The others can elect another leader.",
+    "node1 leads term 4. Committed up to index 3. node1 is cut off with node2, so it cannot commit. The others can elect another leader.",
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: apart(["n1"], ["n2", "n3", "n4", "n5"]) })),
@@ -66,7 +66,7 @@ test("an old leader on the smaller side is called stale, beside the new one", ()
   const shown = nodes({ n1: leading, n3: { ...leading, ...newer }, n4: newer, n5: newer });
   assert.equal(
     sentence(picture(shown, { cutLinks })),
-    "node3 leads term 5. 3 entries committed. node1 is a stale leader of term 4. One crash can stop all commits. node1 is cut off with node2, so it cannot commit.",
+    "node3 leads term 5. Committed up to index 3. node1 is a stale leader of term 4. One crash can stop all commits. node1 is cut off with node2, so it cannot commit.",
   );
 });
 
@@ -117,12 +117,12 @@ test("late and lost messages are told by where they are", () => {
   );
   assert.equal(
     notesWith({ from: "n1", to: "n2", ...late }, { from: "n3", to: "n2", ...late }),
-    "2 links are slow or lose messages.",
+    "Messages on 2 links are late or lost.",
   );
   // One link is an exception from the rule for all others.
   assert.equal(
     notesWith({ from: null, to: null, ...late }, { from: "n1", to: "n2", delay: noDelay, loss: 0 }),
-    "10 links are slow or lose messages.",
+    "Messages on 10 links are late or lost.",
   );
 });
 

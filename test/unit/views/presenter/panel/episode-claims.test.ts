@@ -76,7 +76,8 @@ function checkRow(
     /node(\d) wins term (\d+) with (\d) votes/,
     (node, term, count) =>
       countUpTo(wins, seq, `${term} n${node}`) === 1 &&
-      countUpTo(votes, seq, `${term} n${node}`) === count,
+      countUpTo(votes, row.saidAt, `${term} n${node}`) >= count &&
+      count === majority,
   );
   check(text, /fails? to win term (\d+)/, (term) => {
     // A candidate that crashes before it has saved its term can stand in that term again.
@@ -137,7 +138,23 @@ function checkHeadline(picture: PanelPicture, { seq, states }: Checkpoint, truth
     (node, term) =>
       states.get(`n${node}`)?.role.kind === "leader" && truth.wins.has(`${term} n${node}`),
   );
-  check(text, /(\d+) entr\w+ committed/, (count) => count === countUpTo(truth.commits, seq));
+  // The value of `y` is the turn in which the entry was submitted.
+  check(text, /y="(\d+)" is committed/, (turn) => {
+    const indexOf = (key: string) => Number.parseInt(key);
+    const keys = [...truth.commits].filter(([, since]) => since <= seq).map(([key]) => key);
+    const newest = keys.toSorted((one, other) => indexOf(one) - indexOf(other)).at(-1);
+    return truth.events.some(
+      (event) =>
+        event.kind === "appended" &&
+        event.entries.some(
+          (entry, at) =>
+            `${event.first + at} ${entry.term}` === newest &&
+            entry.kind === "command" &&
+            entry.command.includes(`"y": "${turn}"`),
+        ),
+    );
+  });
+  assert.doesNotMatch(text, /\. \d/);
   check(text, /can survive (\d)/, (crashes) => survives(crashes));
   check(text, /crash can stop all commits/, () => survives(0) && !survives(1));
   check(text, /nothing can be committed|none can be elected/, () => !survives(0));

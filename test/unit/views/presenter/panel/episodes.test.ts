@@ -42,7 +42,7 @@ function submit(cluster: SampleCluster, node: string, x: number, millis = 1000):
 
 test("a submit is one row that follows its entry, and opens into eleven events", () => {
   const cluster = elected();
-  const before = ["3 nodes start", "node1 wins term 1 with 3 votes"];
+  const before = ["3 nodes start", "node1 wins term 1 with 2 votes"];
   submit(cluster, "n1", 1, 1);
   const stored = cluster.history.count;
   const waiting = [...before, "(x=1) is on node1, and needs 1 more copy"];
@@ -65,11 +65,11 @@ test("the entry of a cut-off leader is stuck, and lost after the heal", () => {
   submit(cluster, "n1", 1);
   cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
   submit(cluster, "n1", 2, 1);
-  assert.equal(notesOf(cluster)[0], "1 entry committed, 1 stuck on node1.");
+  assert.equal(notesOf(cluster)[0], "x=1 is committed. Uncommitted entries: 1 stuck on node1.");
   timeOut(cluster, "n2");
   submit(cluster, "n2", 3);
   assert.deepEqual(notesOf(cluster).slice(0, 2), [
-    "2 entries committed, 1 stuck on node1.",
+    "x=3 is committed. Uncommitted entries: 1 stuck on node1.",
     "node1 is a stale leader of term 1.",
   ]);
   assert.deepEqual(rowsOf(cluster).slice(3), [
@@ -80,13 +80,13 @@ test("the entry of a cut-off leader is stuck, and lost after the heal", () => {
   ]);
   cluster.act({ kind: "healAll" });
   cluster.run(30_000);
-  assert.equal(notesOf(cluster)[0], "2 entries committed, 1 lost (never committed).");
+  assert.equal(notesOf(cluster)[0], "x=3 is committed. Uncommitted entries: 1 lost.");
   assert.deepEqual(rowsOf(cluster).slice(4), [
-    "(x=2) is lost: it was never committed",
     "node2 wins term 2 with 2 votes",
     "[x=3] is committed, and now on all nodes",
     "All links are healed",
     "node1 steps down as leader",
+    "(x=2) is lost: it was never committed",
   ]);
 });
 
@@ -103,8 +103,8 @@ test("an entry that its client has resent is not called lost", () => {
   cluster.act({ ...request, node: "n2" });
   cluster.act({ kind: "healAll" });
   cluster.run(5000);
-  assert.equal(notesOf(cluster)[0], "1 entry committed.");
-  assert.equal(rowsOf(cluster)[3], "(x=1) was resent to a newer leader");
+  assert.equal(notesOf(cluster)[0], "x=1 is committed.");
+  assert.equal(rowsOf(cluster).at(-1), "(x=1) was resent to a newer leader");
 });
 
 test("elections without a majority are one row, and so is a restart with its catch-up", () => {
@@ -153,7 +153,7 @@ test("a burst of entries is one row, and many later rows do not hide a stuck ent
   assert.equal(rowsOf(cluster).at(-1), "[x=1] and 199 more are committed");
   cluster.submit(70, 200);
   assert.equal(rowsOf(cluster).length, 61);
-  assert.equal(notesOf(cluster)[0], "270 entries committed, 1 stuck on node1.");
+  assert.equal(notesOf(cluster)[0], "x=273 is committed. Uncommitted entries: 1 stuck on node1.");
 });
 
 test("the two directions of a link are one row", () => {

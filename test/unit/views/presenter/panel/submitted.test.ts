@@ -42,11 +42,11 @@ function twoLeaders() {
   return { cluster, first, elected, waiting };
 }
 
-test("the panel counts only submitted entries, now and in the past", () => {
+test("the headline speaks only of submitted entries, now and in the past", () => {
   const { cluster, elected, waiting } = twoLeaders();
-  assert.match(textOf(cluster), / 2 entries committed\..* keeps log up to 2$/);
+  assert.match(textOf(cluster), / x=2 is committed\..* keeps log up to 2$/);
   cluster.session.seek(waiting);
-  assert.match(textOf(cluster), / 1 entry committed, 1 waiting\./);
+  assert.match(textOf(cluster), / x=0 is committed\. Uncommitted entries: 1 waiting\./);
   cluster.session.seek(elected);
   assert.match(textOf(cluster), /leads term \d\. No submitted entries yet\./);
   assert.deepEqual(pictureOf(cluster).logTable.commands, ["no-op"]);
@@ -61,8 +61,8 @@ test("the length of a whole log comes with the number of its submitted entries",
   assert.match(started?.text ?? "", /with 2 entries \(1 submitted\)$/);
 });
 
-test("of another program the panel gives indexes, unless the program is raftos", () => {
-  const { cluster } = twoLeaders();
+test("of another program the panel gives indexes, and counts submitted entries only for raftos", () => {
+  const { cluster, elected } = twoLeaders();
   const textWith = (wire: string) => {
     cluster.source = {
       ...cluster.source,
@@ -72,7 +72,10 @@ test("of another program the panel gives indexes, unless the program is raftos",
     return textOf(cluster);
   };
   assert.match(textWith("grpc"), /Committed up to index 4\..* had log up to 2$/);
-  assert.match(textWith("raftos"), /2 entries committed\./);
+  assert.match(textWith("raftos"), /Committed up to index 4\./);
+  cluster.session.seek(elected);
+  assert.match(textWith("grpc"), /Committed up to index 1\./);
+  assert.match(textWith("raftos"), /No submitted entries yet\./);
 });
 
 const command: Entry = { kind: "command", term: 1, command: '{"x": 1}' };

@@ -9,6 +9,7 @@ import type {
 import type { Translate } from "../../views/wording/index.ts";
 import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
+import { catchUpStepStatus } from "./catch-up-step-status.ts";
 import { filesStepStatus, isFindingInFiles } from "./files-step-status.ts";
 import { missingText } from "./missing-text.ts";
 import { nextChecklistAction, type ChecklistAction } from "./next-action.ts";
@@ -162,7 +163,9 @@ function statusOf(
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
   const ofFiles = id === "agree" ? filesStepStatus(progress, windowState, t) : undefined;
-  return ofFiles ?? requirementStatus(requirement, progress, windowState, t);
+  const ofCatchUp =
+    id === "entries" ? catchUpStepStatus(requirement, progress, windowState, t) : undefined;
+  return ofFiles ?? ofCatchUp ?? requirementStatus(requirement, progress, windowState, t);
 }
 
 function requirementStatus(

@@ -4,6 +4,7 @@ import {
   type RequirementId,
   type Task,
 } from "../marking/index.ts";
+import type { CatchUp } from "./catch-up.ts";
 
 /** How far a student has come, according to the checker of `raft-lab mark`. */
 export interface LabProgress {
@@ -17,6 +18,8 @@ export interface LabProgress {
   /** False if no node has written a file yet. */
   readonly hasBegun: boolean;
   readonly requirements: readonly MarkedRequirement[];
+  /** Null if no run shows it, or if it is no part of the lab: with a teacher's task, or with own nodes. */
+  readonly catchUp: CatchUp | null;
   /** The names of the nodes' replicated logs. */
   readonly logs: readonly string[];
   /** The first error in the nodes' files, as they are saved. */

@@ -33,6 +33,7 @@ const actions: ListActions = {
 host.listen((checklist) => {
   shown = checklist;
   state.take(checklist, document.hasFocus() && main.querySelector("textarea:focus") !== null);
+  host.saveState([...state.passed]);
   draw();
 });
 

@@ -82,9 +82,28 @@ test("the list goes along with a student who uses the palette, in any order", as
   assert.equal(await openedAfter(), "leader");
   // The focus has been in the step's answer.
   state.chosen = "leader";
-  assert.equal(await openedAfter('submit "x=1"'), "crash");
+  assert.equal(await openedAfter('submit "x=1"'), "entries");
   assert.equal(await openedAfter('submit "x=1"', "crash n1"), "crash");
-  assert.notEqual(openedBy(await one.list()), "leader");
+  const reloaded = new ListState([...state.passed]);
+  assert.equal(openedBy(await one.list(), reloaded), "crash");
+});
+
+test("steps that are done at once ask their questions one after the other", async () => {
+  const one = await student();
+  await one.does();
+  const state = new ListState([]);
+  assert.equal(openedBy(await one.list(), state), "leader");
+  await one.does("crash n1", 'submit "x=1"', "restart n1");
+  const list = await one.list();
+  const items = list.items.map((item) =>
+    item.id === "agree" ? { ...item, state: "done" as const } : item,
+  );
+  const opened = [1, 2, 3, 4].map(() => {
+    const id = openedBy({ ...list, items, current: "report" }, state) ?? "";
+    state.pass(id);
+    return id;
+  });
+  assert.deepEqual(opened, ["crash", "entries", "agree", "report"]);
 });
 
 test("a step that is done stays open until its question is answered or passed", async () => {

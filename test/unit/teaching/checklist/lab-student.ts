@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
 import { saveRun } from "../../../../src/sources/saved/index.ts";
+import { initialMembers } from "../../../../src/sources/scenario/index.ts";
 import {
   createChecklist,
   type LabProgress,
@@ -43,7 +44,11 @@ export async function labStudent(
       await mkdir(paths.folder, { recursive: true });
       for (const [name, text] of played.files) await writeFile(join(paths.folder, name), text);
       const { history } = await finishedRun({ about: null, recorded: "everything" }, played.events);
-      await saveRun(history, paths.run, { members: [], date: 0, run: { kind: "live" } });
+      await saveRun(history, paths.run, {
+        members: initialMembers({ size: 3 }),
+        date: 0,
+        run: { kind: "live" },
+      });
       cluster = currentClusterStatus(history.view, (node) => node.replace("n", "node"));
     },
     async writesReport(questions: readonly string[] = []) {
@@ -80,8 +85,9 @@ export async function labStudent(
   };
 }
 
-/** The default lab without its second crash, for the tests of the other steps. */
+/** The default lab without its second crash and its catch-up, for the tests of the other steps. */
 export function withOneCrash(progress: LabProgress): LabProgress {
   const requirements = progress.requirements.filter(({ id }) => id !== "majority");
-  return progress.taskFile === null ? { ...progress, task: defaultTask, requirements } : progress;
+  if (progress.taskFile !== null) return progress;
+  return { ...progress, task: defaultTask, requirements, catchUp: null };
 }

@@ -2,6 +2,9 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
+import { labQuestions, saveAnswers } from "../../../../src/teaching/report/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { labStudent } from "./lab-student.ts";
 
@@ -34,6 +37,33 @@ test("the list leads to the second crash, waits for a failed election, and leads
   );
   await one.does(...twoCrashes, "restart n1");
   assert.deepEqual((await one.sees()).done, ["tour", "leader", "crash", "majority"]);
+});
+
+test("an entry that no node has missed earns its points, but the list leads on to a catch-up", async () => {
+  const one = await labStudent();
+  const steps = [...twoCrashes, "restart n1", "restart n2", 'submit "x=1"'];
+  const lineAfter = async (...more: readonly string[]) => {
+    steps.push(...more);
+    await one.does(...steps);
+    return (await one.sees()).lines[0] ?? "";
+  };
+  assert.match(await lineAfter(), /^entries: No node has had to catch up.* \[Crash node\d\]!$/);
+  assert.equal((await markSubmission(one.paths.folder, defaultTask)).points, 10);
+  assert.match(await lineAfter("crash n1"), /^entries: No node has .* \[Submit Entry\]!$/);
+  assert.match(
+    await lineAfter('submit "x=2"'),
+    /^entries: node1 is still down, so it lacks entry \d\. \[Restart node1\]!$/,
+  );
+  assert.equal(await lineAfter("restart n1"), "agree: The files agree.");
+});
+
+test("no catch-up is asked for after its question is answered, or by a teacher's task", async () => {
+  const t = createTranslator({});
+  const [one, other] = [await labStudent(), await labStudent({ "lab.jsonc": "{}" })];
+  for (const each of [one, other]) await each.does('submit "x=1"');
+  assert(!(await one.sees()).done.includes("entries"));
+  await saveAnswers(one.paths.report, new Map([[labQuestions(t)["entries"] ?? "", "So."]]), t);
+  for (const each of [one, other]) assert((await each.sees()).done.includes("entries"));
 });
 
 test("the logs are ticked only after the student has seen all three", async () => {

@@ -3,7 +3,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { walkthroughStepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
+import {
+  checklistViewId,
+  walkthroughStepKeys,
+  walkthroughStepName,
+} from "../../src/hosts/vscode/ui/manifest.ts";
 import {
   defaultLabTask,
   extraStep,
@@ -26,17 +30,9 @@ const steps = labStepsOf(defaultLabTask).map((id) => ({
   id,
   title: labStepTitle(id, defaultLabTask, createTranslator({})),
   question: labQuestions(createTranslator({}))[id],
-  ...(stepGuides[id] ?? assert.fail(`the step ${id} has no guide`)),
+  text: stepGuides[id] ?? assert.fail(`the step ${id} has no guide`),
 }));
-const allSteps = [...steps, { id: "extra", question: undefined, ...extraStep }];
-
-/** VS Code remembers a tick by the name of its step, so these names of a release stay. */
-const releasedNames: Readonly<Record<string, string>> = {
-  majority: "rules",
-  entries: "files",
-  extra: "break",
-};
-const nameOf = (id: string) => releasedNames[id] ?? id;
+const allSteps = [...steps, { id: "extra", ...extraStep }];
 
 function assertHolds(path: string, wanted: string): void {
   if (process.env["UPDATE"] === "1" && read(path) !== wanted)
@@ -46,26 +42,26 @@ function assertHolds(path: string, wanted: string): void {
 
 const jsonText = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
 
-function labelOf(command: string): string {
-  const title = readTexts()[command.replace("raftLab.", "command.")];
-  return (title ?? assert.fail(`there is no command ${command}`)).replace("…", "");
-}
-
-test("each step has a context that ticks it, and names its buttons as the palette does", () => {
+test("each step has a context that ticks it, and names a command by its title", () => {
   assert.deepEqual(
     Object.keys(walkthroughStepKeys),
     allSteps.map(({ id }) => id),
   );
-  for (const { text, buttons } of allSteps) {
-    for (const { command } of buttons) assert(text.includes(`**${labelOf(command)}**`), command);
-  }
+  const titles = Object.entries(readTexts())
+    .filter(([key]) => key.startsWith("command."))
+    .map(([, title]) => `**${title.replace("…", "")}**`);
+  for (const { id, text } of allSteps)
+    assert(
+      titles.some((title) => text.includes(title)),
+      id,
+    );
 });
 
 test("the walkthrough has the steps of the list, and then the extra one", () => {
   const keys: Readonly<Record<string, string>> = walkthroughStepKeys;
   const manifest = JSON.parse(read("package.json"));
   manifest.contributes.walkthroughs[0].steps = allSteps.map(({ id }) => {
-    const name = nameOf(id);
+    const name = walkthroughStepName(id);
     return {
       id: `raftLab.start.${name}`,
       title: `%walkthrough.${name}.title%`,
@@ -77,18 +73,16 @@ test("the walkthrough has the steps of the list, and then the extra one", () => 
   assertHolds("package.json", jsonText(manifest));
 });
 
-test("the walkthrough has the words of the steps", () => {
+test("the walkthrough has the words of the steps, and leaves their buttons and questions to the list", () => {
   const texts = readTexts();
-  for (const { id, title, text, question, buttons } of allSteps) {
-    const links = buttons.map(({ command, argument }) => {
-      const query = argument ? `?${encodeURIComponent(JSON.stringify([argument]))}` : "";
-      return `[${labelOf(command)}](command:${command}${query})`;
-    });
-    texts[`walkthrough.${nameOf(id)}.title`] = title;
+  for (const { id, title, text } of allSteps) {
+    const button =
+      id === "extra"
+        ? "[Break a Copy of a Log](command:raftLab.breakFile)"
+        : `[Go to Your Lab](command:${checklistViewId}.focus)`;
+    texts[`walkthrough.${walkthroughStepName(id)}.title`] = title;
     // A walkthrough shows text as code between two backticks on each side.
-    texts[`walkthrough.${nameOf(id)}`] = [text, ...links, ...(question ? [question] : [])]
-      .join("\n")
-      .replaceAll("`", "``");
+    texts[`walkthrough.${walkthroughStepName(id)}`] = `${text.replaceAll("`", "``")}\n${button}`;
   }
   assertHolds("package.nls.json", jsonText(texts));
 });

@@ -53,7 +53,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const course = new CourseTree(async () => (await features()).practice.outline());
   const contexts = new ContextKeyUpdater(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
-  const walkthrough = new WalkthroughContexts(() => {
+  const walkthrough = new WalkthroughContexts(extension, () => {
     // The page may as well be the settings. Where no lab was done, it loads nothing.
     if (loaded === undefined && !hasLastRun(extension)) return;
     features().then(

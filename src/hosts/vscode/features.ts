@@ -75,7 +75,6 @@ export class Features {
       practice: this.practice,
       guide: new TourGuide(panel, () => {
         rememberTour(extension);
-        walkthrough.tick(["tour"]);
         this.checklist.refresh();
         this.practice.refresh();
       }),

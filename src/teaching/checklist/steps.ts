@@ -96,48 +96,25 @@ export function raftosStepHint(id: LabStepId, t: Translate): string | undefined 
   return undefined;
 }
 
-/** How a step is explained to a student who reads it in advance. The texts are Markdown. */
-export interface StepGuide {
-  readonly text: string;
-  /** The commands of the walkthrough's buttons. */
-  readonly buttons: readonly { readonly command: string; readonly argument?: object }[];
-}
-
-/** A guide for each step of the default lab. */
-export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
-  tour: {
-    text: "**Take the Guided Tour** if Raft is new to you. In about seven minutes, you see what Raft is for, elect a leader, crash it, and split the network.",
-    buttons: [{ command: "raftLab.startTour" }],
-  },
-  leader: {
-    text: "**Start Raft Cluster** with three nodes. Each has its own socket and files on this computer. Within a few seconds one is elected: the square with the crown.",
-    buttons: [{ command: "raftLab.startCluster", argument: { sizeIfNew: 3 } }],
-  },
-  crash: {
-    text: "Choose **Crash Node** for the leader, and watch the election timers of the others run out.",
-    buttons: [{ command: "raftLab.crashNode" }],
-  },
-  majority: {
-    text: "Choose **Crash Node** for the new leader. The last node starts one election after another, and wins none. Then choose **Restart Node** for one of the others, and a leader is elected again.",
-    buttons: [{ command: "raftLab.crashNode" }, { command: "raftLab.restartNode" }],
-  },
-  entries: {
-    text: "**Submit Entry**, such as `x=1`, while a node is still down. Then choose **Restart Node** for it, and watch it catch up.",
-    buttons: [{ command: "raftLab.submitEntry" }, { command: "raftLab.restartNode" }],
-  },
-  agree: {
-    text: "**Open Replicated Log**, or press **Log Files** on the panel, and find your entry in each `.log`. The links above a log open that node's `.storage`, `.state_machine` and output.",
-    buttons: [{ command: "raftLab.openReplicatedLog", argument: { all: true } }],
-  },
-  report: {
-    text: "**Write Lab Report**, add your name and any missing answers, and hand in `lab-report.html`. If your teacher wants paper, choose **Save as PDF**.",
-    buttons: [{ command: "raftLab.writeReport", argument: { lab: true } }],
-  },
+/** Explains each step of the default lab, in Markdown, to a student who reads it in advance. */
+export const stepGuides: Partial<Record<LabStepId, string>> = {
+  tour: "**Take the Guided Tour** if Raft is new to you. In about seven minutes, you see what Raft is for, elect a leader, crash it, and split the network.",
+  leader:
+    "**Start Raft Cluster** with three nodes. Each has its own socket and files on this computer. Within a few seconds one is elected: the square with the crown.",
+  crash:
+    "Choose **Crash Node** for the leader, and watch the election timers of the others run out.",
+  majority:
+    "Choose **Crash Node** for the new leader. The last node starts one election after another, and wins none. Then choose **Restart Node** for one of the others, and a leader is elected again.",
+  entries:
+    "**Submit Entry**, such as `x=1`, while a node is still down. Then choose **Restart Node** for it, and watch it catch up.",
+  agree:
+    "**Open Replicated Log**, or press **Log Files** on the panel, and find your entry in each `.log`. The links above a log open that node's `.storage`, `.state_machine` and output.",
+  report:
+    "**Write Lab Report**, add your name and any missing answers, and hand in `lab-report.html`. If your teacher wants paper, choose **Save as PDF**.",
 };
 
 /** An exercise for after the lab. It earns no points, so the list in the side bar leaves it out. */
-export const extraStep: StepGuide & { readonly title: string } = {
+export const extraStep = {
   title: "Extra: break a copy of a log",
   text: "Choose **Break a Copy of a Log**, and change a value. Then hover over the underlined text: it says what is wrong, which section of the paper applies, and which file to compare.",
-  buttons: [{ command: "raftLab.breakFile" }],
 };

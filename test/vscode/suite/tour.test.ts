@@ -109,12 +109,15 @@ suite("getting started", () => {
     await vscode.commands.executeCommand("notifications.clearAll");
   });
 
-  test("the tour is played from the walkthrough to its end page, by clicks and keys", async function () {
+  test("the walkthrough leads to the list, and the tour is played to its end page by clicks and keys", async function () {
     if (!hasWindow) this.skip();
     this.timeout(180_000);
     await openWalkthrough();
     await openStep("tour");
     await click(`${step("tour")}.expanded .monaco-button`);
+    await texts('.part.sidebar .pane-header:has-text("Your Lab")');
+    await vscode.commands.executeCommand("workbench.action.closeSidebar");
+    await palette("Raft Lab: Take the Guided Tour");
     const beats = (await sampleTour("tour")).map(({ beat }) => beat);
     const opening = await arrived(0);
     await screenshot("tour-start");
@@ -176,7 +179,7 @@ suite("getting started", () => {
   test("the walkthrough ticks the steps of the list, while the list is out of sight", async function () {
     if (!hasWindow) this.skip();
     this.timeout(180_000);
-    // Other tests may have left a cluster. With this one, the button always offers to continue.
+    // Other tests may have left a cluster. With this one, the start always offers to continue.
     await run<Started>("startCluster", { size: 3, startAnew: true });
     await vscode.commands.executeCommand("raftLab.stopCluster");
     const { leader, applied } = await watched();
@@ -184,7 +187,7 @@ suite("getting started", () => {
     await openWalkthrough();
     await openStep("leader");
     await screenshot("walkthrough-leader");
-    await click(`${step("leader")}.expanded .monaco-button`);
+    await palette("Raft Lab: Start Raft Cluster");
     await click('.quick-input-list .monaco-list-row:has-text("Continue with 3 nodes")');
     const first = await leader();
 
@@ -196,7 +199,7 @@ suite("getting started", () => {
     for (const name of ["leader", "crash"]) await isDone(name);
     await run<NodeChanged>("restartNode", first);
     await isDone("files");
-    // An earlier test may have left that tick. A look at the logs counts only once they all hold the entry.
+    // A look at the logs counts only once they all hold the entry.
     await applied(stored);
     for (const node of ["node1", "node2", "node3"]) await run<Opened>("openReplicatedLog", node);
     await openWalkthrough();

@@ -75,7 +75,7 @@ interface CheckedLab {
 /** The walkthrough, which has the same steps as the list. */
 interface Walkthrough {
   readonly mayBeShown: boolean;
-  tick(steps: readonly string[]): void;
+  follow(done: readonly string[]): void;
 }
 
 /**
@@ -267,7 +267,7 @@ export class ChecklistView implements Disposable {
     const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
     this.#shown = { ...checked, situation: now, ...createChecklist(progress, now, t) };
     this.#post(this.#shown.checklist);
-    this.#walkthrough.tick(doneIn(this.#shown.checklist));
+    this.#walkthrough.follow(doneIn(this.#shown.checklist));
   }
 
   /** Checking can take seconds. Meanwhile the list must not ask for trust that it has, or say that the files agree beside an error. */

@@ -3,7 +3,17 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { commandIds, walkthroughId } from "../../../../../src/hosts/vscode/ui/manifest.ts";
+import {
+  checklistViewId,
+  commandIds,
+  walkthroughId,
+} from "../../../../../src/hosts/vscode/ui/manifest.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { WalkthroughContexts } =
+  await import("../../../../../src/hosts/vscode/tour/walkthrough-contexts.ts");
 
 const root = join(import.meta.dirname, "../../../../..");
 
@@ -43,13 +53,39 @@ test("the walkthrough has the id by which our command opens it", () => {
 });
 
 test("each step has a button, and its buttons run commands that exist", () => {
-  const known = new Set<string>(commandIds);
+  const known = new Set([...commandIds, `${checklistViewId}.focus`]);
   for (const { id, description } of steps) {
     const text = texts[description.replaceAll("%", "")] ?? "";
     const buttons = [...text.matchAll(/^\[[^\]]+\]\(command:([\w.]+)(?:\?[%\w]+)?\)$/gm)];
     assert(buttons.length > 0, id);
     for (const [, command = ""] of buttons) assert(known.has(command), command);
   }
+});
+
+test("the walkthrough loses the ticks that the list loses, and gets them again", () => {
+  const prefix = `ours#${walkthroughId}#`;
+  // An earlier lab has left these ticks.
+  const ticked = new Set(steps.map(({ id }) => prefix + id));
+  const executeCommand = (command: string, id: string) => {
+    if (command === "welcome.markStepComplete") ticked.add(id);
+    if (command === "welcome.markStepIncomplete") ticked.delete(id);
+    return Promise.resolve();
+  };
+  Object.assign(vscode.commands, { executeCommand });
+  Object.assign(vscode.window, { tabGroups: { onDidChangeTabs() {} } });
+  Object.assign(vscode.languages, { onDidChangeDiagnostics() {} });
+  Object.assign(vscode.Disposable, { from() {} });
+  const contexts: InstanceType<typeof WalkthroughContexts> = Reflect.construct(
+    WalkthroughContexts,
+    [{ extension: { id: "ours" } }],
+  );
+  const ticksAfter = (...done: readonly string[]) => {
+    contexts.follow(done);
+    return [...ticked].map((id) => id.replace(`${prefix}${walkthroughId}.`, "")).toSorted();
+  };
+  assert.deepEqual(ticksAfter("leader", "majority", "partition"), ["break", "leader", "rules"]);
+  assert.deepEqual(ticksAfter(), ["break"]);
+  assert.deepEqual(ticksAfter("leader"), ["break", "leader"]);
 });
 
 test("the pictures are there, wear the theme's colours, and run nothing", () => {

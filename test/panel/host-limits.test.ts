@@ -55,9 +55,9 @@ test("with every command, the page has a button for each of the host's own; with
     const asked = new Set(requests.map((each) => each?.kind === "run" && each.command));
     return hostSpecificCommands.filter((command) => asked.has(command));
   };
-  // Only notifications, the palette and VS Code's Restricted Mode offer these.
+  // Only notifications and the palette offer these.
   const withButton = hostSpecificCommands.filter(
-    (each) => !["showOutput", "openRun", "playLogs"].includes(each),
+    (each) => !["showOutput", "openRun"].includes(each),
   );
   assert.deepEqual(await askedWith({}), withButton);
   assert.deepEqual(await askedWith({ lacking: hostSpecificCommands }), []);

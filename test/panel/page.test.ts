@@ -327,23 +327,6 @@ test("after a run of own nodes, the empty panel offers these nodes", async () =>
   });
 });
 
-test("in Restricted Mode, the empty panel asks for trust, and offers what needs none", async () => {
-  await withPage("normal", async (preview) => {
-    await preview.post({ kind: "closed", why: "untrusted", strings: {} });
-    for (const [name, command] of [
-      ["Manage Workspace Trust", "startCluster"],
-      ["Take the Guided Tour", "startTour"],
-      ["Play a Lesson", "playScenario"],
-      ["Start Simulation", "startSimulation"],
-      ["Play Logs", "playLogs"],
-    ] as const) {
-      await preview.page.getByRole("button", { name }).click();
-      assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command });
-    }
-    assert.equal(await preview.page.locator(".closed button").count(), 5);
-  });
-});
-
 test("an update that it cannot understand is told, and the page stays", async () => {
   await withPage("normal", async ({ page }) => {
     await page.evaluate(() => Reflect.get(globalThis, "raftLabPost")({ kind: "changed" }));

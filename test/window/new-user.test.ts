@@ -66,6 +66,7 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
         hasText: /^Trust$/,
       });
       await trust.click({ timeout });
+      await workbench.page.locator(".workspace-trust-editor").waitFor({ state: "hidden", timeout });
       await workbench.choose("3 nodes");
       await (await workbench.panel()).locator(".ring [data-node]").first().waitFor({ timeout });
       await leader();

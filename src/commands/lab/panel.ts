@@ -211,11 +211,6 @@ export abstract class Panel {
     this.refresh();
   }
 
-  /** Runs the command of a button on the page without a run. */
-  protected runWhileClosed(command: PanelCommand): Promise<void> {
-    return this.#execute(command, {});
-  }
-
   /** Tells the listeners that the page has opened or closed, or that its focus has changed. */
   protected pageChanged(): void {
     this.#changed.fire();
@@ -283,7 +278,7 @@ export abstract class Panel {
   async #onMessageWhileClosed(raw: unknown): Promise<void> {
     const command = isRequest(raw, "run") ? raw["command"] : undefined;
     const offered = offeredWhenClosed.find((each) => each === command);
-    if (offered !== undefined) await this.runWhileClosed(offered);
+    if (offered !== undefined) await this.#execute(offered, {});
     this.#pump.reset();
   }
 
@@ -313,7 +308,6 @@ const offeredWhenClosed = [
   "startSimulation",
   "startTour",
   "playScenario",
-  "playLogs",
   "openLastRun",
 ] as const;
 

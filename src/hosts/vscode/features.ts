@@ -15,6 +15,7 @@ import { FailedLineDiagnostics } from "./scenarios/failed-line-diagnostics.ts";
 import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import { vscodeHost } from "./ui/host.ts";
 import type { CommandId } from "./ui/manifest.ts";
+import { deferToTrustRequest } from "./ui/trust.ts";
 import type { ContextKeyUpdater } from "./window/context-key-updater.ts";
 import { followEditedFiles } from "./window/edited-files.ts";
 import { LastRunSaver } from "./window/last-run.ts";
@@ -82,6 +83,7 @@ export class Features {
       contextValues: async () => ({ ...(await inWorkspace.values()), ...contexts.values }),
     });
     contexts.follow(panel);
+    deferToTrustRequest(() => this.checklist.asksForTrust);
     logEventsToOutput(channel, lab);
     const scrolling = new LogScrollSynchronizer(fileStack, lab);
     extension.subscriptions.push(

@@ -28,7 +28,7 @@ export type NodeOutputUpdate =
       readonly lines: readonly NumberedLine[];
     };
 
-export type NoOutputReason = "noCluster" | "starting" | "stopping" | "untrusted" | "playedLog";
+export type NoOutputReason = "noCluster" | "starting" | "stopping" | "playedLog";
 
 export interface NumberedLine extends NodeOutputLine {
   /** The number of the line among all lines of all nodes. */

@@ -118,6 +118,12 @@ export class ChecklistView implements Disposable {
     });
   }
 
+  /** Whether the user sees the list ask for trust in the workspace. */
+  get asksForTrust(): boolean {
+    const actions = [...(this.#shown?.actions.values() ?? [])];
+    return this.#view?.visible === true && actions.some(({ kind }) => kind === "manageTrust");
+  }
+
   /** Shows the page in the view that VS Code has opened. */
   adopt(view: WebviewView): void {
     this.#view = view;

@@ -225,7 +225,11 @@ async function resolveStartChoice(
 ): Promise<StartChoice | undefined> {
   if (size !== null)
     return { size, startAnew: startAnew || requiresFreshStart(contents, size), folder };
-  const title = l10n.t("Start Raft Cluster");
+  // Of several workspace folders, none gets files without a question that names it.
+  const hasSeveralRoots = (workspace.workspaceFolders?.length ?? 0) > 1;
+  const title = hasSeveralRoots
+    ? l10n.t("Start Raft Cluster in {0}", workspace.asRelativePath(folder.path, true))
+    : l10n.t("Start Raft Cluster");
   const isHeld = contents.kind === "cluster" && (await hasStoppableHolder(folder.path));
   const down =
     contents.kind === "cluster"
@@ -248,24 +252,16 @@ async function resolveStartChoice(
     }
   }
   const hasFiles = contents.kind !== "nothing";
-  // Of several workspace folders, none gets files without a question that names it.
-  const hasSeveralRoots = (workspace.workspaceFolders?.length ?? 0) > 1;
   if (sizeIfNew !== undefined && !hasFiles && !hasSeveralRoots) {
     return { size: sizeIfNew, startAnew: false, folder };
   }
-  const question = hasSeveralRoots
-    ? l10n.t(
-        "How many nodes? Their files go to {0}, in your first folder",
-        workspace.asRelativePath(folder.path, true),
-      )
-    : l10n.t("How many nodes?");
   const preferred = sizeIfNew ?? extension.globalState.get<unknown>(lastSizeKey) ?? 3;
   const placeholder = hasFiles
     ? l10n.t(
         "How many nodes? Your steps and points start over; the files move to {0}",
         `${folder.shown}/earlier/`,
       )
-    : question;
+    : l10n.t("How many nodes?");
   const choice = await pickSize({ title, placeholder, preferred }, { pickOne, t });
   return choice && { size: choice.size, startAnew: hasFiles, folder };
 }

@@ -21,7 +21,6 @@ import type { Run } from "../../../run/index.ts";
 import { notify, showOutputButton } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
-import { manageTrust } from "../ui/trust.ts";
 import { noRunReason } from "../window/no-run-reason.ts";
 
 /**
@@ -142,12 +141,9 @@ export class NodeOutputView implements Disposable {
       case "open":
         await commands.executeCommand("raftLab.openNodeAccount", { node: request.node });
         return;
-      case "run": {
-        const run = () => commands.executeCommand(`raftLab.${request.command}`);
-        // In Restricted Mode, the button that starts a cluster is called Manage Workspace Trust.
-        await (request.command === "startCluster" ? manageTrust(run) : run());
+      case "run":
+        await commands.executeCommand(`raftLab.${request.command}`);
         return;
-      }
       case "ready":
       case "look":
         return;

@@ -1,5 +1,5 @@
-import { commands, l10n, workspace, type Disposable } from "vscode";
-import { refuse, type NotificationButton, type Refused } from "./notifications.ts";
+import { commands, l10n, window, workspace, type Disposable } from "vscode";
+import { notifyWithButtons, type NotificationButton, type Refused } from "./notifications.ts";
 
 // What happens in Restricted Mode. Granting trust does not restart the extension host, so a start that waits
 // for it is kept in memory.
@@ -12,6 +12,16 @@ type Start = () => Thenable<unknown>;
 /** A window has one cluster, so only the latest start waits. */
 let pendingStart: Disposable | undefined;
 
+/** The labels of the tabs that were there when we opened VS Code's page for trust. */
+let labelsBeforeTrustPage: ReadonlySet<string> | undefined;
+
+let isRequestInSight = (): boolean => false;
+
+/** Names the view that asks for trust by itself. While the user sees that request, no notification repeats it. */
+export function deferToTrustRequest(isInSight: () => boolean): void {
+  isRequestInSight = isInSight;
+}
+
 /** Tells the user why a command needs trust. If `start` is given, it runs once trust is granted. */
 export function refuseUntrusted(
   text: string,
@@ -19,11 +29,18 @@ export function refuseUntrusted(
   ...offers: readonly NotificationButton[]
 ): Refused {
   if (start !== undefined) startWhenTrusted(start);
+  void (start !== undefined && isRequestInSight() ? openTrustPage() : askForTrust(text, offers));
+  return { refused: text };
+}
+
+async function askForTrust(text: string, offers: readonly NotificationButton[]): Promise<void> {
   const manage: NotificationButton = {
     label: l10n.t("Manage Workspace Trust"),
     command: manageCommand,
   };
-  return refuse(text, manage, ...offers);
+  const pressed = await notifyWithButtons("warning", text, [manage, ...offers]);
+  if (pressed === manage) await openTrustPage();
+  else if (pressed !== undefined) await commands.executeCommand(pressed.command, pressed.argument);
 }
 
 /** For the button Manage Workspace Trust. If it stands in the place of `start`, that runs once trust is granted. */
@@ -31,11 +48,27 @@ export async function manageTrust(start?: Start): Promise<void> {
   // The button may be pressed after the grant, before its page has changed.
   if (workspace.isTrusted) return void (await start?.());
   if (start !== undefined) startWhenTrusted(start);
+  await openTrustPage();
+}
+
+async function openTrustPage(): Promise<void> {
+  const tabs = window.tabGroups.all.flatMap((group) => group.tabs);
+  labelsBeforeTrustPage = new Set(tabs.map(({ label }) => label));
   await commands.executeCommand(manageCommand);
+}
+
+/** Closes the page for trust if we have opened it. It would lie behind the questions of the start. */
+async function closeTrustPage(): Promise<void> {
+  // The user grants trust on that page, so it is in front. A page of VS Code's own has no `input`.
+  const tab = window.tabGroups.activeTabGroup.activeTab;
+  if (tab === undefined || tab.input !== undefined || tab.isPinned) return;
+  if (labelsBeforeTrustPage?.has(tab.label) === false) await window.tabGroups.close(tab, true);
 }
 
 function startWhenTrusted(start: Start): void {
   pendingStart?.dispose();
   // During this event, the workspace's own `raftLab.folder` may not be in the settings yet.
-  pendingStart = workspace.onDidGrantWorkspaceTrust(() => setTimeout(() => void start()));
+  pendingStart = workspace.onDidGrantWorkspaceTrust(() =>
+    setTimeout(() => void closeTrustPage().then(start, start)),
+  );
 }

@@ -14,7 +14,6 @@ import type { LogIndex } from "../../../raft/index.ts";
 import {
   decodePanelRequest,
   type NodeEntry,
-  type PanelCommand,
   type PanelUpdate,
 } from "../../../views/panel/index.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "./last-run.ts";
@@ -22,7 +21,6 @@ import { panelView } from "../ui/manifest.ts";
 import { PageLoad } from "./page-load.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
-import { manageTrust } from "../ui/trust.ts";
 import { noRunReason } from "./no-run-reason.ts";
 
 const detailsKey = "panel.prefersDetails";
@@ -35,7 +33,6 @@ export class ClusterPanel extends Panel implements Disposable {
   readonly #pointed = new EventEmitter<LogIndex | null>();
   readonly #focus = new PanelFocus();
   readonly #load = new PageLoad();
-  readonly #trustListener = workspace.onDidGrantWorkspaceTrust(() => this.refresh());
   #panel: WebviewPanel | undefined;
 
   /** Fires with the file of a scenario, such as a lesson, when it was played to its end. */
@@ -97,7 +94,6 @@ export class ClusterPanel extends Panel implements Disposable {
 
   override dispose(): void {
     super.dispose();
-    this.#trustListener.dispose();
     this.#playedScenario.dispose();
     this.#pointed.dispose();
     this.#panel?.dispose();
@@ -135,12 +131,6 @@ export class ClusterPanel extends Panel implements Disposable {
 
   protected post(update: PanelUpdate): Promise<void> {
     return postToPage(this.#panel, update);
-  }
-
-  /** In Restricted Mode, the button that starts a cluster is called Manage Workspace Trust. */
-  protected override runWhileClosed(command: PanelCommand): Promise<void> {
-    const run = () => super.runWhileClosed(command);
-    return command === "startCluster" || command === "startOwnNodes" ? manageTrust(run) : run();
   }
 
   protected withoutRun() {

@@ -9,14 +9,10 @@ export function closedPage(
   run: (command: NodeOutputCommand) => void,
 ): TemplateResult {
   const t = createTranslator(strings);
-  const isUntrusted = why === "untrusted";
-  const [icon, start] = isUntrusted
-    ? ["shield", t("Manage Workspace Trust")]
-    : ["play", t("Start Raft Cluster")];
   return html` <p>${textOf(why, t)}</p>
-    <div class="buttons" ?hidden=${why !== "noCluster" && !isUntrusted}>
+    <div class="buttons" ?hidden=${why !== "noCluster"}>
       <button class="button primary" @click=${() => run("startCluster")}>
-        <i class="codicon codicon-${icon}" aria-hidden="true"></i>${start}
+        <i class="codicon codicon-play" aria-hidden="true"></i>${t("Start Raft Cluster")}
       </button>
       <button class="button" @click=${() => run("startTour")}>
         <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${t("Take the Guided Tour")}
@@ -34,8 +30,6 @@ function textOf(why: NoOutputReason, t: Translate): string {
       return t("The cluster is stopping");
     case "playedLog":
       return t("The panel plays a log. The output of its nodes is the log itself.");
-    case "untrusted":
-      return t("A cluster writes files and opens sockets, so it only runs in a trusted workspace.");
     default:
       return unreachable(why);
   }

@@ -36,7 +36,6 @@ export const panelCommands = [
   "endTour",
   "playScenario",
   "closeScenario",
-  "playLogs",
   "practise",
   "startSimulation",
   "closeSimulation",

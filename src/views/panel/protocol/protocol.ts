@@ -102,7 +102,7 @@ export type PageExportRequest =
   /** Asks which part of the run the lanes of the timeline show. */
   | { readonly kind: "requestLanes"; readonly ticket: number };
 
-export type PanelClosedReason = "noCluster" | "starting" | "stopping" | "untrusted";
+export type PanelClosedReason = "noCluster" | "starting" | "stopping";
 
 /** All that the panel shows of one moment. */
 export interface PanelPicture extends ReadingAids {

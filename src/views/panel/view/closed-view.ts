@@ -32,16 +32,15 @@ export class ClosedView implements View {
 
   #content(why: PanelClosedReason, model: PanelModel, t: Translate): TemplateResult {
     const { refusal } = model;
-    const content = why === "untrusted" ? this.#untrusted(model, t) : this.#trusted(why, model, t);
     return template`
       <div class="closed-picture">${emptyRing()}</div>
       <div class="closed-words">
-        ${content}
+        ${this.#words(why, model, t)}
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
       </div>`;
   }
 
-  #trusted(why: TrustedClosedReason, model: PanelModel, t: Translate): TemplateResult {
+  #words(why: PanelClosedReason, model: PanelModel, t: Translate): TemplateResult {
     const isIdle = why === "noCluster";
     const isOwn = isIdle && model.hadOwnNodes;
     const start = isOwn
@@ -67,30 +66,6 @@ export class ClosedView implements View {
       </div>`;
   }
 
-  /** The first button asks for the start. The host opens Manage Workspace Trust, and starts after the grant. */
-  #untrusted(model: PanelModel, t: Translate): TemplateResult {
-    const [start, text] = model.hadOwnNodes
-      ? ([
-          "startOwnNodes",
-          t("Your nodes run code from this workspace, so you must trust it first."),
-        ] as const)
-      : ([
-          "startCluster",
-          t("A cluster writes files and opens sockets, so it only runs in a trusted workspace."),
-        ] as const);
-    return template`
-      <h1>${t("This workspace is not trusted yet")}</h1>
-      <p class="muted">${text}</p>
-      <div class="buttons">${this.#button(start, "shield", t("Manage Workspace Trust"), true)}</div>
-      <p class="muted closed-others">${t("These need no trust:")}</p>
-      <div class="buttons">
-        ${this.#lessons(model, t)}
-        ${this.#button("startSimulation", "play", t("Start Simulation"))}
-        ${this.#button("playLogs", "output", t("Play Logs"))}
-        ${this.#lastRun(model, t)}
-      </div>`;
-  }
-
   #lessons(model: PanelModel, t: Translate): TemplateResult {
     return template`
       ${this.#button("startTour", "mortar-board", t("Take the Guided Tour"))}
@@ -110,9 +85,7 @@ export class ClosedView implements View {
   }
 }
 
-type TrustedClosedReason = Exclude<PanelClosedReason, "untrusted">;
-
-function titleOf(why: TrustedClosedReason, hadCluster: boolean, t: Translate): string {
+function titleOf(why: PanelClosedReason, hadCluster: boolean, t: Translate): string {
   switch (why) {
     case "noCluster":
       return hadCluster
@@ -128,7 +101,7 @@ function titleOf(why: TrustedClosedReason, hadCluster: boolean, t: Translate): s
 }
 
 function textOf(
-  why: TrustedClosedReason,
+  why: PanelClosedReason,
   hadCluster: boolean,
   isReal: boolean,
   t: Translate,

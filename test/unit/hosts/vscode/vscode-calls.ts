@@ -59,7 +59,7 @@ export function recordVscodeCalls({ EventEmitter, window, workspace, Uri }: Modu
   Object.assign(Uri, { joinPath: () => ({ fsPath: "no such file" }) });
   Object.assign(window, {
     showOpenDialog: () => Promise.resolve(undefined),
-    tabGroups: { activeTabGroup: {} },
+    tabGroups: { all: [], activeTabGroup: {} },
     visibleTextEditors: [],
     showInformationMessage: message,
     showWarningMessage: message,

@@ -188,14 +188,22 @@ test("a program's start does not wait for the panel", async (context) => {
   assert.equal(lab.started.kind, "running");
 });
 
-test("of several workspace folders, none gets files without a question", async (context) => {
-  const { root, calls, start } = await emptyWindow(context);
+test("of several workspace folders, none gets files without a question that names it", async (context) => {
+  const { root, calls, lab, start } = await emptyWindow(context);
   const workspaceFolders = [root, `${root}-2`].map((fsPath) => ({
     uri: { scheme: "file", fsPath },
   }));
   Object.assign(vscode.workspace, { workspaceFolders, asRelativePath: () => "first/raft-lab" });
   await start({ sizeIfNew: 3 });
   assert.deepEqual([calls.shown.length, await readdir(root)], [1, []]);
+  await start({ size: 1 });
+  await lab.stopStarted();
+  await start();
+  const title = "Start Raft Cluster in first/raft-lab";
+  assert.deepEqual(
+    calls.shown.map(({ text }) => text),
+    [title, title],
+  );
 });
 
 test("Start Over asks for the size, and moves the files away", async (context) => {

@@ -71,33 +71,13 @@ function windowWith(context: TestContext, { isTrusted = true, opensWithCluster =
   return { panel, calls, executed, updates, pass, send, hide, startCluster };
 }
 
-for (const command of ["startCluster", "startOwnNodes"]) {
-  test(`in Restricted Mode, the button for ${command} opens Manage Workspace Trust, and starts after the grant`, async (context) => {
-    const { panel, calls, executed, pass, send } = windowWith(context, { isTrusted: false });
-    panel.show();
-    await send({ kind: "run", command });
-    await send({ kind: "run", command });
-    assert.deepEqual(executed.splice(0), ["workbench.trust.manage", "workbench.trust.manage"]);
-    calls.grantTrust();
-    assert.deepEqual(executed, [], "the settings of the workspace come first");
-    await pass();
-    assert.deepEqual(executed.splice(0), [`raftLab.${command}`]);
-    await send({ kind: "run", command });
-    assert.deepEqual(executed, [`raftLab.${command}`]);
-  });
-}
-
-test("granting trust changes the page at once, and starts nothing by itself", async (context) => {
-  const { panel, calls, executed, updates, pass, send } = windowWith(context, { isTrusted: false });
+test("in Restricted Mode, the page leaves the request for trust to the commands of its buttons", async (context) => {
+  const { panel, executed, updates, send } = windowWith(context, { isTrusted: false });
   panel.show();
-  await send({ kind: "run", command: "playLogs" });
-  calls.grantTrust();
-  await pass();
-  assert.deepEqual(
-    updates.map(({ why }) => why),
-    ["untrusted", "noCluster"],
-  );
-  assert.deepEqual(executed, ["raftLab.playLogs"]);
+  await send({ kind: "run", command: "startCluster" });
+  await send({ kind: "run", command: "startOwnNodes" });
+  assert.deepEqual(new Set(updates.map(({ why }) => why)), new Set(["noCluster"]));
+  assert.deepEqual(executed, ["raftLab.startCluster", "raftLab.startOwnNodes"]);
 });
 
 test("a start waits until the page has loaded, and again after the page was hidden", async (context) => {

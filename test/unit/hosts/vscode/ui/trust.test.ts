@@ -1,0 +1,65 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import { recordVscodeCalls } from "../vscode-calls.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { deferToTrustRequest, manageTrust, refuseUntrusted } =
+  await import("../../../../../src/hosts/vscode/ui/trust.ts");
+
+const trustPage = { label: "Workspace Trust", isPinned: false };
+
+/** A window in Restricted Mode with these tabs, on a clock that the test moves. */
+function restrictedWindow(context: TestContext, tabs: readonly object[] = []) {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  context.after(() => deferToTrustRequest(() => false));
+  const calls = recordVscodeCalls(vscode);
+  const done: string[] = [];
+  const close = ({ label }: typeof trustPage) => done.push(`close ${label}`);
+  const activeTabGroup = {};
+  Object.assign(vscode.commands, { executeCommand: (id: string) => done.push(id) });
+  Object.assign(vscode.window, { tabGroups: { all: [{ tabs }], activeTabGroup, close } });
+  const start = () => Promise.resolve(done.push("start"));
+  const grantOn = (activeTab: object) => {
+    Object.assign(activeTabGroup, { activeTab });
+    calls.grantTrust();
+    assert(!done.includes("start"), "the settings of the workspace come first");
+    context.mock.timers.tick(1);
+    return setImmediate();
+  };
+  return { calls, done, start, grantOn };
+}
+
+test("a start asks for trust in a notification, and goes on after the page for trust has closed", async (context) => {
+  const { calls, done, start, grantOn } = restrictedWindow(context);
+  calls.press(0);
+  refuseUntrusted("It needs trust.", start);
+  await setImmediate();
+  await grantOn(trustPage);
+  assert.equal(calls.shown.length, 1);
+  assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
+});
+
+test("while the list asks for trust, a start opens the page for trust without asking again", async (context) => {
+  const { calls, done, start, grantOn } = restrictedWindow(context);
+  deferToTrustRequest(() => true);
+  refuseUntrusted("It needs trust.", start);
+  await grantOn(trustPage);
+  assert.deepEqual(calls.shown, []);
+  assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
+});
+
+for (const [name, tabs, inFront] of [
+  ["a page that the user had opened", [trustPage], trustPage],
+  ["a pinned page", [], { ...trustPage, isPinned: true }],
+  ["a file", [], { label: "notes.txt", input: {} }],
+] as const) {
+  test(`the grant does not close ${name}`, async (context) => {
+    const { done, start, grantOn } = restrictedWindow(context, tabs);
+    await manageTrust(start);
+    await grantOn(inFront);
+    assert.deepEqual(done, ["workbench.trust.manage", "start"]);
+  });
+}

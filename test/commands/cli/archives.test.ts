@@ -273,12 +273,17 @@ test("an archive with too many bytes is refused before its logs are read", async
   }
 });
 
-test("a name that is longer than any path is damage", async (t) => {
-  const files = { "b.zip": createZip([{ name: "a".repeat(5_000), content: "" }]) };
-  assert.match(
-    (await runCommandOnFiles(t, files, "leaders", "b.zip")).printed,
-    /archive is damaged/,
-  );
+test("logs whose names are longer than any path on a disk are read", async (t) => {
+  const files = inFolder("a".repeat(60_000));
+  // A tar has a long name in an entry before that of its file.
+  const entries = files.flatMap(({ name, content }) => [
+    { name: "././@LongLink", content: name, type: "L" },
+    { name: "file", content },
+  ]);
+  const archives = { "b.tar": createTar(entries), "b.zip": createZip(files) };
+  for (const name of Object.keys(archives)) {
+    assert.match((await runCommandOnFiles(t, archives, "leaders", name)).printed, wholeCluster);
+  }
 });
 
 test("a file that is no log does not count towards the limit", async (t) => {

@@ -97,3 +97,27 @@ longTest("the unused text of long lines and rows does not fill the heap", async 
     assert.ok(status === 0 || status === 3, `${name}: ${stderr}`);
   }
 });
+
+longTest(
+  "the paths in an archive do not fill the heap: too many long ones are refused",
+  async (t) => {
+    const deep = "a/".repeat(30_000);
+    for (const [count, code, text] of [
+      [3, 0, /leadership/],
+      [300, 2, /file names in this archive are too long/],
+    ] as const) {
+      const files = Array.from({ length: count }, (_, at) => ({
+        name: `${deep}${at}/vault.log`,
+        content: vaultLogOf(`n${(at % 3) + 1}`),
+      }));
+      const cwd = await folderWith(t, { "b.zip": createZip(files) });
+      const command = ["--max-old-space-size=96", main, "leaders", "b.zip"];
+      const { status, stdout, stderr } = spawnSync(process.execPath, command, {
+        cwd,
+        encoding: "utf8",
+      });
+      assert.match(stdout + stderr, text);
+      assert.equal(status, code);
+    }
+  },
+);

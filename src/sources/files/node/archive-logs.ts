@@ -6,6 +6,7 @@ import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isArchive, isIgnoredName, isNamedAsLog, mayBeLog } from "../../text/index.ts";
+import { NamesTooLong } from "./archive-names.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputLimits } from "./input-limits.ts";
 import { openFlags, type OmittedFile } from "./lab-files.ts";
@@ -48,7 +49,8 @@ export async function readArchiveLogs(
       if (options.budget?.isExceeded === true) break;
     }
   } catch (error) {
-    if (error instanceof TooManyMembers) return refused({ kind: "manyMembers" });
+    const excess = excessOf(error);
+    if (excess !== null) return refused(excess);
     const isOfSystem = error instanceof Error && "syscall" in error;
     reader.addNotice(
       "",
@@ -61,6 +63,12 @@ export async function readArchiveLogs(
 }
 
 class TooManyMembers extends Error {}
+
+/** Names the limit that has ended the listing of the members; null for any other error. */
+function excessOf(error: unknown): FileNotice | null {
+  if (error instanceof TooManyMembers) return { kind: "manyMembers" };
+  return error instanceof NamesTooLong ? { kind: "archive", why: "longNames" } : null;
+}
 
 const tooManyBytes: FileNotice = { kind: "archive", why: "large" };
 
@@ -95,7 +103,7 @@ async function measuredExcess(
     }
   } catch (error) {
     // The reading meets any other error, too, and reports it after the logs before it.
-    if (error instanceof TooManyMembers) return { kind: "manyMembers" };
+    return excessOf(error);
   }
   return null;
 }

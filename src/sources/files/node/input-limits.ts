@@ -4,12 +4,16 @@ export const inputLimits = {
   maxLineBytes: 1024 * 1024,
   /** A parser holds a row until it ends, so a lost quote could fill the memory. */
   maxRowBytes: 10_000_000,
-  /** The size of the file after unpacking, which is known long before its rows are parsed. */
-  maxExportBytes: 2_000_000_000,
+  /** Only the text that the program has printed counts, because only that is kept for sorting. */
+  maxExportTextBytes: 2_000_000_000,
   maxStreams: 20_000,
   /** A row that waits to be sorted takes less than a tenth of the heap that a line of the `LineBudget` takes. */
   rowsPerRaftLine: 10,
   maxArchiveFiles: 20_000,
+  /** A name in an archive may have 64 KB, and the heap holds several copies of each log's path. */
+  nameBytesPerRaftLine: 100,
+  /** Node builds a joined path from one string for each of its folders, so each counts as this many more bytes. */
+  nameBytesPerFolder: 10,
   maxArchivedLogBytes: 1_000_000_000,
   /** Only the files that are read as logs count. */
   maxArchiveBytes: 10_000_000_000,

@@ -22,7 +22,7 @@ import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
 import { mergeExportedLogs, withExportLineNumbers } from "./exported-logs.ts";
 import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
 import { ExportQuery } from "./exports/export-query.ts";
-import { ExportSizeCounter } from "./exports/export-size.ts";
+import { findExcessEarly, type ExportLimits } from "./exports/export-size.ts";
 import { ExportRowBuffer } from "./exports/export-row-buffer.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { inputLimits } from "./input-limits.ts";
@@ -72,6 +72,8 @@ export interface ReadLimits {
   readonly shouldContinue?: ShouldContinueReading;
   /** Calls that read parts of one input share a budget. Without it, a call has its own. */
   readonly budget?: LineBudget;
+  /** The default is in `inputLimits`. */
+  readonly maxExportTextBytes?: number;
 }
 
 /** The same options, with a new budget if they have none. */
@@ -161,8 +163,11 @@ async function isStopped({ shouldContinue }: ReadLimits): Promise<boolean> {
   return (await shouldContinue?.({ statements: [], unread: null }, 0)) === false;
 }
 
-function maxRowsOf({ budget }: WithLineBudget): number {
-  return inputLimits.rowsPerRaftLine * budget.limit;
+function exportLimitsOf({ budget, maxExportTextBytes }: WithLineBudget): ExportLimits {
+  return {
+    maxRows: inputLimits.rowsPerRaftLine * budget.limit,
+    maxTextBytes: maxExportTextBytes ?? inputLimits.maxExportTextBytes,
+  };
 }
 
 async function excessIn(
@@ -170,16 +175,20 @@ async function excessIn(
   form: RowsFormat,
   limits: WithLineBudget,
 ): Promise<FileNotice | null> {
-  const size = new ExportSizeCounter(form, maxRowsOf(limits));
-  try {
-    for await (const piece of pieces) {
-      size.add(piece);
-      if (size.excess !== null || (await isStopped(limits))) break;
-    }
-  } catch {
-    // The reading meets the same damage, and reports it.
+  const texts = decodedUntil(pieces, () => isStopped(limits));
+  // The reading meets the same damage, and reports it.
+  return findExcessEarly(form, texts, exportLimitsOf(limits)).catch(() => null);
+}
+
+async function* decodedUntil(
+  pieces: AsyncIterable<Uint8Array>,
+  isDone: () => Promise<boolean>,
+): AsyncGenerator<string> {
+  const decoder = new LogDecoder();
+  for await (const bytes of pieces) {
+    yield decoder.decodeText(bytes);
+    if (await isDone()) return;
   }
-  return size.excess;
 }
 
 interface ExportInput {
@@ -196,26 +205,16 @@ async function readExport(
   forms: readonly LineForm[],
   limits: WithLineBudget,
 ): Promise<LogReadResult | null> {
-  const held = new ExportRowBuffer(maxRowsOf(limits));
-  const size = new ExportSizeCounter(form, maxRowsOf(limits));
+  const held = new ExportRowBuffer(exportLimitsOf(limits));
   const query = new ExportQuery();
-  async function* texts(): AsyncGenerator<string> {
-    const decoder = new LogDecoder();
-    for await (const bytes of pieces) {
-      size.add(bytes);
-      yield decoder.decodeText(bytes);
-      if ((size.excess ?? held.excess) !== null || (await isStopped(limits))) return;
-    }
-  }
   const damage = await form
     .read(
-      texts(),
+      decodedUntil(pieces, async () => held.excess !== null || isStopped(limits)),
       (row) => held.add(row),
       (response) => query.readResponse(response),
     )
     .catch(readErrorNotice);
-  const excess = size.excess ?? held.excess;
-  if (excess !== null) return unreadLog(name, forms, excess);
+  if (held.excess !== null) return unreadLog(name, forms, held.excess);
   if (await isStopped(limits)) return null;
   query.readTitle(start.split("\n", held.firstLine).join("\n"));
   const notice = joinedNotices([damage, held.notice, ...query.notices(held.count)]);

@@ -91,7 +91,7 @@ export function joinedNotices(all: readonly (FileNotice | null)[]): FileNotice |
 /** True if one of the `inputLimits` has ended the reading of an export or an archive. */
 export function isLimitExceededNotice(notice: FileNotice): boolean {
   if (notice.kind === "several") return notice.notices.some(isLimitExceededNotice);
-  if (notice.kind === "archive") return ["large", "largeMember"].includes(notice.why);
+  if (notice.kind === "archive") return ["large", "largeMember", "longNames"].includes(notice.why);
   if (notice.kind === "export") return notice.why === "longRow";
   return notice.kind === "largeExport" || notice.kind === "manyMembers";
 }
@@ -175,7 +175,8 @@ export function fileNoticeText(notice: FileNotice): string {
       return aboutExports[notice.why];
     case "largeExport": {
       const { limit, of } = notice;
-      const size = of === "bytes" ? byteLimitText(limit) : `${withCommas(limit)} ${of}`;
+      const size =
+        of === "bytes" ? `${byteLimitText(limit)} of log text` : `${withCommas(limit)} ${of}`;
       return `This export has more than ${size}. That is too much to sort in memory, so it was not read. Export a shorter time range, or the plain lines of each node.`;
     }
     case "unknownColumns":
@@ -247,6 +248,8 @@ const whats: Readonly<Record<"folder" | "special", string>> = {
 
 const aboutArchives = {
   large: `This archive contains more than ${byteLimitText(inputLimits.maxArchiveBytes)} of logs, so it was not read. Unpack the logs that you need.`,
+  longNames:
+    "The file names in this archive are too long to fit in memory, so it was not read. Unpack the logs that you need.",
   damaged:
     "This archive is damaged or incomplete. It was read as far as possible, so logs or lines may be missing.",
   nested: "This archive is inside another archive, so it was not read. Unpack the outer one first.",

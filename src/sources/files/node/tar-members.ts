@@ -1,4 +1,4 @@
-import { decodedName, pathInArchive } from "./archive-names.ts";
+import { ArchiveNames } from "./archive-names.ts";
 import type { ArchiveMember } from "./zip-members.ts";
 
 const block = 512;
@@ -15,6 +15,7 @@ export async function* tarMembers(
   count: () => void,
 ): AsyncGenerator<ArchiveMember> {
   const reader = new SequentialReader(pieces);
+  const names = new ArchiveNames();
   /** A long name or a large size stands in an entry before that of the file. */
   let extended = new Map<string, string>();
   for (
@@ -40,8 +41,7 @@ export async function* tarMembers(
       extended = new Map();
       if (!typesWithoutFile.has(type)) {
         yield {
-          name: decodedName(name, false),
-          path: pathInArchive(name, false),
+          ...names.decode(name, false),
           bytes,
           obstacle: typesOfFiles.has(type) ? null : "link",
           pieces: () => reader.upTo(end),

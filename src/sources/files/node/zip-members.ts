@@ -1,8 +1,8 @@
-import { decodedName, pathInArchive } from "./archive-names.ts";
+import { ArchiveNames } from "./archive-names.ts";
 
 /** A file in a zip or in a tar archive. */
 export interface ArchiveMember {
-  /** As the archive spells it. It is only shown, and never used as a path. */
+  /** Names the file also if it has no `path`. It is only shown, and never used as a path. */
   readonly name: string;
   /** With slashes. Undefined for a path that leads out of the archive. */
   readonly path: string | undefined;
@@ -35,12 +35,13 @@ export async function zipMembers(source: string | Buffer): Promise<ZipMembers> {
     : yauzl.fromBufferPromise(source, options));
   const list = async () => {
     const members: ArchiveMember[] = [];
+    const names = new ArchiveNames();
     for await (const entry of zip.eachEntry()) {
       const isUtf8 = (entry.generalPurposeBitFlag & utf8Flag) !== 0;
-      const path = pathInArchive(entry.fileName, isUtf8);
+      const { name, path } = names.decode(entry.fileName, isUtf8);
       if (path?.endsWith("/") === true) continue;
       members.push({
-        name: decodedName(entry.fileName, isUtf8),
+        name,
         path,
         bytes: entry.uncompressedSize,
         obstacle: entry.isEncrypted() ? "password" : entry.canDecodeFileData() ? null : "method",

@@ -18,12 +18,11 @@ export function groupNodeFolders<Folder extends FolderOfLogs>(
 ): readonly (readonly Folder[])[] {
   const groups: (readonly Folder[])[] = [];
   const left = new Map(folders.map((folder) => [folder, locationOf(folder)]));
-  const depth = folders.reduce((max, { path }) => Math.max(max, path.split("/").length), 0);
-  for (let at = depth - 1; at >= 0; at--) {
+  for (let up = 0; up < maxLevels; up++) {
     const alike = new Map<string, Folder[]>();
     for (const [folder, location] of left) {
-      const pattern = location?.patterns[at];
-      if (pattern != null) addToGroup(alike, pattern, folder);
+      const pattern = location === null ? null : patternOf(folder.path, location, up);
+      if (pattern !== null) addToGroup(alike, pattern, folder);
     }
     for (const group of alike.values()) {
       const nodes = new Set(group.map((folder) => left.get(folder)?.node));
@@ -46,10 +45,12 @@ export function mayHoldOneNode(folder: FolderOfLogs): boolean {
   return locationOf(folder) !== null;
 }
 
+/** The folder of a node is at most this far above its logs. A path in an archive may have thousands of levels. */
+const maxLevels = 32;
+
 interface NodeLocation {
   readonly node: string;
-  /** For each name in the path: the path with a gap there, or null if that name does not tell nodes apart. */
-  readonly patterns: readonly (string | null)[];
+  readonly isOfProgram: boolean;
 }
 
 /**
@@ -75,11 +76,17 @@ function locationOf({ path, logs }: FolderOfLogs): NodeLocation | null {
   // Some lines that speak of another node are taken for lines of that node.
   const node = named === 0 ? path : [...counts].find(([, count]) => count * 3 > named * 2)?.[0];
   if (node === undefined) return null;
-  const patterns = names.map((name, at) => {
-    const gap = isOfProgram ? "*" : withoutNode(name, node);
-    return gap === null ? null : names.with(at, gap).join("/");
-  });
-  return patterns.some((pattern) => pattern !== null) ? { node, patterns } : null;
+  const hasNodeName = isOfProgram || names.some((name) => withoutNode(name, node) !== null);
+  return hasNodeName ? { node, isOfProgram } : null;
+}
+
+/** The path with a gap `up` names before its last one. Null if that name does not tell nodes apart. */
+function patternOf(path: string, { node, isOfProgram }: NodeLocation, up: number): string | null {
+  const names = path.split("/");
+  const name = names.at(-1 - up);
+  if (name === undefined) return null;
+  const gap = isOfProgram ? "*" : withoutNode(name, node);
+  return gap === null ? null : names.with(-1 - up, gap).join("/");
 }
 
 /** `logs_node_*` for `logs_node_2`; null if the name is not that of a node. */

@@ -2,7 +2,7 @@ import { parseTimestampAt, timeInLine } from "../../../logs/index.ts";
 import { beginsAsLog, formatDetectionBytes } from "../../../text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";
 import type { FileNotice } from "../notice.ts";
-import { hasFields, type ExportRow, type RowsReader } from "./export-row.ts";
+import { hasFields, type ExportRow, type RowSplitter, type RowsReader } from "./export-row.ts";
 import {
   isKnownField,
   isTextField,
@@ -10,10 +10,10 @@ import {
   nodeLabels,
   normalizeExportFieldName,
 } from "./field-names.ts";
-import { readJsonRows } from "./json-rows.ts";
-import { lineRowsReaderFor } from "./line-rows.ts";
+import { jsonLineSplitter, readJsonRows } from "./json-rows.ts";
+import { findLineForm, lineRowSplitter, readLineRows } from "./line-rows.ts";
 import { rowContentOf } from "./row-content.ts";
-import { readTableRows, type TableLayout } from "./table-rows.ts";
+import { readTableRows, tableRowSplitter, type TableLayout } from "./table-rows.ts";
 
 export type ExportFormat =
   | RowsFormat
@@ -23,8 +23,8 @@ export type ExportFormat =
 export interface RowsFormat {
   readonly kind: "rows";
   readonly read: RowsReader;
-  /** True if the number of lines says nothing about the number of rows, as in a JSON list. */
-  readonly hasFreeLayout?: boolean;
+  /** Absent if only the parser can find the rows, as in indented JSON. */
+  readonly newSplitter?: () => RowSplitter;
 }
 
 /** `aws logs … --output text` has no header and escapes nothing. Read as a plain log, its first word becomes a node. */
@@ -48,8 +48,13 @@ export async function detectExportFormat(
   if (lines.length > 1) lines.pop();
   const table = await formatOfTable(name, lines);
   if (table?.kind === "rows") return table;
-  const read = lineRowsReaderFor(name, lines.slice(0, linesLookedAt));
-  return read === null ? table : { kind: "rows", read };
+  const form = findLineForm(name, lines.slice(0, linesLookedAt));
+  if (form === null) return table;
+  return {
+    kind: "rows",
+    read: (pieces, take) => readLineRows(form, pieces, take),
+    newSplitter: () => lineRowSplitter(form),
+  };
 }
 
 /** True if a file that begins with these bytes may be a log, or an export of logs. */
@@ -68,7 +73,7 @@ async function formatOfJson(sample: string, titleLines: number): Promise<ExportF
   const isOneLongRow = rows.length === 0 && end?.kind === "export" && end.why === "tornRow";
   const hasRowPerLine = rows.length > 1 && rows.every(({ line }, at) => line === titleLines + at);
   if (isOneLongRow || areOfStore(rows))
-    return { kind: "rows", read, hasFreeLayout: !hasRowPerLine };
+    return { kind: "rows", read, ...(hasRowPerLine && { newSplitter: jsonLineSplitter }) };
   // The reader of plain lines knows more kinds of single objects, such as those of the journal.
   return rows.some(({ isAlone }) => isAlone === true) ? null : unknownColumnsIn(rows);
 }
@@ -85,7 +90,8 @@ async function formatOfTable(name: string, lines: readonly string[]): Promise<Ex
       rows.length === 0 &&
       isNamedAsTable &&
       namesIn(lines[layout.titleLines] ?? "", layout.delimiter).some(isTextField);
-    if (isOneLongRow || areOfStore(rows)) return { kind: "rows", read };
+    if (isOneLongRow || areOfStore(rows))
+      return { kind: "rows", read, newSplitter: () => tableRowSplitter(layout, lines) };
     // The lines of a plain log may each have a comma, too.
     if (isNamedAsTable || mostly(rows, ({ fields }) => Object.values(fields).some(isTime)))
       unknown ??= unknownColumnsIn(rows);

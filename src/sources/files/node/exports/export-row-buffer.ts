@@ -5,6 +5,7 @@ import { inputLimits } from "../input-limits.ts";
 import { joinedNotices, type FileNotice } from "../notice.ts";
 import { EventLoopYielder } from "../event-loop-yielder.ts";
 import type { ExportRow, RowFields } from "./export-row.ts";
+import type { ExportLimits } from "./export-size.ts";
 import { isKnownField, isTextField, isTimeField } from "./field-names.ts";
 import { rowContentOf, rowLabelsOf, unknownLabelsOf, type RowLabels } from "./row-content.ts";
 import { nodeNamesOfStreams } from "./stream-node-names.ts";
@@ -45,7 +46,8 @@ const rowsInStep = 10_000;
 export class ExportRowBuffer {
   readonly #rows: Row[] = [];
   readonly #streams = new Map<string, RowLabels>();
-  readonly #maxRows: number;
+  readonly #limits: ExportLimits;
+  #textBytes = 0;
   #page = Buffer.alloc(0);
   #usedOfPage = 0;
   #first: ExportRow | null = null;
@@ -58,14 +60,16 @@ export class ExportRowBuffer {
     from: 0,
   };
 
-  constructor(maxRows: number) {
-    this.#maxRows = maxRows;
+  constructor(limits: ExportLimits) {
+    this.#limits = limits;
   }
 
   /** Names the limit that the rows exceed; null if they are within all limits. */
   get excess(): FileNotice | null {
     const kind = "largeExport";
-    if (this.#rows.length > this.#maxRows) return { kind, limit: this.#maxRows, of: "rows" };
+    const { maxRows, maxTextBytes } = this.#limits;
+    if (this.#rows.length > maxRows) return { kind, limit: maxRows, of: "rows" };
+    if (this.#textBytes > maxTextBytes) return { kind, limit: maxTextBytes, of: "bytes" };
     const limit = inputLimits.maxStreams;
     return this.#streams.size > limit ? { kind, limit, of: "streams" } : null;
   }
@@ -181,6 +185,7 @@ export class ExportRowBuffer {
     }
     const from = this.#usedOfPage;
     this.#usedOfPage += this.#page.write(`${text}\n`, from);
+    this.#textBytes += length;
     return from;
   }
 }

@@ -26,6 +26,14 @@ export type RowsReader = (
   onResponse?: (response: RowFields) => void,
 ) => Promise<FileNotice | null>;
 
+/** Finds the rows of an export without parsing them, which is many times faster. */
+export interface RowSplitter {
+  /** The lines that the reader needs above a row. */
+  readonly head: string;
+  /** Is given each line after `head`. Returns the row that ends with this line, or null if none does. */
+  readonly rowEndingWith: (line: string) => string | null;
+}
+
 export function hasFields(value: unknown): value is RowFields {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,28 +1,65 @@
 import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
 import type { RowsFormat } from "./export-format.ts";
+import type { RowsReader } from "./export-row.ts";
+import { rowContentOf } from "./row-content.ts";
 
-/** Counts the bytes and lines of an export. That is many times faster than parsing it. */
-export class ExportSizeCounter {
-  readonly #maxLines: number;
-  #bytes = 0;
-  #lines = 0;
+export interface ExportLimits {
+  readonly maxRows: number;
+  readonly maxTextBytes: number;
+}
 
-  constructor({ hasFreeLayout = false }: RowsFormat, maxRows: number) {
-    this.#maxLines = hasFreeLayout ? Infinity : maxRows;
+/** With this many samples, the standard error of the estimated text is at most 1 % of the limit. */
+const samplesWithinLimit = 10_000;
+/** An export that is closer to the limit is parsed, so that none within the limit is refused. */
+const estimateMargin = 1.05;
+/** Multiples of this number spread the samples, so that they do not always hit the same one of alternating rows. */
+const goldenRatio = (1 + Math.sqrt(5)) / 2;
+
+/**
+ * Names a limit that an export exceeds, many times faster than parsing would. It counts the rows, and estimates
+ * their text from samples all over the file. Null means that only parsing can tell.
+ */
+export async function findExcessEarly(
+  { read, newSplitter }: RowsFormat,
+  pieces: AsyncIterable<string>,
+  { maxRows, maxTextBytes }: ExportLimits,
+): Promise<FileNotice | null> {
+  if (newSplitter === undefined) return null;
+  const { head, rowEndingWith } = newSplitter();
+  const charactersPerSample = maxTextBytes / samplesWithinLimit;
+  const positionOf = (sample: number) =>
+    (sample + ((sample * goldenRatio) % 1)) * charactersPerSample;
+  let headLines = head.split("\n").length - 1;
+  let [rows, characters, samples, textBytes, charactersSinceRow] = [0, 0, 0, 0, 0];
+  let rest = "";
+  for await (const piece of pieces) {
+    const [first = "", ...others] = piece.split("\n");
+    const lines = [rest + first, ...others];
+    rest = lines.pop() ?? "";
+    charactersSinceRow += piece.length;
+    for (const line of lines) {
+      const row = headLines-- > 0 ? null : rowEndingWith(line);
+      if (row === null) continue;
+      if (++rows > maxRows) return { kind: "largeExport", limit: maxRows, of: "rows" };
+      charactersSinceRow = 0;
+      characters += row.length;
+      if (positionOf(samples) >= characters) continue;
+      const share = (await textBytesIn(read, head + row)) / row.length;
+      for (; positionOf(samples) < characters; samples++) textBytes += share * charactersPerSample;
+      if (textBytes > estimateMargin * maxTextBytes)
+        return { kind: "largeExport", limit: maxTextBytes, of: "bytes" };
+    }
+    // A line or a quote without an end would fill the heap.
+    if (charactersSinceRow > inputLimits.maxRowBytes) return null;
   }
+  return null;
+}
 
-  /** Names the limit that the export exceeds; null if it is within both. */
-  get excess(): FileNotice | null {
-    const kind = "largeExport";
-    if (this.#lines > this.#maxLines) return { kind, limit: this.#maxLines, of: "rows" };
-    const limit = inputLimits.maxExportBytes;
-    return this.#bytes > limit ? { kind, limit, of: "bytes" } : null;
-  }
-
-  add(piece: Uint8Array): void {
-    this.#bytes += piece.length;
-    if (this.#maxLines === Infinity) return;
-    for (let at = piece.indexOf(0x0a); at !== -1; at = piece.indexOf(0x0a, at + 1)) this.#lines++;
-  }
+async function textBytesIn(read: RowsReader, text: string): Promise<number> {
+  let bytes = 0;
+  await read([text], ({ fields }) => {
+    bytes += Buffer.byteLength(rowContentOf(fields)?.text ?? "");
+  });
+  return bytes;
 }

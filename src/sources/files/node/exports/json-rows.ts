@@ -11,6 +11,7 @@ import {
   withoutTitle,
   type ExportRow,
   type RowFields,
+  type RowSplitter,
   type TextChunks,
 } from "./export-row.ts";
 import { isTextField, isTimeField } from "./field-names.ts";
@@ -28,6 +29,15 @@ export async function readJsonRows(
     if (problem !== null) return problem;
   }
   return rows.end();
+}
+
+/** For JSON that has one row in each line. */
+export function jsonLineSplitter(): RowSplitter {
+  const rowEndingWith = (line: string) => {
+    const text = line.trim();
+    return text.startsWith("{") && (text.endsWith("}") || text.endsWith("},")) ? line : null;
+  };
+  return { head: "", rowEndingWith };
 }
 
 /** No export is nested so deeply, and each level takes memory. */

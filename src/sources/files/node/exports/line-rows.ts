@@ -1,10 +1,10 @@
 import { withoutColours } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
-import type { ExportRow, RowsReader, TextChunks } from "./export-row.ts";
+import type { ExportRow, RowSplitter, TextChunks } from "./export-row.ts";
 
-/** Finds the reader for a tool that prints its time and labels in front of each line; null for other lines. */
-export function lineRowsReaderFor(name: string, lines: readonly string[]): RowsReader | null {
+/** Finds the pattern for a tool that prints its time and labels in front of each line; null for other lines. */
+export function findLineForm(name: string, lines: readonly string[]): RegExp | null {
   const all = lines.map(withoutColours).filter((line) => !besideRows.test(line));
   // Each row begins with its time. Its text may go on for many lines, as a stack trace does.
   const rows = /^\d/.test(all[0] ?? "") ? all.filter((line) => /^\d/.test(line)) : all;
@@ -17,7 +17,7 @@ export function lineRowsReaderFor(name: string, lines: readonly string[]): RowsR
       (each === ofLogcli || found.some((text) => hasOwnFrame.test(text)))
     );
   });
-  return form === undefined ? null : (pieces, take) => readLineRows(form, pieces, take);
+  return form ?? null;
 }
 
 const ofLogcli =
@@ -36,7 +36,7 @@ const besideRows =
   /^(?:\s{0,2}$|[A-Z][a-z ]{1,40}: |(?:: )?"\d{1,9} lines? |[\d/: ]{0,20}(?:https?:|Common labels))/;
 
 /** A line without the frame may continue the row above, or be a damaged row of another node. So it is only named. */
-async function readLineRows(
+export async function readLineRows(
   form: RegExp,
   pieces: TextChunks,
   take: (row: ExportRow) => void,
@@ -63,4 +63,8 @@ async function readLineRows(
   }
   handleLine(rest);
   return loose.count === 0 ? null : { kind: "looseLines", ...loose };
+}
+
+export function lineRowSplitter(form: RegExp): RowSplitter {
+  return { head: "", rowEndingWith: (line) => (form.test(withoutColours(line)) ? line : null) };
 }

@@ -3,7 +3,7 @@ import { CsvError, parse } from "csv-parse";
 import { parseTimestampAt } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import { joinedNotices, type FileNotice } from "../notice.ts";
-import { withoutTitle, type ExportRow, type TextChunks } from "./export-row.ts";
+import { withoutTitle, type ExportRow, type RowSplitter, type TextChunks } from "./export-row.ts";
 import { isTextField, isTimeField } from "./field-names.ts";
 
 export interface TableLayout {
@@ -70,6 +70,43 @@ export async function readTableRows(
     swallowed.count === 0 ? null : { kind: "openQuote", ...swallowed },
     unfit.count === 0 ? null : { kind: "unfitRows", ...unfit },
   ]);
+}
+
+/** `firstLines` include the header. */
+export function tableRowSplitter(
+  { delimiter, titleLines }: TableLayout,
+  firstLines: readonly string[],
+): RowSplitter {
+  const header = firstLines[titleLines] ?? "";
+  const columns = headerOf(header.split(delimiter), delimiter).length;
+  let open = "";
+  const rowEndingWith = (line: string) => {
+    const text = open + line;
+    const goesOn = delimiter !== "|" && endsInQuotes(line, open !== "", delimiter);
+    open = goesOn ? `${text}\n` : "";
+    if (goesOn || text === header || !/[^\s:",;|-]/.test(text)) return null;
+    return text.split(delimiter, columns).length === columns ? text : null;
+  };
+  return { head: `${firstLines.slice(0, titleLines + 1).join("\n")}\n`, rowEndingWith };
+}
+
+/** As for the parser, a quote opens only at the start of a cell, and any quote that is not doubled closes it. */
+function endsInQuotes(line: string, beginsInQuotes: boolean, delimiter: string): boolean {
+  let isInQuotes = beginsInQuotes;
+  for (let at = line.indexOf('"'); at !== -1; at = line.indexOf('"', at + 1)) {
+    if (!isInQuotes) isInQuotes = beginsCell(line, at, delimiter);
+    else if (line[at + 1] === '"') at++;
+    else isInQuotes = false;
+  }
+  return isInQuotes;
+}
+
+function beginsCell(line: string, at: number, delimiter: string): boolean {
+  const isPadding = (character?: string) =>
+    character !== delimiter && (character === " " || character === "\t");
+  let before = at - 1;
+  while (isPadding(line[before])) before--;
+  return before < 0 || line[before] === delimiter;
 }
 
 /** True if a record of several lines is really several rows. The parser reads from a stray quote to the next one. */

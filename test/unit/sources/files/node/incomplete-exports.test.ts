@@ -1,11 +1,7 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import {
-  fileNoticeText,
-  LineBudget,
-  readLogFromChunks,
-} from "../../../../../src/sources/files/node/index.ts";
+import { fileNoticeText, readLogFromChunks } from "../../../../../src/sources/files/node/index.ts";
 
 const time = "2025-05-06T09:00:00.000Z";
 const leads = (node: number) =>
@@ -123,24 +119,4 @@ test("rows inherit the labels beside their list, and equal labels are one stream
     found?.document.parts?.map(({ ownFile }) => ownFile),
     ["n0.log", "n1.log"],
   );
-});
-
-test("an export that is too large is refused before it is parsed", async () => {
-  const sizes = [
-    { content: header + row, piece: Buffer.from("\n"), limit: 1_000, of: "rows" },
-    { content: page({}), piece: Buffer.alloc(1_000_000), limit: 2_000_000_000, of: "bytes" },
-  ];
-  for (const { content, piece, ...excess } of sizes) {
-    // Only the preview is too large, so parsing would find no excess.
-    const preview = Readable.from(Array.from({ length: 2_001 }, () => piece));
-    const limits = { budget: new LineBudget(100) };
-    const found = await readLogFromChunks(
-      Readable.from([Buffer.from(content)]),
-      "export",
-      [],
-      limits,
-      preview,
-    );
-    assert.deepEqual(found?.notice, { kind: "largeExport", ...excess });
-  }
 });

@@ -31,12 +31,20 @@ for (const { node, v8, large, small } of heaps) {
       `| ${count(linesThatFit(large, v8))} lines about Raft with a heap of 4 GB, and ${count(linesThatFit(small, v8))} with 512 MB`,
     );
   });
+
+  test(`the manual has the limits on file names of Node ${node}`, () => {
+    const namesIn = (heap: number) =>
+      byteLimitText(inputLimits.nameBytesPerRaftLine * linesThatFit(heap, v8));
+    assertInManual(
+      `| ${namesIn(large)} in all with a heap of 4 GB, and ${namesIn(small)} with 512 MB`,
+    );
+  });
 }
 
 test("the manual has the limits of exports", () => {
-  const { rowsPerRaftLine, maxExportBytes, maxStreams, maxRowBytes } = inputLimits;
+  const { rowsPerRaftLine, maxExportTextBytes, maxStreams, maxRowBytes } = inputLimits;
   assertInManual(
-    `| ${rowsPerRaftLine} times as many rows, ${byteLimitText(maxExportBytes)} after unpacking, ${count(maxStreams)} streams, and ${byteLimitText(maxRowBytes)} in one row`,
+    `| ${rowsPerRaftLine} times as many rows, ${byteLimitText(maxExportTextBytes)} of log text, ${count(maxStreams)} streams, and ${byteLimitText(maxRowBytes)} in one row`,
   );
   const limits = defaultQueryLimits.map(count);
   assertInManual(`exactly ${limits.slice(0, -1).join(", ")} or ${limits.at(-1)} rows`);
@@ -47,6 +55,7 @@ test("the manual has the limits of archives", () => {
   assertInManual(
     `| ${count(maxArchiveFiles)} files, ${byteLimitText(maxArchiveBytes)} of logs, and ${byteLimitText(maxArchivedLogBytes)} in one log`,
   );
+  assertInManual(`each folder counts as ${inputLimits.nameBytesPerFolder} more bytes`);
 });
 
 test("the manual has the limits of a line, of teach and of the editor", () => {

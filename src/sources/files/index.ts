@@ -16,7 +16,7 @@ export {
   findRootCauses,
   type ProblemsByFile,
 } from "./causes/condensed-problems.ts";
-export { isErrorOrWarning } from "./causes/cause.ts";
+export { isBlankLastLine, isErrorOrWarning } from "./causes/cause.ts";
 export { entryMarks, type EntryMark } from "./editor/entry-notes.ts";
 export { termColoursOfFolder } from "./editor/folder-colours.ts";
 export { highlightsIn, type LineHighlight } from "./editor/highlights.ts";

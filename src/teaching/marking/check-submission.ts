@@ -1,4 +1,4 @@
-import { findRootCauses, type LabFolder } from "../../sources/files/index.ts";
+import { findRootCauses, isBlankLastLine, type LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { checkReplicatedEntries } from "./evidence/entries.ts";
@@ -124,7 +124,9 @@ function checkRequirementsInFiles(
   const rank = ({ at }: Problem) => (edited.includes(at.file) ? 0 : 1);
   const problems = {
     findings: [...lab.allProblems().values()].flat(),
-    causes: findRootCauses(lab).toSorted((a, b) => rank(a) - rank(b)),
+    causes: findRootCauses(lab)
+      .filter((each) => !isBlankLastLine(each))
+      .toSorted((a, b) => rank(a) - rank(b)),
   };
   return {
     found: {

@@ -2,6 +2,7 @@ import type { Member } from "../../cluster/index.ts";
 import { maxCommitIndex } from "../../run/history/index.ts";
 import {
   findRootCauses,
+  isBlankLastLine,
   isErrorOrWarning,
   type FolderView,
   type LabFolder,
@@ -142,7 +143,7 @@ export function hasContradictions(lab: LabFolder): boolean {
 }
 
 function isContradiction(problem: Problem): boolean {
-  return isErrorOrWarning(problem) && problem.rule !== "blank-last-line";
+  return isErrorOrWarning(problem) && !isBlankLastLine(problem);
 }
 
 function problemsBlocks(lab: LabFolder, t: FormatContext["t"]): readonly Block[] {

@@ -15,6 +15,11 @@ export function isError({ severity }: Problem): boolean {
   return severity === "error";
 }
 
+/** Such a line may stop raftos, but it says nothing about the student's work. So marking and reports ignore it. */
+export function isBlankLastLine({ rule }: Problem): boolean {
+  return rule === "blank-last-line";
+}
+
 export function problemLocations({ at, because }: Problem): readonly TextLocation[] {
   return [at, ...because];
 }

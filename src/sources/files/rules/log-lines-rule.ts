@@ -14,6 +14,8 @@ const kinds = {
   malformed: { rule: "malformed-line", severity: "error" },
   torn: { rule: "torn-line", severity: "error" },
   blankEnd: { rule: "blank-last-line", severity: "warning" },
+  /** Raftos does not start from such a log. */
+  blankEndOfRaftos: { rule: "blank-last-line", severity: "error" },
   unended: { rule: "missing-final-newline", severity: "information" },
   long: { rule: "long-line", severity: "information" },
   packed: { rule: "messagepack", severity: "error" },
@@ -51,7 +53,7 @@ export function checkLogLines(
   let before: { readonly line: number; readonly entry: StoredEntryLine } | undefined;
   for (const [line, read] of lines.lines.entries()) {
     if (line === blankEnd) {
-      collector.add(file, kinds.blankEnd, () => ({
+      collector.add(file, isOfRaftos ? kinds.blankEndOfRaftos : kinds.blankEnd, () => ({
         range: wholeLineRange(document, line),
         fact: "This log ends with a blank line.",
         explanation: blankAdvice(isOfRaftos),

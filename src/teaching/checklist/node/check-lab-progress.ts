@@ -3,7 +3,11 @@ import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { hasRaftosViolation } from "../../../rules/index.ts";
-import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
+import {
+  condensedProblems,
+  isBlankLastLine,
+  type LabFolder,
+} from "../../../sources/files/index.ts";
 import { findEditedFiles } from "../../../sources/live/index.ts";
 import {
   embedLimits,
@@ -107,7 +111,7 @@ async function runsAt(paths: readonly string[]) {
 /** The error that the editor would show. If several files have one, an edited file comes first. */
 function fileErrorIn(lab: LabFolder, edited: readonly string[]): FileError | undefined {
   const problems = [...condensedProblems(lab).values()].flat();
-  const errors = problems.filter(({ severity }) => severity === "error");
+  const errors = problems.filter((each) => each.severity === "error" && !isBlankLastLine(each));
   const error = errors.find(({ at }) => edited.includes(at.file)) ?? errors[0];
   return error && { file: error.at.file, line: error.at.range.start.line + 1, text: error.fact };
 }

@@ -24,11 +24,10 @@ function labWith(changed: Texts) {
   return lab({ "cluster.json": members, ...correct, ...changed });
 }
 
+const draw = ({ width }: { width: number }) => ({ svg: "<svg/>", width, height: 100 });
+
 function reportWith(changed: Texts) {
-  return reportOfFiles(labWith(changed), {
-    t: inEnglish,
-    draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }),
-  });
+  return reportOfFiles(labWith(changed), { t: inEnglish, draw });
 }
 
 function marksWith(changed: Texts) {
@@ -101,4 +100,15 @@ test("a blank last line changes neither the marks nor the report, and hides no m
   assert.deepEqual(reportWith(blank), reportWith({}));
   const edited = labWith({ ...blank, [two.state]: '{"x": 8}' });
   assert.equal(firstLocationsIn(edited).marks, `${two.state}:1`);
+});
+
+test("nor does a blank last line in a log of raftos change the marks or the report", () => {
+  const outcomeWith = (end: string) => {
+    const folder = lab({ [one.log]: log(entries), [two.log]: log(entries) + end });
+    return [
+      checkSubmission({ lab: folder, folder: "", run: null }, defaultTask),
+      reportOfFiles(folder, { t: inEnglish, draw }),
+    ];
+  };
+  assert.deepEqual(outcomeWith("\n"), outcomeWith(""));
 });

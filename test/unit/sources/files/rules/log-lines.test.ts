@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { maxProblemsPerFile } from "../../../../../src/sources/text/index.ts";
-import { lab, log, one, onlyProblem, problemLabels, problemLabelsOfText } from "../lab.ts";
+import { lab, log, members, one, onlyProblem, problemLabels, problemLabelsOfText } from "../lab.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}';
 
@@ -54,10 +54,15 @@ test("a line that is cut in the middle of the log is malformed, and so is a blan
   assert.deepEqual(problemLabelsOfText(`${entry}\n\n${entry}\n`), ["2 malformed-line error"]);
 });
 
-test("blank lines at the end of a log get one warning", () => {
-  assert.deepEqual(problemLabelsOfText("\n"), ["1 malformed-line warning"]);
-  assert.deepEqual(problemLabelsOfText("\n\n\n"), ["1 malformed-line warning"]);
-  assert.deepEqual(problemLabelsOfText(`${entry}\r\n\r\n  `), ["2 malformed-line warning"]);
+test("blank lines at the end of a log of raftos get one error", () => {
+  assert.deepEqual(problemLabelsOfText("\n"), ["1 malformed-line error"]);
+  assert.deepEqual(problemLabelsOfText("\n\n\n"), ["1 malformed-line error"]);
+  assert.deepEqual(problemLabelsOfText(`${entry}\r\n\r\n  `), ["2 malformed-line error"]);
+});
+
+test("blank lines at the end of one of our logs get one warning", () => {
+  const folder = lab({ "cluster.json": members, [one.log]: `${entry}\n\n\n` });
+  assert.deepEqual(problemLabels(folder.problems(one.log)), ["2 malformed-line warning"]);
 });
 
 for (const [name, line] of [

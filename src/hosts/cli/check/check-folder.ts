@@ -31,6 +31,8 @@ export interface PrintedFinding {
   readonly severity: Severity;
   readonly message: string;
   readonly related: readonly RelatedLine[];
+  /** Only in a cause: the findings that follow from it. */
+  readonly consequences?: readonly PrintedFinding[];
 }
 
 export interface RelatedLine {
@@ -72,7 +74,10 @@ export function checkFoundFiles(
   return {
     files: lab.checked.length - read.dropped,
     findings: [...readErrorFindings(found, linesFolder), ...findings].toSorted(inOrder),
-    causes: causesToPrint(lab).map(printed),
+    causes: causesToPrint(lab).map((cause) => ({
+      ...printed(cause),
+      consequences: (cause.consequences ?? []).map(printed),
+    })),
     analysesIn: (folder) => lab.leaderAnalyses((file) => join(folder, named(file))),
     read,
     skipped: found.skipped,
@@ -130,7 +135,8 @@ export function withPathPrefix(finding: PrintedFinding, below: string): PrintedF
 
 function withPaths(finding: PrintedFinding, path: (file: string) => string): PrintedFinding {
   const related = finding.related.map((each) => ({ ...each, file: path(each.file) }));
-  return { ...finding, file: path(finding.file), related };
+  const consequences = finding.consequences?.map((each) => withPaths(each, path));
+  return { ...finding, file: path(finding.file), related, ...(consequences && { consequences }) };
 }
 
 function fromProblem(problem: Problem): PrintedFinding {

@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 import {
   leaderSummaryLines,
   summarizeLeaders,
@@ -9,6 +8,7 @@ import {
 import { toTerminalSafeJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
+import { foldFindings } from "./fold-findings.ts";
 import { formatReadSummary, type LogReadSummary } from "./read-summary.ts";
 
 export interface CheckReport extends LogReadSummary {
@@ -26,10 +26,10 @@ export interface CheckReport extends LogReadSummary {
 /**
  * Prints each cause and then each finding on a line, in the form of a compiler's message. Indented lines name the
  * locations that it refers to. Of printed logs, it then says what was read, and summarises their
- * leaders. The totals end the text. Unless `isWhole`, long series of one finding are folded.
+ * leaders. The totals end the text. Unless `isWhole`, the list is folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
-  const { causes, findings, analyses, files, folders } = report;
+  const { findings, analyses, files, folders } = report;
   const counts = (["error", "warning"] as const)
     .map((severity) => counted(countBySeverity(findings, severity), severity))
     .join(", ");
@@ -40,8 +40,8 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   const readSummary = formatReadSummary(report);
   const end = readSummary.indexOf("\n") + 1;
   const summary = `${readSummary.slice(0, end)}${resultText(analyses)}${readSummary.slice(end)}`;
-  const shown = (all: readonly PrintedFinding[]) => (isWhole ? all : folded(all));
-  const list = findingsText(shown(causes), folder, "cause") + findingsText(shown(findings), folder);
+  const shown = isWhole ? report : foldFindings(report);
+  const list = findingsText(shown.causes, folder, "cause") + findingsText(shown.findings, folder);
   return `${list}${summary}${looked}: ${totals}.\n`;
 }
 
@@ -52,35 +52,6 @@ function resultText(analyses: readonly LeaderAnalysis[]): string {
   return `${leaderSummaryLines(summarizeLeaders(analyses))
     .slice(0, isPlain ? 2 : 3)
     .join("\n")}\n`;
-}
-
-/** Of a longer series of one rule in one file, only the first findings are printed. */
-const [maxSeriesLength, shownOfSeries] = [5, 3];
-
-/** The last finding that is printed of a long series tells of the others, in one more indented line. */
-function folded(findings: readonly PrintedFinding[]): readonly PrintedFinding[] {
-  const all = groupBy(findings, ({ file, code, severity }) => `${code} ${severity} ${file}`);
-  const shown = new Map(findings.map((each) => [each, each]));
-  const cutFiles = new Set(
-    findings.flatMap(({ file, code }) => (code === "too-many-problems" ? file : [])),
-  );
-  for (const series of all.values()) {
-    const [last, next] = [series[shownOfSeries - 1], series[shownOfSeries]];
-    if (series.length <= maxSeriesLength || last === undefined || next?.line == null) continue;
-    // Each failed test is another matter.
-    if (last.code === "tester-complaint") continue;
-    const more = `${series.length - shownOfSeries} more of this kind`;
-    const lines = `from here to line ${series.at(-1)?.line}`;
-    const message = cutFiles.has(last.file)
-      ? `… at least ${more}. Add --all to see those ${lines}.`
-      : `… ${more}, ${lines}. Add --all to see them.`;
-    shown.set(last, {
-      ...last,
-      related: [...last.related, { file: next.file, line: next.line, message }],
-    });
-    for (const each of series.slice(shownOfSeries)) shown.delete(each);
-  }
-  return [...shown.values()];
 }
 
 /** A `label` takes the place of the severity, so that a script which counts errors skips the line. */

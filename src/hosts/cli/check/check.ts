@@ -42,12 +42,14 @@ their names. You can name single files instead, or - for standard input.
   --recursive    also check each folder below, separately, unless folders side
                  by side each hold one node; skips node_modules and hidden ones
   --format FORM  text (one line for each finding) or json (a list of findings)
-  --all          do not collapse repeated findings in the text output
+  --all          print every finding; without it, long lists in the text are folded
   --help         show this help
   --version      show the version
 
 One changed line can break several rules in several files. The text then begins
-with that line, marked "cause". It is not counted as a finding.
+with the lines that the editor underlines, marked "cause". It does not repeat
+them, and folds a long list of their consequences into one line. The totals
+count all findings, also those that are not printed.
 
 Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
   ${exampleFileNames.join(", ")}
@@ -74,7 +76,7 @@ export const checkOptions = {
   version: { type: "boolean" },
 } as const;
 
-/** `folded` is text in which long series of one finding are cut short. */
+/** `folded` is text in which long lists of findings are cut short. */
 type OutputFormat = "json" | "whole" | "folded";
 
 export const checkSubcommand = subcommand({

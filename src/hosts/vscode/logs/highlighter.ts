@@ -13,6 +13,7 @@ import { Throttle } from "../ui/throttle.ts";
 import { logOwner } from "../window/log-owner.ts";
 import { HighlightPainter } from "./highlight-painter.ts";
 import { noteSpan, styledSpansOf } from "./highlight-styles.ts";
+import { highlightsAfterChange, type DocumentChange } from "./highlights-after-change.ts";
 
 /** Resolves to null if the language server does not know the document. Never rejects. */
 export type RequestHighlights = (
@@ -20,10 +21,13 @@ export type RequestHighlights = (
   intervals: readonly LineInterval[],
 ) => Promise<Highlights | null>;
 
-interface EditorState {
+/** It belongs to the document, because VS Code makes a new `TextEditor` whenever a tab comes to the front. */
+interface DocumentState {
   highlights: Highlights | null;
   intervals: readonly LineInterval[];
   role: string | undefined;
+  /** The changes since the pending request was sent; null if none is pending. */
+  changes: DocumentChange[] | null;
   isRequesting: boolean;
   isOutdated: boolean;
 }
@@ -42,7 +46,7 @@ export class Highlighter implements Disposable {
   readonly #lab: Lab;
   readonly #request: RequestHighlights;
   readonly #painter = new HighlightPainter();
-  readonly #states = new WeakMap<TextEditor, EditorState>();
+  readonly #states = new WeakMap<TextDocument, DocumentState>();
   readonly #disposables: readonly Disposable[];
   #isDisposed = false;
 
@@ -55,19 +59,22 @@ export class Highlighter implements Disposable {
       roleThrottle,
       lab.onDidChange(() => roleThrottle.schedule()),
       lab.onDidHappen(() => roleThrottle.schedule()),
-      window.onDidChangeVisibleTextEditors(() => this.refresh()),
+      window.onDidChangeVisibleTextEditors((editors) => {
+        for (const editor of editors) this.#paint(editor);
+        this.refresh();
+      }),
       // This event also comes when a document gets another language.
       workspace.onDidOpenTextDocument(() => this.refresh()),
       workspace.onDidChangeTextDocument((event) => this.#onDocumentChanged(event)),
       window.onDidChangeTextEditorSelection(({ textEditor }) => this.#paint(textEditor)),
-      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#onScroll(textEditor)),
+      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#onScroll(textEditor.document)),
     ];
   }
 
   /** Requests the highlights of one document again, or those of all. */
   refresh(document?: TextDocument): void {
-    for (const editor of window.visibleTextEditors) {
-      if (document === undefined || editor.document === document) void this.#update(editor);
+    for (const each of visibleDocuments()) {
+      if (document === undefined || each === document) void this.#update(each);
     }
   }
 
@@ -76,54 +83,70 @@ export class Highlighter implements Disposable {
     for (const each of this.#disposables) each.dispose();
   }
 
-  #onDocumentChanged(event: TextDocumentChangeEvent): void {
-    const { document, contentChanges } = event;
+  #onDocumentChanged({ document, contentChanges }: TextDocumentChangeEvent): void {
+    const state = this.#states.get(document);
+    if (state === undefined) return;
+    const change = { version: document.version, contentChanges };
+    state.changes?.push(change);
+    state.highlights &&= highlightsAfterChange(state.highlights, change);
     const line = contentChanges.reduce(
       (min, { range }) => Math.min(min, range.start.line),
       Infinity,
     );
-    for (const editor of window.visibleTextEditors) {
-      const state = this.#states.get(editor);
-      if (editor.document !== document || state === undefined) continue;
+    for (const editor of editorsOf(document)) {
       this.#painter.invalidate(editor, line);
-      state.highlights &&= afterChange(state.highlights, event);
       this.#paint(editor);
     }
   }
 
-  #onScroll(editor: TextEditor): void {
-    const state = this.#states.get(editor);
+  #onScroll(document: TextDocument): void {
+    const state = this.#states.get(document);
     if (state === undefined) return;
-    if (JSON.stringify(intervalsOf(editor)) !== JSON.stringify(state.intervals))
-      void this.#update(editor);
+    if (JSON.stringify(intervalsOf(document)) !== JSON.stringify(state.intervals))
+      void this.#update(document);
   }
 
-  async #update(editor: TextEditor): Promise<void> {
-    if (!hasTerms(editor.document)) {
-      if (this.#states.delete(editor)) this.#painter.paint(editor, []);
+  async #update(document: TextDocument): Promise<void> {
+    if (!hasTerms(document)) {
+      if (!this.#states.delete(document)) return;
+      for (const editor of editorsOf(document)) this.#painter.paint(editor, []);
       return;
     }
-    const state = this.#states.get(editor) ?? initialState();
-    this.#states.set(editor, state);
+    const state = this.#states.get(document) ?? initialState();
+    this.#states.set(document, state);
     state.isOutdated = true;
     if (state.isRequesting) return;
     state.isRequesting = true;
     while (state.isOutdated) {
       state.isOutdated = false;
-      state.intervals = intervalsOf(editor);
-      state.highlights = await this.#request(editor.document, state.intervals);
-      this.#paint(editor);
+      await this.#fetch(document, state);
+      for (const editor of editorsOf(document)) this.#paint(editor);
     }
     state.isRequesting = false;
   }
 
+  /** Without a usable response, the known highlights stay. */
+  async #fetch(document: TextDocument, state: DocumentState): Promise<void> {
+    state.intervals = intervalsOf(document);
+    if (state.intervals.length === 0) return;
+    const { version } = document;
+    const changes: DocumentChange[] = [];
+    state.changes = changes;
+    const response = await this.#request(document, state.intervals);
+    state.changes = null;
+    if (response === null || response.version < version) return;
+    state.highlights = changes
+      .filter((change) => change.version > response.version)
+      .reduce(highlightsAfterChange, response);
+  }
+
   #paint(editor: TextEditor): void {
-    const state = this.#states.get(editor);
+    const { document, selections } = editor;
+    const state = this.#states.get(document);
     if (state === undefined || this.#isDisposed || !window.visibleTextEditors.includes(editor))
       return;
-    const { document, selections } = editor;
     state.role = this.#roleOf(document);
-    if (state.highlights === null) return this.#painter.paint(editor, []);
+    if (state.highlights === null) return;
     const { version, lines, footer, termColours } = state.highlights;
     // The newer text causes a request of its own.
     if (version !== document.version) return;
@@ -141,9 +164,10 @@ export class Highlighter implements Disposable {
   }
 
   #updateRoles(): void {
-    for (const editor of window.visibleTextEditors) {
-      const state = this.#states.get(editor);
-      if (state !== undefined && state.role !== this.#roleOf(editor.document)) this.#paint(editor);
+    for (const document of visibleDocuments()) {
+      const state = this.#states.get(document);
+      if (state === undefined || state.role === this.#roleOf(document)) continue;
+      for (const editor of editorsOf(document)) this.#paint(editor);
     }
   }
 
@@ -158,34 +182,23 @@ export class Highlighter implements Disposable {
   }
 }
 
-/** If the change appends the lines that the server has announced, their highlights are known already. */
-function afterChange(
-  highlights: Highlights,
-  { document, contentChanges }: TextDocumentChangeEvent,
-): Highlights {
-  const { version, lines, appended } = highlights;
-  const [change, ...others] = contentChanges;
-  if (appended === null || change === undefined || others.length > 0) return highlights;
-  const { start, isEmpty } = change.range;
-  const isAtEnd = isEmpty && start.line === appended.from && start.character === 0;
-  if (!isAtEnd || change.text !== appended.text || document.version !== version + 1)
-    return highlights;
-  return {
-    ...highlights,
-    version: document.version,
-    lines: [...lines, ...appended.lines],
-    appended: null,
-  };
-}
-
-function initialState(): EditorState {
+function initialState(): DocumentState {
   return {
     highlights: null,
     intervals: [],
     role: undefined,
+    changes: null,
     isRequesting: false,
     isOutdated: false,
   };
+}
+
+function visibleDocuments(): ReadonlySet<TextDocument> {
+  return new Set(window.visibleTextEditors.map(({ document }) => document));
+}
+
+function editorsOf(document: TextDocument): readonly TextEditor[] {
+  return window.visibleTextEditors.filter((editor) => editor.document === document);
 }
 
 function hasTerms({ languageId, fileName }: TextDocument): boolean {
@@ -194,14 +207,17 @@ function hasTerms({ languageId, fileName }: TextDocument): boolean {
   );
 }
 
-/** Folded terms divide the visible lines into several ranges. */
-function intervalsOf({ visibleRanges }: TextEditor): readonly LineInterval[] {
+/** Folded terms, and several editors, divide the visible lines into several ranges. */
+function intervalsOf(document: TextDocument): readonly LineInterval[] {
+  const visibleRanges = editorsOf(document)
+    .flatMap((editor) => editor.visibleRanges)
+    .toSorted((one, other) => one.start.line - other.start.line);
   const intervals: { from: number; to: number }[] = [];
   for (const { start, end } of visibleRanges) {
     const from = Math.max(0, Math.floor(start.line / blockLines) - 1) * blockLines;
     const to = (Math.floor(end.line / blockLines) + 2) * blockLines;
     const last = intervals.at(-1);
-    if (last !== undefined && from <= last.to) last.to = to;
+    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
     else intervals.push({ from, to });
   }
   return intervals;

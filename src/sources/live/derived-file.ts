@@ -79,3 +79,7 @@ export async function moveAsideIfExists(path: string): Promise<MovedAsideNotice 
 export function fileCompletedNotice(path: string): Notice {
   return { kind: "fileCompleted", file: basename(path) };
 }
+
+export function fileDeletedNotice(path: string): Notice {
+  return { kind: "fileCompleted", file: basename(path), wasDeleted: true };
+}

@@ -12,6 +12,7 @@ import {
 import type { Notice } from "../../../trace/index.ts";
 import {
   fileCompletedNotice,
+  fileDeletedNotice,
   moveAside,
   moveAsideIfExists,
   type MovedAsideNotice,
@@ -233,7 +234,7 @@ export class RaftosLogFile {
       const kept = await moveAsideIfExists(this.#path);
       onNotice(
         hasValidPrefix
-          ? (kept ?? fileCompletedNotice(this.#path))
+          ? (kept ?? fileDeletedNotice(this.#path))
           : logFileBeginsNotice(this.#path, log.start, kept),
       );
       try {

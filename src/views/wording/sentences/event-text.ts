@@ -111,7 +111,8 @@ export function isSuccessResponse({ kind }: Answer): boolean {
 function isExpected(notice: Notice): boolean {
   const { kind } = notice;
   if (kind === "logFileBegins") return notice.keptAs === null;
-  return kind === "fileCompleted" || kind === "imported";
+  if (kind === "fileCompleted") return notice.wasDeleted !== true;
+  return kind === "imported";
 }
 
 function nodeEventText(event: NodeEvent, node: string, format: FormatContext): string {

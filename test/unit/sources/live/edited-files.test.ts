@@ -39,7 +39,11 @@ const differs = (ending: string, count = "") => ({
   keptAs: `${stem}.${ending}.differs${count}`,
 });
 
-const completed = (ending: string) => ({ kind: "fileCompleted", file: `${stem}.${ending}` });
+const deleted = (ending: string) => ({
+  kind: "fileCompleted",
+  file: `${stem}.${ending}`,
+  wasDeleted: true,
+});
 
 /** A node that goes from one term to the next. Each term writes something into all its files. */
 class Node {
@@ -176,7 +180,7 @@ test("a file that is deleted while its node runs is written anew", async (t) => 
   await node.storeAll(1);
   assert.deepEqual(
     node.opened.laterNotices,
-    ["storage", "log", "state_machine"].map((ending) => completed(ending)),
+    ["storage", "log", "state_machine"].map((ending) => deleted(ending)),
   );
   await node.assertWhole();
 });
@@ -295,7 +299,7 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
   const cases = [
     ["", []],
     ["mine", [differs("log")]],
-    [null, [completed("log")]],
+    [null, [deleted("log")]],
   ] as const;
   for (const [text, before] of cases) {
     const folder = await newNode(t);

@@ -5,6 +5,7 @@ import {
   type TextEdit,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
+import { saveRestoredFileCommand } from "../../sources/files/index.ts";
 import { originalTextFromWal } from "../../sources/live/written/index.ts";
 import { folderPathOnDisk, splitDocumentUri } from "./document-path.ts";
 import { problemSource } from "./to-lsp.ts";
@@ -33,6 +34,7 @@ export async function restoreFromWalActions(
       isPreferred: true,
       diagnostics,
       edit: { documentChanges: [change] },
+      command: { title: "Save", command: saveRestoredFileCommand, arguments: [uri, version + 1] },
     },
   ];
 }

@@ -9,6 +9,7 @@ import type { Features } from "./features.ts";
 import { LanguageClient } from "./logs/language-client.ts";
 import { LogDetection } from "./logs/log-detection.ts";
 import { NodeDecorations } from "./logs/node-decorations.ts";
+import { registerSaveRestoredFile } from "./logs/save-restored-file.ts";
 import { CourseTree } from "./practice/course-tree.ts";
 import { watchStudentLabs } from "./recording/student-labs.ts";
 import { registerRunEditor } from "./saved/run-editor.ts";
@@ -123,6 +124,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     window.registerWebviewViewProvider(checklistViewId, {
       resolveWebviewView: async (view) => (await features()).checklist.adopt(view),
     }),
+    registerSaveRestoredFile(),
     ...commandIds.map((id) =>
       commands.registerCommand(id, async (...given: readonly unknown[]) => {
         try {

@@ -28,6 +28,7 @@ export {
   firstLookRequest,
   highlightsChangedNotification,
   highlightsRequest,
+  saveRestoredFileCommand,
   staleDocumentNotification,
   type CheckFolderParameters,
   type CheckFolderResponse,

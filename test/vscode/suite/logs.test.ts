@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { cp, writeFile } from "node:fs/promises";
+import { cp, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { suite, suiteTeardown, teardown, test } from "mocha";
@@ -58,7 +58,7 @@ suite("the logs of nodes", () => {
     await editor.document.save();
   });
 
-  test("a quick fix restores what the node wrote", async function () {
+  test("a quick fix restores what the node wrote, also on disk", async function () {
     this.timeout(60_000);
     const { extensionPath } = vscode.extensions.getExtension("raft-lab.raft-lab") ?? assert.fail();
     const folder = await folderWith({});
@@ -69,6 +69,7 @@ suite("the logs of nodes", () => {
     const { document } = editor;
     const written = document.getText();
     await editor.edit((edit) => edit.replace(new vscode.Range(1, 29, 1, 30), "7"));
+    await document.save();
     const [found] = await waitForDiagnostics(document.fileName, 1);
     const actions = await vscode.commands.executeCommand<vscode.CodeAction[]>(
       "vscode.executeCodeActionProvider",
@@ -77,6 +78,10 @@ suite("the logs of nodes", () => {
     );
     const fix = actions.find(({ title }) => title === "Restore what the node wrote");
     await vscode.workspace.applyEdit(fix?.edit ?? assert.fail("no quick fix"));
+    const { command, arguments: given = [] } = fix?.command ?? assert.fail("the fix saves nothing");
+    await vscode.commands.executeCommand(command, ...given);
+    assert.equal(await readFile(document.fileName, "utf8"), written);
+    await until("a clean editor", () => (document.isDirty ? undefined : true));
     assert.equal(document.getText(), written);
     await waitForDiagnostics(document.fileName, 0);
   });

@@ -47,6 +47,9 @@ export interface DirtyState {
 /** From the server: the file of the document `uri` has changed, and VS Code has not loaded it again. */
 export const staleDocumentNotification = "raftLab/staleDocument";
 
+/** A command of the extension. It saves the document with a URI, if that has a given version. */
+export const saveRestoredFileCommand = "raftLab.saveRestoredFile";
+
 /** How to draw some lines of an open document. The response is null if the server does not know the document. */
 export const highlightsRequest = "raftLab/highlights";
 

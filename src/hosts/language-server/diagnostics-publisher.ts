@@ -1,4 +1,4 @@
-import type { Diagnostic } from "vscode-languageserver";
+import { DiagnosticSeverity, type Diagnostic, type Position } from "vscode-languageserver";
 
 /**
  * Sends the diagnostics of each file to the editor, but only when they have changed.
@@ -9,17 +9,29 @@ import type { Diagnostic } from "vscode-languageserver";
  */
 export class DiagnosticsPublisher {
   readonly #send: (uri: string, diagnostics: Diagnostic[]) => void;
-  readonly #sent = new Map<string, string>();
+  readonly #sent = new Map<string, readonly Diagnostic[]>();
 
   constructor(send: (uri: string, diagnostics: Diagnostic[]) => void) {
     this.#send = send;
   }
 
   publish(uri: string, diagnostics: Diagnostic[]): void {
-    const text = diagnostics.length === 0 ? undefined : JSON.stringify(diagnostics);
-    if (this.#sent.get(uri) === text) return;
-    if (text === undefined) this.#sent.delete(uri);
-    else this.#sent.set(uri, text);
+    if (JSON.stringify(this.#sent.get(uri) ?? []) === JSON.stringify(diagnostics)) return;
+    if (diagnostics.length === 0) this.#sent.delete(uri);
+    else this.#sent.set(uri, diagnostics);
     this.#send(uri, diagnostics);
   }
+
+  hasErrorAt(uri: string, position: Position): boolean {
+    return (this.#sent.get(uri) ?? []).some(
+      ({ severity, range: { start, end } }) =>
+        severity === DiagnosticSeverity.Error &&
+        isInOrder(start, position) &&
+        isInOrder(position, end),
+    );
+  }
+}
+
+function isInOrder(first: Position, second: Position): boolean {
+  return (first.line - second.line || first.character - second.character) <= 0;
 }

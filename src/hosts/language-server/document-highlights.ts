@@ -1,7 +1,9 @@
+import type { InlayHint } from "vscode-languageserver";
 import type { TextDocument } from "vscode-languageserver-textdocument";
 import {
   highlightsIn,
   logFooterOf,
+  readableCommandOf,
   termColoursOfFolder,
   type Highlights,
   type HighlightsParameters,
@@ -40,6 +42,18 @@ export async function documentHighlights(
     footer: isEdited ? { ...footer, status: "changed on disk" } : footer,
     appended: appendedTo(document, file, lab.folder),
   };
+}
+
+/** These notes are inlay hints, because a hint wraps with its line. A decoration would be cut off. */
+export function readableCommandHints(
+  document: TextDocument,
+  { from, to }: LineInterval,
+): InlayHint[] {
+  return linesOf(document, from, Math.min(to, from + maxLines)).flatMap((text, offset) => {
+    const label = readableCommandOf(text);
+    const position = { line: from + offset, character: text.length };
+    return label === undefined ? [] : { position, label, paddingLeft: true };
+  });
 }
 
 function appendedTo(

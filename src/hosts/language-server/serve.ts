@@ -13,23 +13,28 @@ import {
   type InitializeParams,
   type InitializeResult,
   type Location,
+  type Position,
   type Range,
   type SemanticTokens,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
 import {
+  captionsOf,
   checkFolderRequest,
   dirtyStateNotification,
   firstLookRequest,
   highlightsChangedNotification,
   highlightsRequest,
-  logCaptionsOf,
   staleDocumentNotification,
   type DirtyState,
   type FirstLookParameters,
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
-import { decodeHighlightsParameters, documentHighlights } from "./document-highlights.ts";
+import {
+  decodeHighlightsParameters,
+  documentHighlights,
+  readableCommandHints,
+} from "./document-highlights.ts";
 import { defaultLabTiming, type LabTiming } from "./watched-lab.ts";
 import { LabRegistry, type DocumentInLab, type EditorConnection } from "./lab-registry.ts";
 import { isLinesFile, LinesFileDiagnostics } from "./lines-file-diagnostics.ts";
@@ -78,7 +83,7 @@ export function serve(connection: Connection, timing: LabTiming = defaultLabTimi
   });
   connection.onShutdown(() => labs.close());
   const documents = followDocuments(connection, labs, editor);
-  registerRequestHandlers({ connection, labs, documents, abilities: () => abilities });
+  registerRequestHandlers({ connection, labs, documents, editor, abilities: () => abilities });
 }
 
 function followDocuments(
@@ -133,10 +138,11 @@ interface Server {
   readonly connection: Connection;
   readonly labs: LabRegistry;
   readonly documents: TextDocuments<TextDocument>;
+  readonly editor: ConnectedEditor;
   readonly abilities: () => EditorCapabilities;
 }
 
-function registerRequestHandlers({ connection, labs, documents, abilities }: Server): void {
+function registerRequestHandlers({ connection, labs, documents, editor, abilities }: Server): void {
   /**
    * Responds to a request about a document's current text. If `respond` fails, logs the error and returns null.
    */
@@ -161,6 +167,10 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
   };
   connection.onHover(({ textDocument: { uri }, position }, token) =>
     withDocument(uri, token, ({ lab, file, uriOf }) => {
+      // The editor shows the error in the same hover, and the error says what is wrong with the value.
+      const { logs, storages } = lab.folder.analysisOf(file).view;
+      const hasValues = [...logs, ...storages].some((each) => each.file === file);
+      if (hasValues && editor.hasErrorAt(uri, position)) return null;
       const hover = lab.folder.hover(file, position);
       return hover === null ? null : toHover(hover, abilities().hoverFormat, uriOf);
     }),
@@ -190,11 +200,22 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
       asked.intervals,
     );
   });
-  connection.onCodeLens(({ textDocument: { uri } }, token) =>
-    withDocument(uri, token, ({ lab, file, uriOf }) =>
-      logCaptionsOf(file, lab.folder.analysisOf(file)).map((caption) => toCodeLens(caption, uriOf)),
-    ),
-  );
+  connection.onCodeLens(async ({ textDocument: { uri } }) => {
+    const found = labs.find(uri);
+    if (found === undefined) return null;
+    const { lab, file, uriOf } = found;
+    await lab.ready();
+    const captions = captionsOf(file, lab.folder.analysisOf(file));
+    // A status is that of the file on disk, and would be read as that of the edited text.
+    const isEdited = lab.freshnessOf(file) === "conflict";
+    const shown = isEdited ? captions.filter(({ isStatus }) => isStatus !== true) : captions;
+    return shown.map((caption) => toCodeLens(caption, uriOf));
+  });
+  connection.languages.inlayHint.on(({ textDocument: { uri }, range }) => {
+    const document = documents.get(uri);
+    if (document === undefined || fileKindByLanguage[document.languageId] !== "log") return null;
+    return readableCommandHints(document, { from: range.start.line, to: range.end.line + 1 });
+  });
   /** Finds the call in the user's Go source that printed this line of a log. */
   const printAt = async (uri: string, line: number): Promise<Location | null> => {
     const document = documents.get(uri);
@@ -278,6 +299,7 @@ async function tokensIn(
 
 interface ConnectedEditor extends EditorConnection {
   readonly lines: LinesFileDiagnostics;
+  hasErrorAt(uri: string, position: Position): boolean;
 }
 
 function connectEditor(
@@ -290,6 +312,7 @@ function connectEditor(
   const lines = new LinesFileDiagnostics((uri, diagnostics) => publisher.publish(uri, diagnostics));
   return {
     lines,
+    hasErrorAt: (uri, position) => publisher.hasErrorAt(uri, position),
     learned: (uri, problems) => lines.learned(uri, problems),
     get roots() {
       return abilities().roots;
@@ -337,6 +360,7 @@ const initializeResult: InitializeResult = {
     implementationProvider: true,
     referencesProvider: true,
     codeLensProvider: {},
+    inlayHintProvider: true,
     semanticTokensProvider: { legend: semanticTokensLegend, full: true, range: true },
   },
 };

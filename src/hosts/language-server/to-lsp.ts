@@ -21,7 +21,7 @@ import type {
   TextLocation,
   TextRange,
 } from "../../sources/text/index.ts";
-import type { LogCaption } from "../../sources/files/index.ts";
+import type { Caption } from "../../sources/files/index.ts";
 import { renderHoverMarkdown, renderHoverPlainText } from "./markdown.ts";
 import {
   fileNoticeText,
@@ -101,7 +101,7 @@ export function toLocation({ file, range }: TextLocation, uriOf: FileUriResolver
 }
 
 /** A lens with an empty command is plain text. */
-export function toCodeLens({ text, file }: LogCaption, uriOf: FileUriResolver): CodeLens {
+export function toCodeLens({ text, file }: Caption, uriOf: FileUriResolver): CodeLens {
   const start = { line: 0, character: 0 };
   // The text may have the name of a file, and VS Code would draw `$(name)` as an icon.
   const title = oneLine(text, 200).replaceAll("$(", "\\$(");

@@ -31,6 +31,7 @@ import { DebouncedWork } from "./debounced-work.ts";
 import { FolderWatcher } from "./folder-watcher.ts";
 import { OpenDocument, type DocumentSyncState } from "./open-document.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
+import { problemsWithWals } from "./problems-with-wals.ts";
 import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
 import { shownProblems } from "./shown-problems.ts";
 
@@ -535,7 +536,7 @@ export class WatchedLab {
     await this.ready();
     if (this.#isClosed) return;
     const view = this.folder.view();
-    const problems = await this.problems();
+    const problems = await problemsWithWals(await this.problems(), view, this.#path);
     if (this.#isClosed) return;
     const isStable = !this.#hasRecentChange && this.#changed.size + this.#unfinished.size === 0;
     this.#hasRecentChange = false;

@@ -17,10 +17,12 @@ export {
   type ProblemsByFile,
 } from "./causes/condensed-problems.ts";
 export { isBlankLastLine, isErrorOrWarning } from "./causes/cause.ts";
+export { withWalEvidence } from "./causes/wal-evidence.ts";
 export { entryMarks, type EntryMark } from "./editor/entry-notes.ts";
 export { termColoursOfFolder } from "./editor/folder-colours.ts";
 export { highlightsIn, type LineHighlight } from "./editor/highlights.ts";
-export { logCaptionsOf, logFooterOf, type LogCaption } from "./editor/log-captions.ts";
+export { captionsOf, logFooterOf, type Caption } from "./editor/log-captions.ts";
+export { readableCommandOf } from "./editor/readable-command.ts";
 export { extractFirstLookText } from "./editor/first-look.ts";
 export {
   checkFolderRequest,

@@ -24,28 +24,39 @@ const differing = "editorError.foreground";
 
 /** The spans do not overlap, because VS Code does not say which of two colours wins. */
 export function styledSpansOf(
-  { line, term, termAt, entry }: LineHighlight,
+  { line, term, termAt, entry, output }: LineHighlight,
   isSelected: boolean,
   termColours: TermColours,
 ): readonly StyledSpan[] {
   const ofTerm = termColourId(term, termColours);
   const spans: StyledSpan[] = [{ shape: "text", colour: ofTerm, line, ...termAt }];
+  if (output !== undefined) {
+    const { role, roleAt, headEnd, leaderAt } = output;
+    // As in the panel, a role has the colour of its term, and only a leader is filled.
+    const shape = role === "leader" ? filledChip(isSelected) : "text";
+    spans.push({ shape, colour: ofTerm, line, ...roleAt });
+    spans.push(...mutedAround(spans, line, headEnd));
+    if (leaderAt !== null) spans.push({ shape: "text", colour: ofTerm, line, ...leaderAt });
+  }
   if (entry === undefined) return spans;
 
   const { mark, commandAt, length, note } = entry;
   const colour = mark === "differs" ? differing : ofTerm;
   if (commandAt !== null)
     spans.push({ shape: chipOf(mark, isSelected), colour, line, ...commandAt });
+  spans.push(...mutedAround(spans, line, length), { shape: mark, colour, line, start: 0, end: 1 });
+  return note === "" ? spans : [...spans, noteSpan(line, length, note)];
+}
+
+/** The parts of a line before column `end` that none of `spans` covers. */
+function mutedAround(spans: readonly StyledSpan[], line: number, end: number): StyledSpan[] {
+  const gaps: StyledSpan[] = [];
   let start = 0;
   for (const span of spans.toSorted((one, other) => one.start - other.start)) {
-    spans.push({ shape: "text", colour: muted, line, start, end: span.start });
+    gaps.push({ shape: "text", colour: muted, line, start, end: span.start });
     start = span.end;
   }
-  spans.push(
-    { shape: "text", colour: muted, line, start, end: length },
-    { shape: mark, colour, line, start: 0, end: 1 },
-  );
-  return note === "" ? spans : [...spans, noteSpan(line, length, note)];
+  return [...gaps, { shape: "text", colour: muted, line, start, end }];
 }
 
 export function noteSpan(line: number, column: number, text: string): StyledSpan {
@@ -53,10 +64,20 @@ export function noteSpan(line: number, column: number, text: string): StyledSpan
 }
 
 function chipOf(mark: EntryMark, isSelected: boolean): Shape {
-  // VS Code draws the selection behind a filled chip, where nobody would see it.
-  if (mark === "committed") return isSelected ? "outlined" : "filled";
+  if (mark === "committed") return filledChip(isSelected);
   return mark === "open" ? "dashed" : "boxed";
 }
+
+/** VS Code draws the selection behind a filled chip, where nobody would see it. */
+function filledChip(isSelected: boolean): Shape {
+  return isSelected ? "outlined" : "filled";
+}
+
+/**
+ * A note does not wrap, so it must be narrower than the editor's font allows. The API has no option for the font,
+ * but passes `textDecoration` on as CSS.
+ */
+const narrowFont = "none; font-family: system-ui, sans-serif; font-size: max(85%, 11px)";
 
 export function renderOptionsOf({ shape, colour }: StyledSpan): DecorationRenderOptions {
   const color = new ThemeColor(colour);
@@ -66,7 +87,9 @@ export function renderOptionsOf({ shape, colour }: StyledSpan): DecorationRender
     case "text":
       return { color };
     case "note":
-      return { after: { color, fontStyle: "italic", margin: "0 0 0 2ch" } };
+      return {
+        after: { color, fontStyle: "italic", margin: "0 0 0 1ch", textDecoration: narrowFont },
+      };
     case "filled": {
       const background = new ThemeColor("editor.background");
       // The border keeps the chips of neighbouring lines apart.

@@ -67,7 +67,9 @@ export class Highlighter implements Disposable {
       workspace.onDidOpenTextDocument(() => this.refresh()),
       workspace.onDidChangeTextDocument((event) => this.#onDocumentChanged(event)),
       window.onDidChangeTextEditorSelection(({ textEditor }) => this.#paint(textEditor)),
-      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#onScroll(textEditor.document)),
+      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) =>
+        this.#onScroll(textEditor.document),
+      ),
     ];
   }
 

@@ -1,5 +1,4 @@
 import type { LogDocument } from "../documents/documents.ts";
-import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { storedEntryStatusOf } from "../rules/entry-status.ts";
@@ -9,20 +8,14 @@ export const entryMarks = { committed: "✓", open: "?", differs: "≠" } as con
 
 export type EntryMark = keyof typeof entryMarks;
 
-/** The words after an entry; mostly none. They must fit beside it in a narrow editor. */
-export function entryNoteOf(log: LogDocument, index: number, analysis: FolderAnalysis): string {
-  const entry = entryOf(log.shape, index);
-  if (entry?.writes.length === 0) {
-    if (index === 1) return "no-op (new leader)";
-    const before = entryOf(log.shape, index - 1);
-    // A change of the members has no command either, but it never begins a term.
-    return before !== undefined && before.term !== entry.term ? "no-op" : "no command";
-  }
-  if (entryMarkOf(log, index, analysis) !== "open") return "";
-  const { logs } = analysis.comparison;
-  const canCount = logs.every(({ shape }) => shape.isWhole && shape.firstIndex <= index);
-  const copies = logs.filter(({ shape }) => isSameStoredEntry(entry, entryOf(shape, index))).length;
-  return canCount && copies < logs.length ? `${copies} of ${logs.length} logs` : "";
+/** The word after an entry without a command. A narrow editor has room for five letters, and a note does not wrap. */
+export function entryNoteOf({ shape }: LogDocument, index: number): string {
+  const entry = entryOf(shape, index);
+  if (entry?.writes.length !== 0) return "";
+  const before = entryOf(shape, index - 1);
+  // A change of the members has no command either, but it never begins a term.
+  const beginsTerm = index === 1 || (before !== undefined && before.term !== entry.term);
+  return beginsTerm ? "no-op" : "empty";
 }
 
 export function entryMarkOf(log: LogDocument, index: number, analysis: FolderAnalysis): EntryMark {

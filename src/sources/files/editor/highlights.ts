@@ -1,3 +1,4 @@
+import type { Role } from "../../../raft/index.ts";
 import type { FileKind } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import { isSameStoredEntry, LogLineReader, type StoredEntryLine } from "../documents/log-line.ts";
@@ -14,6 +15,17 @@ export interface LineHighlight {
   readonly termAt: ColumnSpan;
   /** Only in a replicated log. */
   readonly entry?: EntryHighlight;
+  /** Only in a node's output. */
+  readonly output?: OutputHighlight;
+}
+
+export interface OutputHighlight {
+  readonly role: Role["kind"];
+  readonly roleAt: ColumnSpan;
+  /** The column after the time, the term and the role. */
+  readonly headEnd: number;
+  /** Null unless the sentence names the leader. */
+  readonly leaderAt: ColumnSpan | null;
 }
 
 export interface EntryHighlight {
@@ -21,7 +33,7 @@ export interface EntryHighlight {
   /** Null if the entry sets no value. */
   readonly commandAt: ColumnSpan | null;
   readonly length: number;
-  /** A few words after the line; mostly empty. */
+  /** A word after the line; mostly empty. */
   readonly note: string;
 }
 
@@ -75,15 +87,20 @@ function statusOf(
     return { mark: "open", note: "" };
   }
   const index = log.shape.firstIndex + line;
-  return { mark: entryMarkOf(log, index, analysis), note: entryNoteOf(log, index, analysis) };
+  return { mark: entryMarkOf(log, index, analysis), note: entryNoteOf(log, index) };
 }
 
 function outputHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {
   return lines.flatMap((text, offset) => {
-    const { term, termAt } = readOutputLine(text, 0, text.length);
-    return term === null
-      ? []
-      : { line: from + offset, term, termAt: withLabel(text, "term", termAt) };
+    const { term, termAt, role, said, length } = readOutputLine(text, 0, text.length);
+    if (term === null || role === null) return [];
+    const start = text.indexOf(role, termAt.end);
+    const roleAt = { start, end: start + role.length };
+    const headEnd = text.indexOf("|", roleAt.end) + 1;
+    const namesLeader = said.kind === "leader" || said.kind === "leads";
+    const leaderAt = namesLeader ? { start: headEnd, end: length } : null;
+    const output = { role, roleAt, headEnd, leaderAt };
+    return { line: from + offset, term, termAt: withLabel(text, "term", termAt), output };
   });
 }
 

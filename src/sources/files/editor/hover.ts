@@ -116,10 +116,7 @@ function whereElse(
 
 function statusLine(log: LogDocument, index: number, analysis: FolderAnalysis): Line {
   if (isDisputed(log, index, analysis)) {
-    return [
-      text("Raft never lets logs differ in this way. Was one of these lines changed? "),
-      section("5.3"),
-    ];
+    return [text("Raft never lets logs differ in this way. "), section("5.3")];
   }
   const known = analysis.commitment.known.get(log);
   const status = storedEntryStatusOf(log, index, analysis);

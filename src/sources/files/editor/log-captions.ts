@@ -1,31 +1,47 @@
-import type { LogDocument } from "../documents/documents.ts";
+import type { LogDocument, StorageDocument } from "../documents/documents.ts";
 import {
   addressOfFile,
+  addressText,
   formatNodeOfFile,
   nodeNameOfFile,
   type FolderView,
 } from "../documents/folder-view.ts";
-import { endIndexOf } from "../documents/log-shape.ts";
+import { isSameStoredEntry } from "../documents/log-line.ts";
+import { endIndexOf, entryOf } from "../documents/log-shape.ts";
 import { commonPrefixEnd } from "../rules/log-comparison.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryMarks } from "./entry-notes.ts";
 
-/** A text above a replicated log. With a file, it is a link. */
-export interface LogCaption {
+/** A text above a replicated log or a `.storage`. With a file, it is a link. */
+export interface Caption {
   readonly text: string;
   readonly file?: string;
+  /** True if the text depends on what the file holds. */
+  readonly isStatus?: boolean;
 }
 
 /** More entries may not fit into a narrow editor. */
 const entriesInSight = 12;
 
 /** The row above a log links to the node's other files. If the log's end is out of sight, it has the status, too. */
-export function logCaptionsOf(file: string, analysis: FolderAnalysis): readonly LogCaption[] {
-  const log = analysis.view.logs.find((each) => each.file === file);
+export function captionsOf(file: string, analysis: FolderAnalysis): readonly Caption[] {
+  const { view } = analysis;
+  const storage = view.storages.find((each) => each.file === file);
+  if (storage !== undefined) return voteOf(storage, view);
+  const log = view.logs.find((each) => each.file === file);
   if (log === undefined) return [];
-  const links = linksOf(log, analysis.view);
+  const links = linksOf(log, view);
   if (log.lines.lines.length <= entriesInSight) return links;
-  return [...links, ...behind(log, analysis), ...committed(log, analysis)];
+  const states = [...behind(log, analysis), ...committed(log, analysis)];
+  return [...links, ...states.map(({ text }) => ({ text, isStatus: true }))];
+}
+
+/** The file has the vote as an address at the end of its line, which a narrow editor cuts off. */
+function voteOf(document: StorageDocument, view: FolderView): readonly Caption[] {
+  if (document.storage === undefined) return [];
+  const { votedFor } = document.storage;
+  const vote = votedFor === null ? "has no vote saved" : `voted for ${addressText(view, votedFor)}`;
+  return [{ text: `${nodeNameOfFile(view, document) ?? ""} ${vote}`.trim(), isStatus: true }];
 }
 
 /** The line at the end of a replicated log. */
@@ -34,17 +50,20 @@ export interface LogFooter {
   readonly status: string;
 }
 
-/** A narrow editor has room for one fact: that the log differs, that it is behind, or how far it is committed. */
+/**
+ * A narrow editor has room for one fact: that the log differs, that it is behind, that other logs lack its last
+ * entry, or how far it is committed.
+ */
 export function logFooterOf(file: string, analysis: FolderAnalysis): LogFooter | null {
   const log = analysis.view.logs.find((each) => each.file === file);
   if (log === undefined) return null;
   const states = committed(log, analysis);
   const difference = states.filter(({ text }) => text.startsWith(entryMarks.differs));
-  const [status] = [...difference, ...behind(log, analysis), ...states];
+  const [status] = [...difference, ...behind(log, analysis), ...copies(log, analysis), ...states];
   return { node: formatNodeOfFile(analysis.view, log), status: status?.text ?? "" };
 }
 
-function committed(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption[] {
+function committed(log: LogDocument, analysis: FolderAnalysis): readonly Caption[] {
   const { entries, firstIndex } = log.shape;
   if (entries.length === 0) return log.text === "" ? [{ text: "no entries" }] : [];
   const last = endIndexOf(log.shape) - 1;
@@ -61,8 +80,20 @@ function committed(log: LogDocument, analysis: FolderAnalysis): readonly LogCapt
   return words;
 }
 
+/** How many logs have the last entry, while it is open. Empty if all have it, or if one cannot be read that far. */
+function copies(log: LogDocument, analysis: FolderAnalysis): readonly Caption[] {
+  const last = endIndexOf(log.shape) - 1;
+  const entry = entryOf(log.shape, last);
+  if (entry === undefined || entryMarkOf(log, last, analysis) !== "open") return [];
+  const { logs } = analysis.comparison;
+  const canCount = logs.every(({ shape }) => shape.isWhole && shape.firstIndex <= last);
+  const count = logs.filter(({ shape }) => isSameStoredEntry(entry, entryOf(shape, last))).length;
+  if (!canCount || count === logs.length) return [];
+  return [{ text: `entry ${last} in ${count} of ${logs.length} logs` }];
+}
+
 /** A log is behind another one if it is the beginning of that one. Of several, the one with most committed entries counts. */
-function behind(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption[] {
+function behind(log: LogDocument, analysis: FolderAnalysis): readonly Caption[] {
   const end = endIndexOf(log.shape);
   const isAhead = (other: LogDocument) => {
     const last = endIndexOf(other.shape) - 1;
@@ -80,7 +111,7 @@ function behind(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption
   return [{ text: `${entries} behind ${formatNodeOfFile(analysis.view, ahead)}` }];
 }
 
-function linksOf(log: LogDocument, view: FolderView): readonly LogCaption[] {
+function linksOf(log: LogDocument, view: FolderView): readonly Caption[] {
   const owner = nodeNameOfFile(view, log);
   const name = view.names.get(addressOfFile(log));
   const links = [

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { crc32 } from "node:zlib";
-import { TextDocumentEdit, TextEdit, type CodeAction } from "vscode-languageserver";
+import { Diagnostic, TextDocumentEdit, TextEdit, type CodeAction } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
 import { checkFolder } from "../../../../src/hosts/cli/check/check-folder.ts";
 import { append, logAfter } from "../../../../src/raft/index.ts";
 import { encodeWalInChunks } from "../../../../src/sources/live/wal/wal.ts";
-import { log, TestEditor, uriOf } from "./test-editor.ts";
+import { log, TestEditor, until, uriOf } from "./test-editor.ts";
 
 const realLab = join(import.meta.dirname, "../../../released/e9fd98e/1-restarts/raft-lab");
 const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
@@ -34,12 +34,26 @@ async function opened(t: TestContext, file: string) {
       context,
     });
     if (action === undefined) return undefined;
+    assert.equal(action.command?.command, "raftLab.saveRestoredFile");
     const [change] = action.edit?.documentChanges ?? [];
     assert(TextDocumentEdit.is(change));
+    assert.deepEqual(action.command.arguments, [uri, Number(change.textDocument.version) + 1]);
     const edits = change.edits.filter((edit) => TextEdit.is(edit));
     return TextDocument.applyEdits(TextDocument.create(uri, "", 0, text), edits);
   }
-  return { editor, uri, folder, original, restored };
+
+  /** Types this text, and waits for a problem whose message matches. */
+  async function problemAfter(text: string, message: RegExp) {
+    await editor.change(uri, { text });
+    const messages = () => editor.diagnostics(uri).map((each) => Diagnostic.getMessageString(each));
+    await until(
+      () => messages().some((each) => message.test(each)),
+      () => `${message}; the problems are ${messages().join()}`,
+    );
+    assert.equal(messages().length, 1);
+    return editor.diagnostics(uri)[0] ?? assert.fail();
+  }
+  return { editor, uri, folder, original, restored, problemAfter };
 }
 
 test("the quick fix restores a log after any edit", async (t) => {
@@ -102,4 +116,37 @@ test("the editor and check warn of an entry that was added to a real log", async
     findings.map(({ file, line, code }) => [file, line, code]),
     [[`${stem}.log`, original.split("\n").length, "entry-not-in-wal"]],
   );
+});
+
+test("the error at a forged value says what the node wrote, and no hover repeats it", async (t) => {
+  const { editor, uri, original, problemAfter } = await opened(t, `${stem}.log`);
+  const forged = original.replace('"x": 1', '"x": 7');
+  const { start } = (await problemAfter(forged, /^node2 wrote x=1 here\. \(Raft §5\.3\)$/)).range;
+  assert.equal(await editor.ask("textDocument/hover", uri, { position: start }), null);
+  const position = { ...start, character: 1 };
+  const beside = JSON.stringify(await editor.ask("textDocument/hover", uri, { position }));
+  assert.match(beside, /Different entry/);
+  assert.doesNotMatch(beside, /changed/);
+});
+
+test("the wal explains a changed term and a deleted line, too", async (t) => {
+  const { original, problemAfter } = await opened(t, `${stem}.log`);
+  const lines = original.split(/(?<=\n)/);
+  await problemAfter(lines.with(1, log("9:x=1")).join(""), /^node2 wrote x=1 here, in term 1\./);
+  await problemAfter(
+    lines.toSpliced(1, 1).join(""),
+    /Entry 2 is missing .* \.wal has another entry/,
+  );
+});
+
+test("the error at a forged vote says which vote the node wrote", async (t) => {
+  const { original, problemAfter } = await opened(t, `${stem}.storage`);
+  const other = original.includes(":8000") ? ":8002" : ":8000";
+  await problemAfter(original.replace(/:800\d/, other), /^node2 wrote a vote for node\d here\./);
+});
+
+test("without a wal, the error does not claim to know what the node wrote", async (t) => {
+  const { folder, original, problemAfter } = await opened(t, `${stem}.log`);
+  await rm(join(folder, `${stem}.wal`));
+  await problemAfter(original.replace('"x": 1', '"x": 7'), /Was this file changed\?/);
 });

@@ -141,6 +141,16 @@ test("a server that reads ahead finds a change without the editor's file events,
   await lab.reloads(1);
 });
 
+test("a log keeps its links when its file grows below unsaved edits", async (t) => {
+  const lab = await openLog(t);
+  const { editor, uri } = lab;
+  await editor.setDirty(uri, true);
+  await editor.change(uri, { text: `${first} ` });
+  await lab.commitsSecondEntry();
+  await editor.hasCodes(uri, "not-compared");
+  assert.match(JSON.stringify(await editor.ask("textDocument/codeLens", uri)), /state_machine/);
+});
+
 test("a malformed request for highlights gets none", async (t) => {
   const { editor, uri } = await openLog(t);
   for (const intervals of [null, [null], [{ from: -1, to: 2 }], [{ from: 2, to: 1 }]]) {

@@ -56,7 +56,7 @@ test("a no-op has no chip, in any order of its fields", () => {
     'text logMuted {"command":{},',
     "text logMuted }",
     "open term1 {",
-    "note logMuted no-op (new leader)",
+    "note logMuted no-op",
   ]);
 });
 
@@ -86,6 +86,16 @@ test("neighbouring terms in a log differ in colour, and the other files follow t
     );
   assert.deepEqual(coloursIn(one.log), ["term1", "term4", "term4", "term1", "term4"]);
   assert.deepEqual(coloursIn(two.storage), ["term4"]);
+});
+
+test("in a node's output the time recedes, and the role has its term's colour", () => {
+  const line = (text: string) => drawn({ "node1.log": nodeOutput(text) }, "node1.log");
+  const [term, role, time, ...rest] = line("2 leader LEADER IS NOW NODE 1");
+  assert.deepEqual([term, role], ["text term2 term 2", "filled term2 leader"]);
+  assert.match(time ?? "", /^text logMuted [\d :.-]{23} \| $/);
+  assert.equal(rest.at(-1), "text term2  LEADER IS NOW NODE 1");
+  assert.equal(line("2 follower crashed")[1], "text term2 follower");
+  assert.match(line("2 follower crashed").at(-1) ?? "", /^text logMuted +\|$/);
 });
 
 test("decorations are sent again only if they have changed, or an edit may have moved them", () => {

@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import type { DecorationRenderOptions } from "vscode";
-import { highlightsIn, type Highlights } from "../../../../../src/sources/files/index.ts";
+import {
+  highlightsIn,
+  termColoursOfFolder,
+  type Highlights,
+} from "../../../../../src/sources/files/index.ts";
 import { lab, log, one } from "../../../sources/files/lab.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -18,7 +22,8 @@ function response(version: number, entries: string): Highlights {
   const text = log(entries);
   const analysis = lab({ [one.log]: text, [one.state]: '{"x": 1}' }).analysis();
   const shown = { file: one.log, kind: "log", from: 0, lines: text.split("\n") } as const;
-  return { version, lines: highlightsIn(shown, analysis), footer: null, appended: null };
+  const [lines, termColours] = [highlightsIn(shown, analysis), termColoursOfFolder(analysis)];
+  return { version, lines, termColours, footer: null, appended: null };
 }
 
 /** A window that shows a log with a committed and an open entry. The test responds in place of the server. */

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   entryMarks,
   highlightsIn,
-  logCaptionsOf,
+  captionsOf,
   logFooterOf,
 } from "../../../../../src/sources/files/index.ts";
 import { lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
@@ -12,7 +12,7 @@ type Texts = Readonly<Record<string, string>>;
 
 /** Each caption as `TEXT FILE`. */
 function captions(files: Texts, name = one.log): readonly string[] {
-  return logCaptionsOf(name, lab(files).analysis()).map(({ text, file = "" }) =>
+  return captionsOf(name, lab(files).analysis()).map(({ text, file = "" }) =>
     `${text} ${file}`.trim(),
   );
 }
@@ -38,7 +38,7 @@ test("a log shows its committed and its empty entries, and links to its node's f
     [one.storage]: '{"term": 1}',
     "node1.log": "",
   };
-  assert.equal(notes(files), "✓ no-op (new leader) ✓ ?");
+  assert.equal(notes(files), "✓ no-op ✓ ?");
   assert.deepEqual(captions(files), [
     "node1",
     `.storage ${one.storage}`,
@@ -96,13 +96,24 @@ test("a long log has its status at both ends, and notes only in the lines that a
 
 test("only the first entry of a term is a leader's empty one: a change of members looks the same", () => {
   const text = [1, 1, 2].map((term) => `{"term": ${term}, "command": {}}\n`).join("");
-  assert.equal(notes({ [one.log]: text }), "? no-op (new leader) ? no command ? no-op");
+  assert.equal(notes({ [one.log]: text }), "? no-op ? empty ? no-op");
 });
 
-test("an open entry says how many logs have it, if all of them can be read", () => {
+test("an open last entry says how many logs have it, if all of them can be read", () => {
   const files = { [one.log]: log("1:1 1:2"), [two.log]: log("1:1") };
-  assert.equal(notes(files), "? ? 1 of 2 logs");
-  assert.equal(notes({ ...files, [two.log]: `oops\n${log("1:2")}` }), "? ?");
+  assert.equal(footer(files), "127.0.0.1_8000: entry 2 in 1 of 2 logs");
+  assert.equal(notes(files), "? ?", "a note after a command would be cut off");
+  const unreadable = { ...files, [two.log]: `oops\n${log("1:2")}` };
+  assert.equal(footer(unreadable), "127.0.0.1_8000: ? no proof of commit");
+});
+
+test("a storage has its vote in words above it", () => {
+  const above = (vote: string, files: Texts = { "cluster.json": members }) =>
+    captions({ ...files, [one.storage]: `{"term": 1, "voted_for": ${vote}}` }, one.storage);
+  assert.deepEqual(above('"127.0.0.1:8001"'), ["node1 voted for node2"]);
+  assert.deepEqual(above("null"), ["node1 has no vote saved"]);
+  assert.deepEqual(above('"127.0.0.1:8001"', {}), ["voted for 127.0.0.1:8001"]);
+  assert.deepEqual(above("oops"), []);
 });
 
 test("a node's output does not make a changed line look committed", () => {

@@ -79,13 +79,13 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     list = await workbench.checklist();
     const panel = await workbench.panel();
     await panel.getByText("No cluster in this window yet").waitFor();
-    await workbench.page.getByText("start your own nodes").waitFor();
+    await workbench.page.getByText("The nodes appear here").waitFor();
     await list.getByText("Write the report").waitFor();
     await workbench.picture("lab-first-screen");
     const { words, primaryButtons } = await onScreen(workbench.page);
     assert(words.length <= 120, `${words.length} words: ${words.join(" ")}`);
     // The count has the list, the view of the nodes and the panel.
-    assert.match(words.join(" "), /^(?=.*Write the report)(?=.*own nodes)(?=.*No cluster)/);
+    assert.match(words.join(" "), /^(?=.*Write the report)(?=.*nodes appear here)(?=.*No cluster)/);
     assert.deepEqual(primaryButtons, ["Take the Guided Tour"]);
     await goOn("Take the Guided Tour");
     await press(panel.locator(".beat-next"), toEditor);

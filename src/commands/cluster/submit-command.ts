@@ -1,6 +1,6 @@
 import { commandOf, commandOfObject, valueText, type ObjectCommand } from "../../cluster/index.ts";
 import { sleep } from "../../platform/index.ts";
-import { unreachable, type NodeId } from "../../raft/index.ts";
+import { slice, unreachable, type NodeId } from "../../raft/index.ts";
 import {
   clientResponseText,
   overwrittenCommandsText,
@@ -11,7 +11,9 @@ import type { Confirmed, Refused, Stored } from "../host/command-results.ts";
 import { nodeArgument, submitArgument } from "../host/arguments.ts";
 import type { Host, NotificationAction } from "../host/host.ts";
 import type { TextValidation } from "../host/prompts.ts";
+import type { Panel } from "../lab/panel.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
+import { showsPresentOf } from "../lab/shows-present.ts";
 import { isCrashedNode, isRunningNode, pickNode, resolveNodeId } from "./node-choice.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
@@ -30,6 +32,7 @@ export async function submitEntry(
   raw: unknown,
   running: RunningCluster,
   host: Host,
+  panel: Panel,
 ): Promise<Stored | Confirmed | Refused | undefined> {
   const argument = submitArgument(raw);
   const named = argument.node === null ? null : resolveNodeId(argument.node, running);
@@ -49,13 +52,11 @@ export async function submitEntry(
   const parsed = parseCommand(typed);
   if (parsed.kind !== "command") return host.refuse(problemText(parsed, host));
   const since = running.history.count;
-  const submitted = await submitAndWait(node, parsed.command, running, host);
-  const stored = reportSubmitResult(
-    submitted,
-    { typed, command: parsed.command, since },
-    running,
-    host,
-  );
+  // The panel cannot be sure what became of an entry in a student's own nodes.
+  const isWatched = () => !running.isOwnProgram && showsPresentOf(running, panel);
+  const submission = { typed, command: parsed.command, since, isWatched };
+  const submitted = await submitAndWait(node, submission, running, host);
+  const stored = reportSubmitResult(submitted, submission, running, host);
   if (stored !== undefined && "index" in stored) {
     const statusText = host.t(
       "Your entry is committed at index {0}, in term {1}.",
@@ -67,44 +68,56 @@ export async function submitEntry(
   return stored;
 }
 
-/** Shows why the entry waits. A notification of progress cannot have the button Resume, so it comes after the pause. */
+/**
+ * Shows why the entry waits, unless the panel shows the waiting entry. A notification of progress cannot have the
+ * button Resume, so it comes after the pause.
+ */
 async function submitAndWait(
   node: NodeId | null,
-  command: string,
+  { command, isWatched }: Submission,
   running: RunningCluster,
   host: Host,
 ): Promise<SubmitResult> {
   const cancelling = new AbortController();
   const result = submit(running, { node, command, signal: cancelling.signal, timeoutMillis });
-  if (running.watch.view.paused) await offerResume(result, running, host);
-  return host.withProgressIfLong(
-    host.t("Submitting an entry: it is not committed yet"),
-    (signal) => {
-      if (signal.aborted) cancelling.abort();
-      signal.addEventListener("abort", () => cancelling.abort());
-      return result;
-    },
-    progressDelayMillis,
+  const ending = new AbortController();
+  const end = () => ending.abort();
+  void result.then(end, end);
+  if (running.watch.view.paused) await offerResume(ending.signal, running, host);
+  do {
+    await sleep(progressDelayMillis, ending.signal);
+    if (ending.signal.aborted) return result;
+  } while (isWatched() && isInSomeLog(command, running));
+  return host.withProgress(host.t("Submitting an entry: it is not committed yet"), (signal) => {
+    if (signal.aborted) cancelling.abort();
+    signal.addEventListener("abort", () => cancelling.abort());
+    return result;
+  });
+}
+
+/** True if a node holds the command, and has not committed it. */
+function isInSomeLog(command: string, { watch }: RunningCluster): boolean {
+  return [...watch.view.nodes.values()].some(({ log, commitIndex }) =>
+    slice(log, commitIndex + 1).some(
+      (entry) => entry.kind === "command" && entry.command === command,
+    ),
   );
 }
 
 /** Ends when the cluster resumes, or the submission ends. */
 async function offerResume(
-  result: Promise<SubmitResult>,
+  ended: AbortSignal,
   { watch }: RunningCluster,
   host: Host,
 ): Promise<void> {
-  const ending = new AbortController();
-  const end = () => ending.abort();
-  void result.then(end, end);
-  await sleep(refusalMillis, ending.signal);
-  if (ending.signal.aborted || !watch.view.paused) return;
+  await sleep(refusalMillis, ended);
+  if (ended.aborted || !watch.view.paused) return;
   host.notify(
     "information",
     host.t("The cluster is paused. Your entry waits until you resume it."),
     [{ label: host.t("Resume"), command: "raftLab.resumeCluster" }],
   );
-  await watch.until(({ paused }) => !paused, ending.signal);
+  await watch.until(({ paused }) => !paused, ended);
 }
 
 /** Submits an entry to the node that was chosen in the tree. */
@@ -112,6 +125,7 @@ export async function submitEntryToNode(
   raw: unknown,
   running: RunningCluster,
   host: Host,
+  panel: Panel,
 ): Promise<Stored | Confirmed | Refused | undefined> {
   const named = nodeArgument(raw);
   const node =
@@ -123,7 +137,7 @@ export async function submitEntryToNode(
       : resolveNodeId(named, running);
   if (node === undefined) return undefined;
   const entry = await askEntry(node, running, host);
-  return entry && submitEntry(entry, running, host);
+  return entry && submitEntry(entry, running, host, panel);
 }
 
 /** The text of an entry, and how to read it. */
@@ -231,6 +245,8 @@ interface Submission {
   readonly typed: TypedEntry;
   readonly command: string;
   readonly since: number;
+  /** Whether the user sees in the panel what becomes of the entry. */
+  readonly isWatched: () => boolean;
 }
 
 /** Tells the user how a submission has ended, and makes the result for programs. */
@@ -276,11 +292,15 @@ function reportSubmitResult(
       );
       return host.refuse(message, resubmitAction(label, { ...typed, node: leaderId }));
     }
-    case "replaced":
+    case "replaced": {
+      const text = replacementText(submitted.node, given, running);
+      if (text !== undefined && given.isWatched()) return { refused: text };
+      const name = format.nameOf(submitted.node);
       return host.refuse(
-        replacedText(submitted.node, given, running, host),
+        text ?? host.t("Another leader's entry has replaced this one on {0}.", name),
         resubmitAction(host.t("Submit to the Leader"), typed),
       );
+    }
     case "busy":
       return host.refuse(
         clientResponseText(submitted, format),
@@ -320,20 +340,19 @@ function reportSubmitResult(
   }
 }
 
-/** The node knows only its own log. Whether another node had committed the entry is known from the run. */
-function replacedText(
+/** The panel's sentence about the entry. The node knows only its own log, so the entry's fate is taken from the run. */
+function replacementText(
   node: NodeId,
   { command, since }: Submission,
   { history, format }: RunningCluster,
-  { t }: Host,
-): string {
+): string | undefined {
   for (const replacement of history.replacedBetween(since, history.count)) {
     const own = replacement.commands.find(({ entry }) => entry.command === command);
     if (replacement.node === node && own !== undefined) {
       return overwrittenCommandsText({ ...replacement, commands: [own] }, format);
     }
   }
-  return t("Another leader's entry has replaced this one on {0}.", format.nameOf(node));
+  return undefined;
 }
 
 /** Offers to restart a node, if one is down. */

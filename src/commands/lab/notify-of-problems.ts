@@ -4,6 +4,7 @@ import {
   replaceIdsWithNames,
 } from "../../views/wording/sentences/index.ts";
 import { showOutputAction } from "../host/host.ts";
+import { showsPresentOf } from "./shows-present.ts";
 import { ThrottledNotifier } from "./throttled-notifier.ts";
 import type { CommandContext } from "./command.ts";
 
@@ -25,6 +26,7 @@ export function notifyOfProblems({ host, lab, panel }: CommandContext): { dispos
   lab.onDidFind(({ running, what }) => {
     // A bug of a student gives many findings, and their notifications would cover the panel that lists them.
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
+    if (showsPresentOf(running, panel)) return;
     const formatted = replaceIdsWithNames(what.text, running.format);
     if (what.certainty === "proved") {
       notifier.notify("error", host.t("A rule of Raft is broken: {0}", formatted));

@@ -11,7 +11,15 @@ import { createNameLookup, inEnglish } from "../../../../src/views/wording/sente
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
 
-test("an entry that was submitted to a cut-off leader is said to be replaced after the heal", async () => {
+interface PanelState {
+  isVisible: boolean;
+  run: string;
+  session: { isPast: boolean };
+}
+
+/** Submits an entry to a leader that is cut off. `heal` lets a new leader replace it. */
+async function submitToCutOffLeader(context: TestContext, shows: Partial<PanelState>) {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
   const host = new ScriptedHost();
   const cluster = new SampleCluster(3, 4);
   const { simulator, history } = cluster;
@@ -20,6 +28,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
   simulator.subscribe((event) => watch.take(event));
   let actions = 0;
   const running = {
+    run: "ours",
     watch,
     history,
     cluster: { members, known: members },
@@ -41,16 +50,55 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
     kind: "partition",
     groups: [[old], ["n1", "n2", "n3"].filter((id) => id !== old)],
   });
-  const answer = Reflect.apply(submitEntry, undefined, [{ text: "x=1", node: old }, running, host]);
-  await setImmediate();
-  cluster.run(60_000, () => cluster.leader !== old);
-  cluster.act({ kind: "healAll" });
-  cluster.run(6000);
+  const panel: PanelState = { isVisible: true, run: "ours", session: { isPast: false }, ...shows };
+  const progress = context.mock.method(host, "withProgress").mock;
+  const entry = { text: "x=1", node: old };
+  const answer: unknown = Reflect.apply(submitEntry, undefined, [entry, running, host, panel]);
+  const wait = async () => {
+    await setImmediate();
+    context.mock.timers.tick(3000);
+    await setImmediate();
+  };
+  await wait();
+  const heal = () => {
+    context.mock.timers.reset();
+    cluster.run(60_000, () => cluster.leader !== old);
+    cluster.act({ kind: "healAll" });
+    cluster.run(6000);
+    return answer;
+  };
   const said = `x=1 was never committed, and was replaced on ${running.format.nameOf(old)}.`;
-  assert.deepEqual(await answer, { refused: said });
-  assert.deepEqual(host.shown, [
-    { kind: "message", text: said, choices: ["Submit to the Leader"] },
-  ]);
+  return { host, panel, progress, wait, heal, said };
+}
+
+for (const [name, shows] of Object.entries({
+  "is hidden": { isVisible: false },
+  "shows another run": { run: "lesson" },
+  "shows the past": { session: { isPast: true } },
+})) {
+  test(`if the panel ${name}, notifications say that an entry waits and was replaced`, async (context) => {
+    const { host, progress, heal, said } = await submitToCutOffLeader(context, shows);
+    assert.equal(progress.callCount(), 1);
+    assert.deepEqual(await heal(), { refused: said });
+    assert.deepEqual(host.shown, [
+      { kind: "message", text: said, choices: ["Submit to the Leader"] },
+    ]);
+  });
+}
+
+test("no notification repeats the panel, and a program still gets its result", async (context) => {
+  const { host, progress, heal, said } = await submitToCutOffLeader(context, {});
+  assert.deepEqual(await heal(), { refused: said });
+  assert.deepEqual([progress.callCount(), host.shown], [0, []]);
+});
+
+test("if the user hides the panel while an entry waits, a notification takes over", async (context) => {
+  const { panel, progress, wait } = await submitToCutOffLeader(context, {});
+  await wait();
+  assert.equal(progress.callCount(), 0);
+  panel.isVisible = false;
+  await wait();
+  assert.equal(progress.callCount(), 1);
 });
 
 /** A simulation with a leader. `stored` returns the commands in the leader's log. */

@@ -2,6 +2,7 @@ import type { NodeId } from "../../../raft/index.ts";
 import { linkCutFraction } from "./message-position.ts";
 import type { LinkEnds } from "../cluster/link-status.ts";
 import {
+  distanceToSegment,
   maxNodesInRing,
   minDistance,
   nodeSize,
@@ -10,7 +11,6 @@ import {
   type LinkLane,
   type Point,
   type RingLayout,
-  type SideArea,
 } from "./ring-layout.ts";
 
 type Sides = readonly (readonly NodeId[])[];
@@ -24,6 +24,14 @@ const maxSize = { width: 760, height: 520 };
 const minRadius = 9;
 /** Sides in one row are easier to read, so their nodes may be this much smaller than those in several rows. */
 const sideBySideBonus = 6;
+/** The turns that a side's ring may take. Of equally good ones, the first is chosen. */
+const turns = [0, 4, 2, 6, 1, 3, 5, 7].map((eighths) => eighths / 8);
+/** A message needs this much room beside a node, which has its timer around it. */
+const goodClearance = 16;
+/** Between two nodes, their timers need the first gap, and an entry on its way needs the second. */
+const [minGap, goodGap] = [18, 70];
+/** Nodes shrink to this radius to clear the paths. Smaller ones would lose their signs. */
+const minClearRadius = 21;
 
 /**
  * Moves the sides of a partition apart: each side is a ring in a field of its own. Null if there is no
@@ -46,11 +54,14 @@ export function partitionLayout(sides: Sides, width: number, height: number): Ri
     const boxes = boxesOf(sides, columns, space);
     for (let radius = wanted; radius >= minRadius; radius--) {
       const layout = { kind, radius, centre, ...placeNodes(boxes, radius, kind) };
-      if (fits(layout)) return [{ layout, worth: radius - (at === 0 ? 0 : sideBySideBonus) }];
+      if (fits(layout))
+        return [{ layout, boxes, worth: radius - (at === 0 ? 0 : sideBySideBonus) }];
     }
     return [];
   });
-  return layouts.toSorted((one, other) => other.worth - one.worth)[0]?.layout ?? null;
+  const [best] = layouts.toSorted((one, other) => other.worth - one.worth);
+  if (best === undefined || kind === "compact") return best?.layout ?? null;
+  return withClearPaths(best.layout, best.boxes);
 }
 
 /** The lines at which the sides are cut apart: to the right of a field, and below a row of fields. */
@@ -111,27 +122,88 @@ function placeNodes(
   radius: number,
   kind: RingLayout["kind"],
 ): Pick<RingLayout, "positions" | "fields"> {
-  const positions = new Map<NodeId, Point>();
-  const fields = new Map<NodeId, SideArea>();
-  for (const { nodes, box } of boxes) {
-    const count = nodes.length;
-    // The name of the side reaches into the top of its box.
-    const centre = { x: box.left + box.width / 2, y: box.top + box.height / 2 + 3 };
-    const reach = reachIn(box, count, radius, kind);
-    // Two nodes stand along the longer edge of their box.
-    const first = count === 2 && reach.x > reach.y ? Math.PI : -Math.PI / 2;
-    // A ring with an odd number of nodes reaches higher above its centre than below it.
-    const below = count % 2 === 1 && count > 1 ? Math.cos(Math.PI / count) : 1;
-    const reachY = (2 * reach.y) / (1 + below);
-    const field = { box, centre };
-    for (const [at, id] of nodes.entries()) {
-      const angle = first + (at * 2 * Math.PI) / count;
-      const x = centre.x + reach.x * Math.cos(angle);
-      positions.set(id, { x, y: centre.y + reachY - reach.y + reachY * Math.sin(angle) });
-      fields.set(id, field);
-    }
+  const fields = boxes.flatMap(({ nodes, box }) => {
+    const field = { box, centre: centreOf(box) };
+    return nodes.map((id) => [id, field] as const);
+  });
+  return {
+    positions: new Map(boxes.flatMap((side) => ringOfSide(side, { radius, kind }, 0))),
+    fields: new Map(fields),
+  };
+}
+
+/** The name of the side reaches into the top of its box. */
+function centreOf({ left, top, width, height }: Box): Point {
+  return { x: left + width / 2, y: top + height / 2 + 3 };
+}
+
+/** `turn` is a part of the angle between two neighbours. */
+function ringOfSide(
+  { nodes, box }: SideBox,
+  { radius, kind }: Pick<RingLayout, "radius" | "kind">,
+  turn: number,
+): readonly (readonly [NodeId, Point])[] {
+  const count = nodes.length;
+  const centre = centreOf(box);
+  const reach = reachIn(box, count, radius, kind);
+  // Two nodes stand along the longer edge of their box.
+  const first = count === 2 && reach.x > reach.y ? Math.PI : -Math.PI / 2;
+  const angleOf = (at: number) => first + ((at + turn) * 2 * Math.PI) / count;
+  // A ring with few nodes does not reach equally far above and below its centre.
+  const heights = nodes.map((_, at) => Math.sin(angleOf(at)));
+  const [top, bottom] = [Math.min(...heights), Math.max(...heights)];
+  const stretch = bottom - top < 0.01 ? 0 : (2 * reach.y) / (bottom - top);
+  return nodes.map((id, at) => {
+    const x = centre.x + reach.x * Math.cos(angleOf(at));
+    return [id, { x, y: centre.y + stretch * (Math.sin(angleOf(at)) - (top + bottom) / 2) }];
+  });
+}
+
+/**
+ * Arranges the nodes so that messages to another side do not pass behind a node of the sender's side. The rings
+ * turn, and if necessary the nodes shrink. A side with three or more nodes may have no such arrangement.
+ */
+function withClearPaths(layout: RingLayout, boxes: readonly SideBox[]): RingLayout {
+  const { kind } = layout;
+  for (let { radius } = layout; radius >= Math.min(layout.radius, minClearRadius); radius--) {
+    const turned = withBestTurns({ ...layout, radius, ...placeNodes(boxes, radius, kind) }, boxes);
+    if (boxes.every((side) => clearanceOf(side, turned) > 0)) return turned;
   }
-  return { positions, fields };
+  return withBestTurns(layout, boxes);
+}
+
+function withBestTurns(layout: RingLayout, boxes: readonly SideBox[]): RingLayout {
+  const closest = Math.min(minDistance([...layout.positions.values()]), 2 * layout.radius + minGap);
+  // The best turn of a side depends on the other sides, so each side gets a second choice.
+  return [...boxes, ...boxes].reduce((before, side) => {
+    const choices = turns
+      .map((turn) => new Map([...before.positions, ...ringOfSide(side, before, turn)]))
+      .filter((positions) => minDistance([...positions.values()]) >= closest)
+      .map((positions) => ({ ...before, positions }));
+    const [best] = choices.toSorted(
+      (one, other) =>
+        clearanceOf(side, other) - clearanceOf(side, one) || gapOf(side, other) - gapOf(side, one),
+    );
+    return best ?? before;
+  }, layout);
+}
+
+/** How close the paths that leave a side come to its other nodes, up to `goodClearance`. */
+function clearanceOf({ nodes }: SideBox, { positions, radius }: RingLayout): number {
+  const near = nodes.flatMap((id) => positions.get(id) ?? []);
+  const far = [...positions.values()].filter((point) => !near.includes(point));
+  const distances = near.flatMap((from) =>
+    near
+      .filter((third) => third !== from)
+      .flatMap((third) => far.map((to) => distanceToSegment(third, from, to))),
+  );
+  return Math.min(goodClearance, Math.round(Math.min(...distances) - radius));
+}
+
+/** The room for messages between the closest nodes of a side, up to `goodGap`. */
+function gapOf({ nodes }: SideBox, { positions, radius }: RingLayout): number {
+  const distance = minDistance(nodes.flatMap((id) => positions.get(id) ?? []));
+  return Math.min(goodGap, Math.round(distance - 2 * radius));
 }
 
 /** How far the middles of the nodes are from the middle of their box, at most. */

@@ -7,6 +7,7 @@ import {
 import type { PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { simpleConfiguration } from "../../../../../src/raft/index.ts";
 import {
+  distanceToSegment,
   linkLaneBetween,
   overlaps,
   pointOnLane,
@@ -152,6 +153,33 @@ test("the sides of a large cluster move apart too, unless there is no room", () 
   const sides = [many.slice(0, 3), many.slice(3)];
   assertApart(sides, 430, 500);
   assert.equal(partitionLayout(sides, 200, 120), null);
+});
+
+test("a message to another side stays clear of a pair, and at most grazes a node of a side of three", () => {
+  for (const split of ["a bc", "ab c", "ab cde", "abc de", "ab cd e"]) {
+    const sides = split.split(" ").map((side) => side.split(""));
+    for (const [width, height] of [
+      [370, 200],
+      [370, 250],
+      [525, 220],
+      [715, 300],
+      [430, 500],
+    ] as const) {
+      const { positions, radius } = partitionLayout(sides, width, height) ?? assert.fail(split);
+      for (const side of sides) {
+        const near = side.flatMap((id) => positions.get(id) ?? []);
+        const far = [...positions.values()].filter((point) => !near.includes(point));
+        const distances = pairsOf(near).flatMap(([one, other]) =>
+          far.flatMap((to) => [
+            distanceToSegment(one, other, to),
+            distanceToSegment(other, one, to),
+          ]),
+        );
+        const min = radius * (side.length < 3 ? 1.2 : 0.75);
+        assert(Math.min(...distances) > min, `${split} in ${width} × ${height}`);
+      }
+    }
+  }
 });
 
 test("every link between two sides is cut on the line between them", () => {

@@ -61,6 +61,29 @@ test("in a low page, a node shows its state beside the ring, and Escape closes i
   assert.equal(await page.locator(".ring [data-node=n2]:focus").count(), 1);
 });
 
+test("a node's card shows its buttons, and never ends in a heading without its text", async (context) => {
+  const { page } = await open(context, "n3", 370, 650);
+  await page.locator(".ring [data-node=n1]").click();
+  await page.locator(".node-summary").waitFor();
+  const taller = Array.from({ length: 12 }, (_, at) => [525, 760 + at * 15] as const);
+  for (const [width, height] of [[370, 650], [420, 250], [525, 665], ...taller] as const) {
+    await page.setViewportSize({ width, height });
+    await waitUntilDrawn(page);
+    const cut = await page.locator(".pane").evaluate((pane) => {
+      const end = Math.min(innerHeight, pane.getBoundingClientRect().bottom);
+      const topOf = (element: Element | null) => element?.getBoundingClientRect().top ?? 0;
+      const buttons = [...pane.querySelectorAll(".buttons button")].filter(
+        (button) => button.getBoundingClientRect().bottom > end,
+      );
+      const headings = [...pane.querySelectorAll("h3")].filter(
+        (heading) => topOf(heading) < end && topOf(heading.nextElementSibling) + 16 > end,
+      );
+      return [...buttons, ...headings].map(({ textContent }) => textContent);
+    });
+    assert.deepEqual(cut, [], `${width} × ${height}`);
+  }
+});
+
 test("an entry travels as a chip with its command", async (context) => {
   const { page } = await open(context, "normal");
   const chips = await page.locator(".ring .flight-chip:not(.is-committed)").allTextContents();

@@ -96,6 +96,31 @@ test("a term that would look like the term before it has another colour, all ove
   assert.deepEqual(await coloursOf(".ring .node, .say .term-chip"), [second]);
 });
 
+test("beside the log files in the default window, the entries fill the table", async (context) => {
+  const preview = await open(context, 370);
+  const { page, post } = preview;
+  const cluster = new SampleCluster(3, 7);
+  cluster.elect();
+  const shownAfter = async (count: number) => {
+    for (let at = 0; at < count; at++) {
+      cluster.act({ kind: "submit", node: null, command: '{"city": "Bern"}' });
+      cluster.run(2500);
+    }
+    await post(cluster.update());
+    await waitUntilDrawn(page);
+    return page.locator(".is-leading :is(.cell-command, .row-values)").allTextContents();
+  };
+  const whole = 'city="Bern"';
+  assert.deepEqual(await shownAfter(1), [whole, 'city: "Bern"']);
+  assert.deepEqual((await shownAfter(39)).slice(1), [whole, whole, ""]);
+  const last = await page.locator(".is-leading .cell-box").last().boundingBox();
+  assert(last !== null && last.x + last.width > 350);
+  assert.equal(
+    await page.locator(".tools [data-command=openReplicatedLog]").innerText(),
+    "Log Files",
+  );
+});
+
 test("heartbeats change nothing in the log table", async (context) => {
   const { page, post } = await open(context, 700);
   const cluster = new SampleCluster(3, 7);

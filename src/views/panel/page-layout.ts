@@ -25,7 +25,7 @@ export type InspectorPosition =
   | "rail"
   /** In place of the events, below the log table. */
   | "events"
-  /** Over the log table, in a page that has room only for the ring besides. */
+  /** Over the log table, in a page that has no other room for it. */
   | "table"
   /** Below the log table of a narrow page, or of one without a ring. */
   | "below"
@@ -151,7 +151,8 @@ function withInspector(layout: PageLayout, room: PageLayoutOptions): PageLayout 
   }
   const minWidth = layout.ring === "beside" ? minForBoth + inspectorColumnWidth : minForRail;
   if (room.width >= minWidth) return { ...layout, inspector: "rail" };
-  if (layout.ring !== "none") return { ...layout, hasEvents: false, inspector: "table" };
+  const isReadableBelow = layout.ring === "none" && free(lowest(room.nodes)) >= needed / 2;
+  if (!isReadableBelow) return { ...layout, hasEvents: false, inspector: "table" };
   return { ...layout, ...lowest(room.nodes), hasEvents: false, inspector: "below" };
 }
 

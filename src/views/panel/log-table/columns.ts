@@ -23,6 +23,8 @@ export interface ColumnOptions {
   /** The first index to show; null shows the end of the logs. */
   readonly first: LogIndex | null;
   readonly measure: (text: string, font: string) => number;
+  /** Nothing stands after the columns, so the room that is left shows one more column, cut to fit. */
+  readonly fillsRoom?: boolean;
 }
 
 /** The approximate width of a character of the editor's font, as a part of the font size. */
@@ -41,6 +43,8 @@ export const [cellPadding, prefixGap] = [9, 4];
 export const noOpDot = "•";
 
 const minColumnWidth = 22;
+/** A cut column shows a few letters in this width. */
+const minCutWidth = 40;
 /** A cell with a command looks cramped without this much more room. */
 const commandMargin = 9;
 
@@ -71,10 +75,16 @@ export function layOutColumns(model: LogTableModel, options: ColumnOptions): Log
   const lastPage = wanted.length - countThatFit(wanted.toReversed(), room);
   const from = first === null ? lastPage : Math.max(0, Math.min(lastPage, first - model.first));
   const to = from + countThatFit(wanted.slice(from), room);
-  const widths = wanted.slice(from, to);
+  const whole = wanted.slice(from, to);
+  const rest = whole.reduce((free, width) => free - width, room);
+  const hasCut = options.fillsRoom === true && rest >= minCutWidth;
+  // At the end of the logs, the newest entry stays whole.
+  const after = hasCut && to < wanted.length ? [rest] : [];
+  const before = hasCut && to === wanted.length && from > 0 ? [rest] : [];
+  const widths = [...before, ...whole, ...after];
   const lefts = [left];
   for (const width of widths) lefts.push((lefts.at(-1) ?? left) + width);
-  return { model: sliceColumns(model, from, to), lefts, widths };
+  return { model: sliceColumns(model, from - before.length, to + after.length), lefts, widths };
 }
 
 /** The text before a command. A cell gives its term if the term above it is another one, or if it has no command. */

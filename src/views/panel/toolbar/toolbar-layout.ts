@@ -77,9 +77,17 @@ const steps: ReadonlySet<PanelCommand> = new Set([
   "stepBack",
   "stepForward",
 ]);
+/** These follow the first button. In a narrow panel they become icons, in this order, before one of them leaves. */
+const essential: readonly PanelCommand[] = ["restartNode", "crashNode", "openReplicatedLog"];
 const minWidthForAllLabels = 900;
 /** In less space, the buttons are closer together, Pause is an icon, and the box for an entry is narrower. */
 const minRoomyWidth = 560;
+/** The width of the first button with its box, and the room around a label, by the width of the space. */
+const spacings = [
+  { minWidth: minRoomyWidth, primaryWidth: 170, padding: 16 },
+  { minWidth: 310, primaryWidth: 132, padding: 10 },
+];
+const tightSpacing = { primaryWidth: 122, padding: 8 };
 const iconWidth = 26;
 
 /** Details adds buttons only between the left and the right ones, so that none of these moves. */
@@ -89,12 +97,13 @@ export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout 
   const hasCluster = cluster.length > 0;
   const wanted = [...defaultButtons, ...(space.showsDetails || !hasCluster ? detailButtons : [])];
   const buttons = new Map<Tool, ToolButton>();
+  const icons = essentialIcons(groups.flat(), space);
   let free = space.width;
   for (const tool of wanted.flatMap((id) =>
     groups.flat().filter(({ command }) => command === id),
   )) {
     if (tool.label === undefined) continue;
-    const label = isIcon(tool, space) ? "" : tool.label;
+    const label = icons.includes(tool.command) || isIcon(tool, space) ? "" : tool.label;
     const width = buttonWidth(tool, label, space);
     free -= width;
     if (free < 0 && buttons.size > 0) break;
@@ -116,6 +125,18 @@ export function isPrimaryTool({ command }: Tool): boolean {
   return primary.includes(command);
 }
 
+/** The fewest essential buttons that must be icons for all of them to fit. */
+function essentialIcons(tools: readonly Tool[], space: ToolbarSpace): readonly PanelCommand[] {
+  const needed = tools.filter((tool) => isPrimaryTool(tool) || essential.includes(tool.command));
+  const widthWith = (icons: readonly PanelCommand[]) =>
+    needed.reduce((sum, tool) => {
+      const label = icons.includes(tool.command) ? "" : (tool.label ?? "");
+      return sum + buttonWidth(tool, label, space);
+    }, 0);
+  const choices = essential.map((_, count) => essential.slice(0, count));
+  return choices.find((icons) => widthWith(icons) <= space.width) ?? essential;
+}
+
 function isIcon({ command }: Tool, { width }: ToolbarSpace): boolean {
   if (command === "playOrPause") return width < minRoomyWidth;
   return steps.has(command) && width < minWidthForAllLabels;
@@ -123,10 +144,11 @@ function isIcon({ command }: Tool, { width }: ToolbarSpace): boolean {
 
 /** A button whose label changes has a fixed width. */
 function buttonWidth(tool: Tool, label: string, { width, textWidth }: ToolbarSpace): number {
-  const isRoomy = width >= minRoomyWidth;
+  const { primaryWidth, padding } =
+    spacings.find(({ minWidth }) => width >= minWidth) ?? tightSpacing;
   if (label === "") return iconWidth;
-  if (isPrimaryTool(tool)) return isRoomy ? 170 : 132;
+  if (isPrimaryTool(tool)) return primaryWidth;
   if (tool.command === "playOrPause") return 64;
   if (tool.command === "setSpeed") return 48;
-  return Math.ceil(textWidth(label)) + (isRoomy ? 16 : 10);
+  return Math.ceil(textWidth(label)) + padding;
 }

@@ -8,6 +8,7 @@ import { isDebuggingLayout, type PanelPicture } from "../../protocol/protocol.ts
 import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
+import { fitPane } from "./fit-pane.ts";
 import { renderLinkDetails } from "./link.ts";
 import { renderNodeDetails } from "./node.ts";
 import { renderCompactedEntry, renderEntryDetails } from "./entry.ts";
@@ -43,6 +44,7 @@ export class InspectorView implements View {
     const resized = new ResizeObserver(() => {
       this.#isSeen = this.element.clientHeight > 0;
       if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
+      fitPane(this.element);
     });
     resized.observe(this.element);
     this.element.addEventListener("keydown", (event) => {
@@ -76,6 +78,7 @@ export class InspectorView implements View {
       t: createTranslator(model.strings),
     };
     render(this.#page(model, context), this.element);
+    fitPane(this.element);
     if (this.#tab === "rules") this.#showFollowed(picture);
     this.#showChanges(picture);
   }

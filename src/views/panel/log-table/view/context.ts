@@ -13,6 +13,8 @@ export interface LogTableContext extends LogTableColumns {
   /** Where the first column begins, and where the values end. */
   readonly left: number;
   readonly right: number;
+  /** The values of the state machines stand after the columns. */
+  readonly hasValues: boolean;
   readonly t: Translate;
 }
 

@@ -77,8 +77,7 @@ export class LogTableFrame {
     this.#drawCursor(context);
   }
 
-  #drawValuesCaption({ model, lefts, right, t }: LogTableContext): void {
-    const hasValues = model.last > 0 && model.rows.some(({ values }) => values !== null);
+  #drawValuesCaption({ hasValues, lefts, right, t }: LogTableContext): void {
     const room = right - (lefts.at(-1) ?? 0);
     const [first, second] = inTwoLines(hasValues ? t("state machine") : "", room);
     write(this.#values[0], first, right, second === "" ? indexLine : indexLine - 13);

@@ -17,7 +17,7 @@ import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
 import { ScreenReaderTable } from "./screen-reader-table.ts";
 import { labelsEnd } from "./row-label.ts";
-import { LogRowView, tailWidth } from "./row.ts";
+import { LogRowView, notesWidth, tailWidth } from "./row.ts";
 import { gridMargin, type LogTableContext } from "./context.ts";
 import { LogTableScroll } from "./scroll.ts";
 
@@ -25,6 +25,8 @@ import { LogTableScroll } from "./scroll.ts";
 const readableMillis = 1000;
 /** In a log table with up to this many cells, all cells are named at once after each change. */
 const maxAtOnce = 400;
+/** The values of the state machines are left out if fewer columns fit beside them. */
+const minColumnsBesideValues = 3;
 
 /** The logs as the paper draws them: a row for each node, and a column for each index. */
 export class LogTableView implements View {
@@ -92,14 +94,20 @@ export class LogTableView implements View {
     // A picture file shows the first columns of the window if the user has scrolled back.
     const isScrolledPaper =
       room.isPaper === true && model.first + model.columns.length <= model.last;
-    const columns = layOutColumns(model, {
-      left,
-      right: right - tailWidth(model, this.#width, t),
-      first: isScrolledPaper ? model.first : this.#scroll.first,
-      measure: textWidth,
-    });
+    const first = isScrolledPaper ? model.first : this.#scroll.first;
+    const columnsBefore = (tail: number, fillsRoom = false) =>
+      layOutColumns(model, { left, right: right - tail, first, measure: textWidth, fillsRoom });
+    // The entries come before the values, which get shorter, and then go.
+    let columns = columnsBefore(tailWidth(model, this.#width, "longest", t));
+    if (columns.widths.length < model.last && room.isPaper !== true)
+      columns = columnsBefore(tailWidth(model, this.#width, "shortest", t));
+    const isCramped =
+      !model.isLogged && columns.widths.length < Math.min(model.last, minColumnsBesideValues);
+    if (isCramped) columns = columnsBefore(notesWidth(model), true);
+    const hasValues =
+      !isCramped && model.last > 0 && model.rows.some(({ values }) => values !== null);
     const shape = logTableDimensions(picture.members.length, room);
-    return { ...columns, picture, selection, cursor, room, shape, left, right, t };
+    return { ...columns, picture, selection, cursor, room, shape, left, right, hasValues, t };
   }
 
   #drawAll(): void {

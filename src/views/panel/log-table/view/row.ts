@@ -76,11 +76,11 @@ export class LogRowView {
   }
 
   /** The note follows the last entry, and the values get the room that it leaves. */
-  #drawTail(row: LogTableRow, { model, shape, lefts, right, t }: LogTableContext): void {
+  #drawTail(row: LogTableRow, context: LogTableContext): void {
+    const { shape, lefts, right, hasValues, t } = context;
     const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
     const [x, y] = [(lefts[held] ?? 0) + gap / 2, shape.cell / 2 + 4];
-    const texts =
-      row.values === null || model.last === 0 ? [] : stateMachineValueTexts(row.values, t);
+    const texts = row.values === null || !hasValues ? [] : stateMachineValueTexts(row.values, t);
     const notes = rowNotes(row, t);
     const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", valuesFont);
     const note =
@@ -130,11 +130,26 @@ export class LogRowView {
 }
 
 /** The width that stays free after the last column, for the notes and the values. */
-export function tailWidth({ rows, isLogged }: LogTableModel, width: number, t: Translate): number {
+export function tailWidth(
+  { rows, isLogged }: LogTableModel,
+  width: number,
+  form: "longest" | "shortest",
+  t: Translate,
+): number {
   const widths = rows.map((row) => {
     if (isLogged) return textWidth(rowNotes(row, t).at(-1) ?? "", captionFont);
-    const [values = ""] = row.values === null ? [] : stateMachineValueTexts(row.values, t);
+    const texts = row.values === null ? [] : stateMachineValueTexts(row.values, t);
+    const values = texts.at(form === "longest" ? 0 : -1) ?? "";
     return Math.min(width * maxValuesShare, textWidth(values, valuesFont));
   });
   return gap + Math.ceil(Math.max(minTailWidth, ...widths));
+}
+
+/** The same without the values. A node that is behind has room for its note in its own row. */
+export function notesWidth({ rows }: LogTableModel): number {
+  const hasNote = rows.some(
+    ({ node, cells }) =>
+      node.life !== "running" || cells.some(({ kind }) => kind === "conflicting"),
+  );
+  return hasNote ? gap + minTailWidth : 0;
 }

@@ -36,6 +36,19 @@ test("the menu of a narrow panel is short, until Details adds every other tool",
   assert.deepEqual(enabled([...left, ...right, ...menu.flat()]), enabled(all));
 });
 
+test("in a narrow panel, Restart and Crash become icons, and Log Files stays", () => {
+  const shownIn = (width: number) =>
+    layoutOf(live, width)
+      .left.map(({ label, icon }) => label || `(${icon})`)
+      .join(", ");
+  assert.deepEqual([330, 270, 250, 210].map(shownIn), [
+    "Submit, Crash, Restart, Log Files",
+    "Submit, Crash, (debug-restart), Log Files",
+    "Submit, (zap), (debug-restart), Log Files",
+    "Submit, (zap), (debug-restart), (list-ordered)",
+  ]);
+});
+
 test("no crash, pause, speed, stop or visit to the past moves a button", () => {
   const changes: readonly Partial<PanelPicture>[] = [
     { nodes: [node("n1"), node("n2", { life: "crashed" })] },

@@ -94,10 +94,9 @@ function titleOf(id: string): string {
   return titles[`command.${id}`] ?? assert.fail(id);
 }
 
-/** The rows for "Raft", as VS Code sorts them. It adds a command for each view. */
+/** The rows for "Raft", as VS Code sorts them. It adds a command for each view of the side bar. */
 function rows(contexts: ContextValues): readonly string[] {
   const views = ["Your Lab", "Nodes", "Practice"];
-  if (contexts["raftLab.panel.hadRun"] === true) views.push("Node Output");
   const focusing = views.map((view) => `Focus on ${view} View`);
   return [...shown(contexts).map(titleOf), ...focusing].toSorted();
 }

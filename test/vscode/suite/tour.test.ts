@@ -40,15 +40,11 @@ async function palette(title: string): Promise<void> {
   await press("Enter");
 }
 
-/** Opens the walkthrough as a user does. */
+/** Not through More…, which a panel that is still loading can close. test/window/lab.test.ts goes that way. */
 async function openWalkthrough(): Promise<void> {
   // Without the side bar, there is room for the pictures beside the steps.
   await vscode.commands.executeCommand("workbench.action.closeSidebar");
-  await palette("Raft Lab: More…");
-  await texts('.quick-input-title:has-text("More Commands")');
-  await type("Getting Started");
-  await texts('.quick-input-list .focused:has-text("Getting Started")');
-  await press("Enter");
+  await vscode.commands.executeCommand("raftLab.openWalkthrough");
   await texts(".gettingStartedContainer .getting-started-step");
 }
 

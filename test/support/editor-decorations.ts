@@ -9,20 +9,29 @@ export async function untilDecorated(page: Page, pattern: RegExp, count = 1): Pr
   });
 }
 
-/** A decoration's text is in a style sheet, so no locator finds it. */
+/** A decoration's text is in a style sheet, so no locator finds it. The rows of a wrapped line are joined. */
 function decoratedLines(page: Page): Promise<readonly string[]> {
-  return page.locator(".editor-instance .view-line").evaluateAll((lines) =>
-    lines.map((line) =>
-      [...line.querySelectorAll("span > span")]
-        .map((span) => {
+  return page.locator(".editor-instance").evaluateAll((editors) =>
+    editors.flatMap((editor) => {
+      const numberedTops = [...editor.querySelectorAll(".margin-view-overlays .line-numbers")]
+        .filter(({ textContent }) => textContent !== "")
+        .map((number) => Math.round(number.getBoundingClientRect().top));
+      const rows = [...editor.querySelectorAll(".view-line")].toSorted(
+        (one, other) => one.getBoundingClientRect().top - other.getBoundingClientRect().top,
+      );
+      const texts = rows.map((row) => {
+        const parts = [...row.querySelectorAll("span > span")].map((span) => {
           const [before, after] = ["::before", "::after"].map((part) => {
             const content =
               span.ownerDocument.defaultView?.getComputedStyle(span, part).content ?? "";
             return content.startsWith('"') ? content.slice(1, -1) : "";
           });
           return `${before}${span.textContent}${after}`.replaceAll("\u00a0", " ");
-        })
-        .join(""),
-    ),
+        });
+        const beginsLine = numberedTops.includes(Math.round(row.getBoundingClientRect().top));
+        return (beginsLine ? "\n" : "") + parts.join("");
+      });
+      return texts.join("").split("\n");
+    }),
   );
 }

@@ -181,11 +181,8 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await workbench.picture("lab-pointing");
     await palette("View: Focus Last Editor Group");
     await groups().last().locator(".monaco-editor.focused").waitFor();
-    // A log that is just being reloaded takes no key.
-    await until("the first line of all logs", async () => {
-      await workbench.press("ControlOrMeta+Home");
-      return (await groups().locator('.line-numbers:text-is("1")').count()) === 3 || undefined;
-    });
+    await workbench.press("ControlOrMeta+Home");
+    await groups().locator('.line-numbers:text-is("1")').nth(2).waitFor();
     await press(panel.getByRole("button", { name: /Log Files/ }), toEditor);
     await groups().nth(1).waitFor({ state: "detached" });
     await press(panel.getByRole("button", { name: /Log Files/ }), toEditor);
@@ -197,8 +194,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await goOn("Next");
     await goOn("Write Lab Report");
     const fields = await fieldsOf(await workbench.report());
-    // The report needs the room of the logs.
-    await groups().nth(1).waitFor({ state: "detached" });
+    assert.equal(await groups().count(), 4, "the logs stay open beside the report");
     await step("report").getByText("Your name is missing. 1 question has no answer.").waitFor();
     assert.deepEqual(await Promise.all(fields.answers.map((field) => field.inputValue())), [
       plainAnswer,

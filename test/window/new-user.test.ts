@@ -109,6 +109,9 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       await workbench.openFile(logWithoutEvents);
       await editorsWith("first").waitFor({ timeout });
       await appendFile(path, line("second"));
+      // A forced reload would take the keyboard from the active editor.
+      const offer = workbench.page.locator(".codelens-decoration a", { hasText: "Reload" });
+      if (fileEvents !== "linux") await offer.click({ timeout });
       await editorsWith("second").waitFor({ timeout });
       await untilDecorated(workbench.page, /^\?.*second/);
       await editorsWith("second").click();

@@ -33,8 +33,14 @@ export class OpenDocument {
   #unfinishedUntil = 0;
   /** When the document was first found to lag behind its file, by `performance.now()`. */
   #staleSince: number | undefined;
-  /** The version of the file that the editor was last asked to load. */
+  /** The version of the file that the editor was asked to load, since its text last changed. */
   #requested: string | undefined;
+  /** True if the editor has missed a change of the file, and has reported none since. */
+  #areEventsMissing = false;
+  /** True once the file has had the size of the text in UTF-8. With another encoding, it never has. */
+  #isSizeComparable = false;
+  /** The size of the file at the first scan after the editor has loaded it. */
+  #loadedBytes: number | undefined;
 
   constructor(text: string, kind: FileKind | undefined, isDirty: boolean, settleMillis: number) {
     this.kind = kind;
@@ -69,6 +75,8 @@ export class OpenDocument {
     const left = this.#inEditor.observe(text, Date.now());
     this.#unfinishedUntil = left > 0 ? performance.now() + left : 0;
     this.#staleSince = undefined;
+    this.#requested = undefined;
+    this.#loadedBytes = undefined;
     // The editor has loaded the file again, and may have a newer text than we have.
     if (!this.#isDirty) this.#diskText = undefined;
     this.#compare();
@@ -96,21 +104,35 @@ export class OpenDocument {
     this.#compare();
   }
 
+  /** The editor has reported a change of the file, so it will load the file by itself. */
+  onFileEvent(): void {
+    this.#areEventsMissing = false;
+    this.#staleSince = undefined;
+  }
+
   /**
-   * Whether to ask the editor to load the file again. This is true once for each version of the file, and only
-   * after the editor has had `graceMillis` to notice the change itself.
+   * Whether to ask the editor to load the file again. This is true once for each version of the file. The editor
+   * first has `timeoutMillis` to notice the change itself, unless it has missed the previous change, too.
    */
-  takeReloadRequest(version: FileVersion | undefined, graceMillis: number): boolean {
+  takeReloadRequest(version: FileVersion | undefined, timeoutMillis: number): boolean {
     if (this.#isDirty || version === undefined || version.id === this.#requested) return false;
-    // The log of another program is not read from disk while it is open, so only its size shows a change.
-    const isStale = this.needsReading
-      ? version.bytes !== Buffer.byteLength(this.#text)
-      : this.#freshness === "stale";
-    const now = performance.now();
-    if (isStale && now - (this.#staleSince ??= now) < graceMillis) return false;
+    const isStale = this.needsReading ? this.#hasOtherSize(version) : this.#freshness === "stale";
+    if (isStale && !this.#areEventsMissing) {
+      const now = performance.now();
+      if (now - (this.#staleSince ??= now) < timeoutMillis) return false;
+      this.#areEventsMissing = true;
+    }
     this.#staleSince = undefined;
     this.#requested = version.id;
     return isStale;
+  }
+
+  /** The log of another program is not read from disk while it is open, so only its size shows a change. */
+  #hasOtherSize({ bytes }: FileVersion): boolean {
+    const textBytes = Buffer.byteLength(this.#text);
+    this.#isSizeComparable ||= bytes === textBytes;
+    this.#loadedBytes ??= bytes;
+    return bytes !== (this.#isSizeComparable ? textBytes : this.#loadedBytes);
   }
 
   #compare(): void {

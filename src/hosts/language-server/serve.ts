@@ -28,6 +28,7 @@ import {
   staleDocumentNotification,
   type DirtyState,
   type FirstLookParameters,
+  type StaleDocument,
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
 import {
@@ -75,23 +76,24 @@ export function serve(connection: Connection, timing: LabTiming = defaultLabTimi
     hoverFormat: MarkupKind.PlainText,
     roots: [],
   };
-  const editor = connectEditor(connection, () => abilities);
+  const documents = new TextDocuments(TextDocument);
+  const editor = connectEditor(connection, documents, () => abilities);
   const labs = new LabRegistry(editor, timing);
   connection.onInitialize((parameters) => {
     abilities = editorCapabilitiesOf(parameters);
     return initializeResult;
   });
   connection.onShutdown(() => labs.close());
-  const documents = followDocuments(connection, labs, editor);
+  followDocuments(connection, documents, labs, editor);
   registerRequestHandlers({ connection, labs, documents, editor, abilities: () => abilities });
 }
 
 function followDocuments(
   connection: Connection,
+  documents: TextDocuments<TextDocument>,
   labs: LabRegistry,
   editor: ConnectedEditor,
-): TextDocuments<TextDocument> {
-  const documents = new TextDocuments(TextDocument);
+): void {
   const scenarios = new ScenarioDiagnostics((uri, found) => editor.publish(uri, found));
   // This event also comes when a document is opened.
   documents.onDidChangeContent(({ document: { uri, languageId }, document }) => {
@@ -131,7 +133,6 @@ function followDocuments(
       labs.changedOnDisk(uri);
     }
   });
-  return documents;
 }
 
 interface Server {
@@ -304,6 +305,7 @@ interface ConnectedEditor extends EditorConnection {
 
 function connectEditor(
   connection: Connection,
+  documents: TextDocuments<TextDocument>,
   abilities: () => EditorCapabilities,
 ): ConnectedEditor {
   const publisher = new DiagnosticsPublisher((uri, diagnostics) => {
@@ -339,8 +341,12 @@ function connectEditor(
       if (refreshesLenses)
         void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreSendError);
     },
-    reload: (uri) =>
-      void connection.sendNotification(staleDocumentNotification, { uri }).catch(ignoreSendError),
+    reload(uri) {
+      const version = documents.get(uri)?.version;
+      if (version === undefined) return;
+      const stale: StaleDocument = { uri, version };
+      void connection.sendNotification(staleDocumentNotification, stale).catch(ignoreSendError);
+    },
     failed: (error) => connection.console.error(errorText(error)),
   };
 }

@@ -30,6 +30,7 @@ import {
 import { DebouncedWork } from "./debounced-work.ts";
 import { FolderWatcher } from "./folder-watcher.ts";
 import { OpenDocument, type DocumentSyncState } from "./open-document.ts";
+import { Poller } from "./poller.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
 import { problemsWithWals } from "./problems-with-wals.ts";
 import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
@@ -43,10 +44,12 @@ export interface LabTiming {
   readonly maxDelayMillis: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
   readonly settleMillis: number;
-  /** The time between two scans of the folder for changes that the editor has not reported. */
+  /** The shortest time between two scans of the folder for changes that the editor has not reported. */
   readonly poll: number;
-  /** An editor that gets file events has this long to load a changed file, before it is asked to. */
-  readonly reloadGrace: number;
+  /** If the editor neither reports nor loads a changed file for this long, the file's events count as missing. */
+  readonly eventTimeoutMillis: number;
+  /** The same in a folder that has had events. There, a late event is far more likely than a missing one. */
+  readonly lateEventTimeoutMillis: number;
   /** If true, a file is read as soon as the system reports a change, before the editor does. */
   readonly readsAhead?: boolean;
 }
@@ -56,7 +59,8 @@ export const defaultLabTiming: LabTiming = {
   maxDelayMillis: 600,
   settleMillis: 1_000,
   poll: 400,
-  reloadGrace: 800,
+  eventTimeoutMillis: 2_000,
+  lateEventTimeoutMillis: 8_000,
 };
 
 /** FAT, the coarsest file system in use, stores times in steps of two seconds. */
@@ -74,7 +78,7 @@ export interface LabListener {
   checkedAll(): void;
   /** Files were read. Their highlights are known, but their problems may still be held back. */
   highlightsChanged(): void;
-  /** An open document without unsaved edits lags behind its file. The editor should load it again. */
+  /** An open document without unsaved edits lags behind its file, and the editor has missed the change. */
   stale(file: string): void;
   failed(error: unknown): void;
 }
@@ -98,7 +102,7 @@ export class WatchedLab {
   /** Null for unsaved documents. */
   readonly #versions: FileVersions | null;
   readonly #debouncer: ProblemDebouncer;
-  /** True once the editor has reported a change in this folder. */
+  /** True once the editor or the system has reported a change in this folder. */
   #hasFileEvents = false;
   /** True if a file that was changed a moment ago has been read since the last report of problems. */
   #hasRecentChange = false;
@@ -116,7 +120,7 @@ export class WatchedLab {
   #publishedFiles = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #revision = 0;
-  #pollTimer: NodeJS.Timeout | undefined;
+  readonly #poller: Poller | undefined;
   readonly #refreshTask: DebouncedWork;
   readonly #watcher: FolderWatcher | undefined;
   #reading = Promise.resolve();
@@ -136,7 +140,10 @@ export class WatchedLab {
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
     this.#debouncer = new ProblemDebouncer(2 * timing.settleMillis);
-    if (path !== null) this.#pollLater(path);
+    if (path !== null) {
+      const poll = () => this.#poll(path).catch((error: unknown) => listener.failed(error));
+      this.#poller = new Poller(poll, timing.poll);
+    }
     if (path !== null && timing.readsAhead === true) {
       this.#watcher = new FolderWatcher(path, () => this.#readAhead());
     }
@@ -181,6 +188,7 @@ export class WatchedLab {
   /** Takes a file event of the editor. It only speeds up what the next poll would find. */
   changedOnDisk(file: string): void {
     this.#hasFileEvents = true;
+    this.#documents.get(file)?.onFileEvent();
     this.#readAgain(file);
   }
 
@@ -250,7 +258,7 @@ export class WatchedLab {
     this.#isClosed = true;
     this.#refreshTask.close();
     this.#watcher?.close();
-    clearTimeout(this.#pollTimer);
+    this.#poller?.close();
     this.#closedLogs?.close();
     return this.#publishedFiles;
   }
@@ -281,15 +289,6 @@ export class WatchedLab {
     this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 
-  #pollLater(path: string): void {
-    if (this.#isClosed) return;
-    this.#pollTimer = startTimer(() => {
-      this.#poll(path)
-        .catch((error: unknown) => this.#listener.failed(error))
-        .finally(() => this.#pollLater(path));
-    }, this.#timing.poll).unref();
-  }
-
   async #poll(path: string): Promise<void> {
     await this.#closedLogs?.poll();
     if (!this.#refreshTask.isIdle) return;
@@ -314,10 +313,11 @@ export class WatchedLab {
   }
 
   #requestReloads(): void {
-    const grace = this.#hasFileEvents ? this.#timing.reloadGrace : 0;
+    const { eventTimeoutMillis, lateEventTimeoutMillis } = this.#timing;
+    const timeout = this.#hasFileEvents ? lateEventTimeoutMillis : eventTimeoutMillis;
     for (const [file, document] of this.#documents) {
       if (this.#isClosed || this.#changed.has(file) || this.#unfinished.has(file)) continue;
-      if (document.takeReloadRequest(this.#versions?.of(file), grace)) this.#listener.stale(file);
+      if (document.takeReloadRequest(this.#versions?.of(file), timeout)) this.#listener.stale(file);
     }
   }
 
@@ -340,6 +340,7 @@ export class WatchedLab {
 
   /** Only the highlights follow at once. The problems wait until the files are quiet. */
   async #readAhead(): Promise<void> {
+    this.#hasFileEvents = true;
     this.#refreshTask.schedule(this.#timing.debounceMillis);
     try {
       await this.#readChanged();
@@ -351,6 +352,7 @@ export class WatchedLab {
   }
 
   async #refresh(): Promise<void> {
+    this.#poller?.onChange();
     try {
       await this.#readChanged();
       this.#requestReloads();

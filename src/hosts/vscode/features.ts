@@ -4,6 +4,7 @@ import { notifyOfProblems, TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { EntryHighlighter } from "./cluster/entry-highlighter.ts";
 import { fileStack } from "./cluster/file-stack.ts";
+import { followClusterWithLogs } from "./cluster/follow-cluster-with-logs.ts";
 import { LogScrollSynchronizer } from "./cluster/log-scroll-synchronizer.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { NodeOutputView } from "./node-output/node-output-view.ts";
@@ -88,6 +89,8 @@ export class Features {
     const scrolling = new LogScrollSynchronizer(fileStack, lab);
     extension.subscriptions.push(
       panel,
+      fileStack.start(extension.workspaceState),
+      ...followClusterWithLogs(this.#context),
       scrolling,
       new EntryHighlighter(this.#context, scrolling),
       this.nodeOutput,

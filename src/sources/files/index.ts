@@ -38,6 +38,7 @@ export {
   type FirstLookParameters,
   type Highlights,
   type HighlightsParameters,
+  type StaleDocument,
   type LineInterval,
 } from "./editor/requests.ts";
 export { runTraceChecksOnFiles, type TraceCheckResult } from "./trace-checks.ts";

@@ -245,7 +245,7 @@ suite("the logs of nodes", () => {
     }
   });
 
-  test("the logs open beside the panel with their marks and links, and closing them restores the layout", async function () {
+  test("the logs open beside the panel with their marks and links, and use the user's second column", async function () {
     this.timeout(60_000);
     const folder = await folderWith({
       ...Object.fromEntries(logFileNames.map((name) => [name, validLogText])),
@@ -271,7 +271,7 @@ suite("the logs of nodes", () => {
     await vscode.window.showTextDocument(notes, { viewColumn: vscode.ViewColumn.Two });
     const own = await executeCommand("vscode.getEditorLayout");
     await executeCommand("raftLab.openReplicatedLog", { all: true, folder });
-    await inFront("Raft Cluster", "notes.txt", ...logFileNames);
+    await inFront("Raft Cluster", ...logFileNames);
     const uri = vscode.Uri.file(join(folder, "127.0.0.1_8000.log"));
     const link = await until("the link", async () => {
       const lenses = await executeCommand<vscode.CodeLens[]>("vscode.executeCodeLensProvider", uri);
@@ -280,11 +280,9 @@ suite("the logs of nodes", () => {
     // Each mark is a decoration before its line.
     if (hasWindow) await texts('.view-line span[class*="TextEditorDecorationType"]');
     await executeCommand(link.command, link.arguments?.[0]);
-    await inFront("Raft Cluster", "notes.txt", "127.0.0.1_8000.storage", ...logFileNames.slice(1));
+    await inFront("Raft Cluster", "127.0.0.1_8000.storage", ...logFileNames.slice(1));
     await tabGroups.close(
-      tabGroups.all.flatMap(({ viewColumn, tabs }) =>
-        viewColumn > vscode.ViewColumn.Two ? tabs : [],
-      ),
+      tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith("127."))),
     );
     await until(
       "the user's layout",

@@ -3,6 +3,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { ChecklistAction } from "../../../teaching/checklist/index.ts";
 import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import { reportEditorViewType, type CommandId } from "../ui/manifest.ts";
+import { columnForPage } from "../ui/tabs.ts";
 import { manageTrust } from "../ui/trust.ts";
 
 /** With this argument a command acts as for a button of the panel: it never changes a cluster that is out of sight. */
@@ -30,7 +31,7 @@ export function runChecklistAction(
     case "openFolder":
       return commands.executeCommand("vscode.openFolder");
     case "openLogs":
-      return run("raftLab.openReplicatedLog", { all: true, folder });
+      return run("raftLab.openReplicatedLog", { folder });
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });
     case "startTask":
@@ -66,7 +67,12 @@ export function runChecklistAction(
     case "updateReport":
       return run("raftLab.writeReport", { lab: true });
     case "openReport":
-      return commands.executeCommand("vscode.openWith", Uri.file(report), reportEditorViewType);
+      return commands.executeCommand(
+        "vscode.openWith",
+        Uri.file(report),
+        reportEditorViewType,
+        columnForPage(),
+      );
     case "openTask":
       return window.showTextDocument(Uri.file(action.path));
     case "showFault": {

@@ -7,7 +7,7 @@ import {
   requireRunningCluster,
   type RunningCluster,
 } from "../../../commands/index.ts";
-import { allLogsArgument, linkedFileArgument } from "../ui/arguments.ts";
+import { linkedFileArgument, logsArgument } from "../ui/arguments.ts";
 import { refuse } from "../ui/notifications.ts";
 import type { WindowCommand, CommandHandlers } from "../window/command.ts";
 import type { WindowContext } from "../window/window-context.ts";
@@ -42,8 +42,8 @@ function openFileCommand(which: "nodeOutput" | "log"): WindowCommand {
   return async (raw, context, isByHand) => {
     const linked = which === "nodeOutput" ? linkedFileArgument(raw) : null;
     if (linked !== null) return await openLinkedFile(linked, context);
-    const all = which === "log" ? allLogsArgument(raw) : null;
-    if (all !== null) return await openLogs({ ...all, index: null, from: "program" }, context);
+    const logs = which === "log" ? logsArgument(raw) : null;
+    if (logs !== null) return await openLogs({ ...logs, index: null, from: "program" }, context);
     const { latest, state } = context.lab;
     if (latest !== undefined) return await open(raw, latest, context);
     // Without a cluster, the panel can only show another run, whose nodes have no files.

@@ -11,79 +11,62 @@ interface LayoutGroup {
   readonly groups?: readonly LayoutGroup[];
 }
 
-/** VS Code makes no group narrower than this. */
-const minGroupWidth = 220;
-/** The narrowest panel, and beside it a line with a short entry. */
-const minSharedWidth = 690;
+/** The narrowest panel, and beside it a log whose entries wrap once. */
+const minSharedWidth = 560;
 const panelShare = 0.52;
-
-export interface EditorStackOptions {
-  readonly count: number;
-  /** The number of the panel's group, from 1. */
-  readonly panelGroup: number;
-  /** The width of all editors together, in pixels. */
-  readonly width: number;
-}
+/** With more rows, a laptop would show no line of a file. */
+const maxRows = 5;
 
 /**
- * Adds a stack of groups to the right of the user's own, or below them in a narrow window. The user's groups
- * keep their numbers, so no tab moves.
+ * Adds `count` groups to a layout of columns whose sizes are pixels. If the panel's group is the last one and is
+ * wide enough, they get a column beside it. Otherwise they become rows of the last column. The new groups come last,
+ * so no tab moves. `panelGroup` counts from 1.
  */
-export function withEditorStack(
-  own: EditorLayout,
-  { count, panelGroup, width }: EditorStackOptions,
+export function withMoreGroups(
+  { groups: columns }: EditorLayout,
+  count: number,
+  panelGroup: number,
 ): EditorLayout {
-  const stack = Array.from({ length: count }, () => ({ size: 1 }));
-  if (width < minSharedWidth) {
-    const rows = withOrientation(own, 1).groups;
-    return {
-      orientation: 1,
-      groups: [...scaled(rows, panelShare), ...scaled(stack, 1 - panelShare)],
-    };
+  const others = columns.slice(0, -1);
+  const { size: width = 0, groups: rows = [{}] } = columns.at(-1) ?? {};
+  if (panelGroup === groupCount(columns) && width >= minSharedWidth) {
+    const ofPanel = { ...columns.at(-1), size: width * panelShare };
+    const added = { ...nested(newRows(count)), size: width * (1 - panelShare) };
+    return { orientation: 0, groups: [...others, ofPanel, added] };
   }
-  const columns = withOrientation(own, 0).groups;
-  const ofPanel = firstGroups(columns, panelGroup).length - 1;
-  const shared = Math.max(width - minGroupWidth * (columns.length - 1), 2 * minGroupWidth);
-  const sized = columns.map((column, at) => {
-    return { ...column, size: at === ofPanel ? shared * panelShare : minGroupWidth };
+  const all = [...rows, ...newRows(count)];
+  const panelRow = all.findIndex(
+    (_row, at) => groupCount([...others, ...all.slice(0, at + 1)]) >= panelGroup,
+  );
+  // The panel keeps half of its column.
+  const sized = all.map((row, at) => {
+    const hasPanel = at === panelRow && panelGroup > groupCount(others);
+    return { ...row, size: hasPanel ? all.length - 1 : 1 };
   });
-  return {
-    orientation: 0,
-    groups: [...sized, { ...nested(stack), size: shared * (1 - panelShare) }],
-  };
+  if (others.length === 0) return { orientation: 1, groups: sized };
+  return { orientation: 0, groups: [...others, { size: width, groups: sized }] };
 }
 
-/** The same arrangement, described with this orientation at the top. */
-export function withOrientation(layout: EditorLayout, orientation: 0 | 1): EditorLayout {
-  if (layout.orientation === orientation) return layout;
+/** The same arrangement, described as columns. VS Code reports widths only for such a layout. */
+export function asColumns(layout: EditorLayout): EditorLayout {
+  if (layout.orientation === 0) return layout;
   const [first, ...others] = layout.groups;
   const groups = others.length === 0 ? (first?.groups ?? [{}]) : [{ groups: layout.groups }];
-  return { orientation, groups };
-}
-
-/** Leaves out all editor groups after the first `count`. */
-export function firstGroups(groups: readonly LayoutGroup[], count: number): readonly LayoutGroup[] {
-  return groups.flatMap((group, at) => {
-    const left = count - groupCount(groups.slice(0, at));
-    if (left <= 0) return [];
-    const { groups: inner, ...size } = group;
-    return inner === undefined ? group : { ...size, ...nested(firstGroups(inner, left)) };
-  });
+  return { orientation: 0, groups };
 }
 
 export function groupCount(groups: readonly LayoutGroup[]): number {
   return groups.reduce((sum, group) => sum + (group.groups ? groupCount(group.groups) : 1), 0);
 }
 
-export function totalSize(groups: readonly LayoutGroup[]): number {
-  return groups.reduce((sum, { size = 1 }) => sum + size, 0);
+function newRows(count: number): readonly LayoutGroup[] {
+  const perRow = Math.ceil(count / maxRows);
+  return Array.from({ length: Math.ceil(count / perRow) }, (_, row) => {
+    const length = Math.min(perRow, count - row * perRow);
+    return { ...nested(Array.from({ length }, () => ({ size: 1 }))), size: 1 };
+  });
 }
 
 function nested(groups: readonly LayoutGroup[]): LayoutGroup {
   return groupCount(groups) === 1 ? {} : { groups };
-}
-
-function scaled(groups: readonly LayoutGroup[], total: number): readonly LayoutGroup[] {
-  const factor = total / totalSize(groups);
-  return groups.map((group) => ({ ...group, size: (group.size ?? 1) * factor }));
 }

@@ -2,30 +2,20 @@ import {
   commands,
   EventEmitter,
   Range,
-  TabInputCustom,
-  TabInputText,
-  TabInputWebview,
-  ViewColumn,
   window,
   type Disposable,
+  type Memento,
   type Tab,
   type TabGroup,
-  type TextDocumentShowOptions,
   type TextEditor,
   type Uri,
 } from "vscode";
 import { fileKindOfName } from "../../../sources/text/index.ts";
 import { fileNameOf } from "../ui/parse-uri-or-path.ts";
+import { allTabs, isPanelTab, isTabOf, openQuietly, tabsSettled, uriOfTab } from "../ui/tabs.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import {
-  firstGroups,
-  groupCount,
-  totalSize,
-  withEditorStack,
-  withOrientation,
-  type EditorLayout,
-} from "./editor-layout.ts";
-import { isPanelTab } from "./leftover-tabs.ts";
+import { findGroups, groupNumber, groupsWithoutPanel } from "./find-groups.ts";
+import { OpenedTabs } from "./opened-tabs.ts";
 
 /** This many files are still readable above each other on a laptop. */
 export const defaultStackSize = 3;
@@ -37,26 +27,20 @@ export interface FileLocation {
 }
 
 interface FileInColumn extends FileLocation {
-  readonly viewColumn: ViewColumn;
+  readonly viewColumn: number;
 }
 
 type PanelTab = Pick<ClusterPanel, "isVisible" | "show">;
 
-/** The window before the stack was added. */
-interface SavedLayout {
-  readonly layout: EditorLayout;
-  /** The user's own tabs with files of nodes. They are never closed. */
-  readonly tabs: readonly string[];
-  readonly watching: Disposable;
-}
-
 /**
- * Shows files of nodes beside the panel, in editor groups above each other. The user's layout returns when the
- * files are closed, or when a page such as the report needs the room.
+ * Shows files of nodes beside the panel, in editor groups above each other. It uses the groups that are there
+ * before it adds any, and closes only the tabs that are still ours (`OpenedTabs`).
  */
 class FileStack {
   readonly #shown = new EventEmitter<{ readonly isAtEnd: boolean }>();
-  #savedLayout: SavedLayout | undefined;
+  #opened: OpenedTabs | undefined;
+  /** The paths of the files that were last shown together. Their tabs may be the user's. */
+  #shownPaths = new Set<string>();
   /** Settles when the last change of the layout is over. A double click must not start two at once. */
   #queue: Promise<unknown> = Promise.resolve();
   #pending = 0;
@@ -64,164 +48,120 @@ class FileStack {
   /** Fires when logs have been opened in the stack. */
   readonly onDidShowLogs = this.#shown.event;
 
+  /** Begins to follow the tabs of the window. */
+  start(state: Memento): Disposable {
+    this.#opened = new OpenedTabs(state);
+    this.#shownPaths = new Set(this.ownFiles.map(({ fsPath }) => fsPath));
+    return this.#opened;
+  }
+
+  /** The files of the tabs that `close` would close, if they have no unsaved edits. */
+  get ownFiles(): readonly Uri[] {
+    return this.#ownTabs().flatMap((tab) => uriOfTab(tab) ?? []);
+  }
+
   /** The visible editors of the replicated logs in the stack; none while the layout changes. */
   get logEditors(): readonly TextEditor[] {
-    const groups = this.#pending > 0 ? [] : this.#groups();
+    const paths = this.logPaths;
     return window.visibleTextEditors.filter(
-      ({ document, viewColumn }) =>
-        groups.some((group) => group.viewColumn === viewColumn) && isLog(document.uri),
+      ({ document: { uri }, viewColumn }) =>
+        viewColumn !== undefined && uri.scheme === "file" && paths.includes(uri.fsPath),
     );
   }
 
-  /** The paths of the logs in front. Empty if another file covers one of them, and while the layout changes. */
+  /** The paths of the replicated logs that are in front in the stack; none while the layout changes. */
   get logPaths(): readonly string[] {
-    const groups = this.#pending > 0 ? [] : this.#groups();
-    const logs = groups
-      .flatMap(({ activeTab }) => (activeTab && uriIn(activeTab)) ?? [])
-      .filter(isLog);
-    return logs.length === groups.length ? logs.map(({ fsPath }) => fsPath) : [];
+    const fronts = this.#pending > 0 ? [] : this.#groups();
+    const files = fronts.flatMap(({ activeTab }) => uriOfTab(activeTab) ?? []);
+    return files.filter(isLog).map(({ fsPath }) => fsPath);
   }
 
-  /** Shows the panel, and exactly these logs beside it. The panel gets the focus at the start, and never later. */
-  async showLogs(logs: readonly FileLocation[], panel: PanelTab): Promise<void> {
-    await this.#enqueue(async () => {
+  /** Shows the panel, and these logs beside it. The panel gets the focus at the start, and never later. */
+  showLogs(logs: readonly FileLocation[], panel: PanelTab): Promise<void> {
+    return this.#show(logs, async () => {
       // A new panel would open in the active group, which may be one of the stack.
-      if (!allTabs().some(isPanelTab)) await this.#close();
+      if (!allTabs().some(isPanelTab)) await closeSaved(this.#ownTabs());
       panel.show();
-      if (this.#groups().length !== logs.length) await this.#close();
-      const columns = await this.#arrange(logs.length);
-      const placed = logs.map((log, at) => ({
-        ...log,
-        viewColumn: columns[at] ?? ViewColumn.Beside,
-      }));
-      await Promise.all(placed.map((log) => openWithoutFocus(log, { background: true })));
-      const hidden = placed.filter((log) => !isInFront(log));
-      const isCovered = (tab: Tab) =>
-        uriIn(tab)?.fsPath !== logs[columns.indexOf(tab.group.viewColumn)]?.uri.fsPath;
-      await closeSaved(this.#tabs().filter(isCovered));
-      // A hidden log has not gone to its line, and a file with unsaved edits may still cover it.
-      await Promise.all(hidden.map((log) => openWithoutFocus(log, { background: isInFront(log) })));
     });
-    this.#shown.fire({ isAtEnd: logs.every(({ line }) => line === null) });
+  }
+
+  /** Shows these logs in place of our tabs, and leaves the focus where it is. */
+  replaceLogs(logs: readonly FileLocation[]): Promise<void> {
+    return this.#show(logs, async () => {});
   }
 
   /** Opens one file with the focus. It never covers the panel. */
   async showFile(file: FileLocation, panel: PanelTab): Promise<void> {
-    if (!panel.isVisible && this.#savedLayout === undefined) return await open(file, {});
+    if (!panel.isVisible && this.#groups().length === 0) return await open(file);
     await this.#enqueue(async () => {
-      const viewColumn =
-        this.#groupFor(file.uri)?.viewColumn ??
-        (await this.#arrange(this.#groups().length + 1)).at(-1);
-      await open(file, { viewColumn: viewColumn ?? ViewColumn.Beside });
+      const group = this.#groupFor(file.uri);
+      const placed =
+        group === undefined
+          ? await this.#findGroups([file], this.#groups())
+          : [{ ...file, viewColumn: groupNumber(group) }];
+      await Promise.all(placed.map((each) => this.#open(each, open)));
     });
     if (isLog(file.uri)) this.#shown.fire({ isAtEnd: file.line === null });
   }
 
-  /** Files with unsaved edits stay open. */
+  /** Closes our tabs, except those with unsaved edits. */
   close(): Promise<void> {
-    return this.#enqueue(() => this.#close());
+    return this.#enqueue(() => closeSaved(this.#ownTabs()));
   }
 
   #enqueue(change: () => Promise<void>): Promise<void> {
     this.#pending++;
-    const done = this.#queue.then(change).finally(() => this.#pending--);
+    const done = this.#queue
+      .then(tabsSettled)
+      .then(change)
+      .finally(() => this.#pending--);
     this.#queue = done.catch(() => {});
     return done;
   }
 
-  /**
-   * VS Code gives a group no lasting identity, so the stack is known by its tabs. After a reload of the window,
-   * it is the groups after the panel that hold nothing but files of nodes.
-   */
+  async #show(logs: readonly FileLocation[], prepare: () => Promise<void>): Promise<void> {
+    await this.#enqueue(async () => {
+      await prepare();
+      const placed = await this.#findGroups(logs, []);
+      this.#shownPaths.clear();
+      await Promise.all(placed.map((log) => this.#open(log, openWithoutFocus)));
+      const isPlaced = (tab: Tab) => placed.some((log) => isAt(tab, log));
+      await closeSaved(this.#ownTabs().filter((tab) => !isPlaced(tab)));
+    });
+    this.#shown.fire({ isAtEnd: logs.every(({ line }) => line === null) });
+  }
+
+  async #open(file: FileInColumn, openFile: (file: FileInColumn) => Promise<void>): Promise<void> {
+    const isNew = !allTabs().some((tab) => isAt(tab, file));
+    await openFile(file);
+    if (isNew) this.#opened?.add(file.uri, file.viewColumn);
+    this.#shownPaths.add(file.uri.fsPath);
+  }
+
+  #ownTabs(): readonly Tab[] {
+    return this.#opened?.all ?? [];
+  }
+
+  /** The groups in which one of the shown files is in front. */
   #groups(): readonly TabGroup[] {
-    const all = allGroups();
-    if (this.#savedLayout !== undefined) {
-      return all.filter(
-        ({ tabs }) => tabs.some((tab) => this.#ownsTab(tab)) && !tabs.some(isPanelTab),
-      );
-    }
-    if (!allTabs().some(isPanelTab)) return [];
-    return all.slice(
-      all.findLastIndex(({ tabs }) => tabs.length === 0 || !tabs.every(isNodeTab)) + 1,
+    return groupsWithoutPanel().filter(({ activeTab }) =>
+      this.#shownPaths.has(uriOfTab(activeTab)?.fsPath ?? ""),
     );
   }
 
-  #tabs(): readonly Tab[] {
-    return this.#groups().flatMap(({ tabs }) => tabs.filter((tab) => this.#ownsTab(tab)));
-  }
-
-  #ownsTab(tab: Tab): boolean {
-    return isNodeTab(tab) && this.#savedLayout?.tabs.includes(keyOf(tab)) !== true;
-  }
-
-  /** Undefined if the file gets a new group. A node's `.storage` goes in front of its `.log`. */
+  /** Undefined if the file needs another group. A node's `.storage` goes in front of its `.log`. */
   #groupFor(file: Uri): TabGroup | undefined {
-    const groups = this.#groups();
-    const ofNode = groups.find(({ tabs }) =>
-      tabs.some((tab) => stemOf(uriIn(tab)) === stemOf(file)),
+    const ofNode = groupsWithoutPanel().find(({ tabs }) =>
+      tabs.some((tab) => stemOf(uriOfTab(tab)) === stemOf(file)),
     );
+    const groups = this.#groups();
     if (ofNode !== undefined || groups.length < defaultStackSize) return ofNode;
     return groups.find(({ isActive }) => isActive) ?? groups.at(-1);
   }
 
-  /** Makes the stack this high, and returns the columns of its groups. */
-  async #arrange(count: number): Promise<readonly ViewColumn[]> {
-    const layout = await currentLayout();
-    const present = this.#groups().map(({ viewColumn }) => viewColumn);
-    const own = withoutLast(layout, present.length);
-    this.#savedLayout ??= {
-      layout: own,
-      tabs: allTabs()
-        .filter((tab) => isNodeTab(tab) && !present.includes(tab.group.viewColumn))
-        .map(keyOf),
-      watching: window.tabGroups.onDidChangeTabs(({ opened }) => this.#onTabsChanged(opened)),
-    };
-    // The user may have resized the groups.
-    if (present.length >= count) return present;
-    // VS Code reports widths only for a layout of columns.
-    if (layout.orientation !== 0) await setLayout(withOrientation(layout, 0));
-    const width = totalSize((await currentLayout()).groups);
-    const panelGroup = allTabs().find(isPanelTab)?.group.viewColumn ?? 1;
-    await setLayout(withEditorStack(own, { count, panelGroup, width }));
-    const added = allGroups()
-      .filter(({ tabs }) => tabs.length === 0)
-      .slice(present.length - count);
-    return [...present, ...added.map(({ viewColumn }) => viewColumn)];
-  }
-
-  #onTabsChanged(opened: readonly Tab[]): void {
-    if (this.#pending > 0) return;
-    const stack = this.#groups();
-    const isPageCramped = allGroups().some((group) => {
-      const { activeTab, tabs } = group;
-      if (activeTab === undefined || !isPage(activeTab) || isPanelTab(activeTab)) return false;
-      return stack.includes(group) || tabs.some(isPanelTab);
-    });
-    // A panel that was closed opens again in the active group, which is one of the stack.
-    const isPanelCramped = opened.some(
-      (tab) => isPanelTab(tab) && tab.group.tabs.some((each) => this.#ownsTab(each)),
-    );
-    // The user may close one of the tabs at the same moment. The layout then stays as it is.
-    if (stack.length === 0 || isPageCramped || isPanelCramped) this.close().catch(() => {});
-  }
-
-  async #close(): Promise<void> {
-    const savedLayout = this.#savedLayout;
-    const stack = this.#groups();
-    const tabs = this.#tabs();
-    const ownCount = allGroups().filter(
-      (group) => group.tabs.length > 0 && !stack.includes(group),
-    ).length;
-    this.#savedLayout = undefined;
-    savedLayout?.watching.dispose();
-    await closeSaved(tabs);
-    // Groups that the user has added or closed meanwhile stay so.
-    if (
-      savedLayout !== undefined &&
-      Math.max(ownCount, 1) === groupCount(savedLayout.layout.groups)
-    ) {
-      await setLayout(savedLayout.layout);
-    }
+  #findGroups(files: readonly FileLocation[], taken: readonly TabGroup[]) {
+    const own = this.#ownTabs().map(({ group }) => groupNumber(group));
+    return findGroups(files, { own, taken: taken.map(groupNumber) });
   }
 }
 
@@ -231,66 +171,32 @@ export const fileStack = new FileStack();
 /** A line beyond the end. VS Code then goes to the last line. */
 const lastLine = 1_000_000_000;
 
-/**
- * If a snapshot has replaced an entry, the file has no line for it; the first line is then the nearest. The file
- * does not open as a preview, which the next file would replace.
- */
-async function open({ uri, line }: FileLocation, options: TextDocumentShowOptions): Promise<void> {
-  const at = line === null ? lastLine : Math.max(line - 1, 0);
-  const selection = new Range(at, 0, at, 0);
+/** Counted from 1. If a snapshot has replaced an entry, the file has no line for it; the first is then the nearest. */
+function lineOf({ line }: FileLocation): number {
+  return line === null ? lastLine : Math.max(line, 1);
+}
+
+/** The file does not open as a preview, which the next file would replace. */
+async function open(file: FileLocation & Partial<FileInColumn>): Promise<void> {
+  const selection = new Range(lineOf(file) - 1, 0, lineOf(file) - 1, 0);
+  const options = { viewColumn: file.viewColumn, preview: false, selection };
   // Unlike `showTextDocument`, this can open files of any size.
-  await commands.executeCommand("vscode.open", uri, { ...options, preview: false, selection });
+  await commands.executeCommand("vscode.open", file.uri, options);
 }
 
-/**
- * Without `background`, VS Code activates the file's group, even with `preserveFocus`. The panel could undo that
- * only by taking the focus, which would close a list that the user has opened meanwhile.
- */
-function openWithoutFocus(
-  file: FileInColumn,
-  options: { readonly background: boolean },
-): Promise<void> {
-  return open(file, { ...options, viewColumn: file.viewColumn, preserveFocus: true });
+async function openWithoutFocus(file: FileInColumn): Promise<void> {
+  const selection = { startLineNumber: lineOf(file), startColumn: 1 };
+  // If a later VS Code lacks the internal command, the file still opens.
+  await openQuietly(file.uri, file.viewColumn, { pinned: true, selection }).catch(() => open(file));
 }
 
-function isInFront({ uri, viewColumn }: FileInColumn): boolean {
-  const tab = allGroups().find((group) => group.viewColumn === viewColumn)?.activeTab;
-  return tab !== undefined && uriIn(tab)?.fsPath === uri.fsPath;
+function isAt(tab: Tab, { uri, viewColumn }: FileInColumn): boolean {
+  return groupNumber(tab.group) === viewColumn && isTabOf(tab, uri);
 }
 
 async function closeSaved(tabs: readonly Tab[]): Promise<void> {
   const saved = tabs.filter(({ isDirty }) => !isDirty);
   if (saved.length > 0) await window.tabGroups.close(saved, true);
-}
-
-/** The window sends its earlier changes before the response, so the list of tabs is up to date afterwards. */
-function currentLayout(): Thenable<EditorLayout> {
-  return commands.executeCommand<EditorLayout>("vscode.getEditorLayout");
-}
-
-async function setLayout(layout: EditorLayout): Promise<void> {
-  await commands.executeCommand("vscode.setEditorLayout", layout);
-}
-
-function withoutLast({ orientation, groups }: EditorLayout, count: number): EditorLayout {
-  return { orientation, groups: firstGroups(groups, Math.max(groupCount(groups) - count, 1)) };
-}
-
-function allGroups(): readonly TabGroup[] {
-  return window.tabGroups.all.toSorted((one, other) => one.viewColumn - other.viewColumn);
-}
-
-function allTabs(): readonly Tab[] {
-  return window.tabGroups.all.flatMap(({ tabs }) => tabs);
-}
-
-function uriIn({ input }: Tab): Uri | undefined {
-  return input instanceof TabInputText ? input.uri : undefined;
-}
-
-/** VS Code makes new objects for all tabs when the layout changes. */
-function keyOf(tab: Tab): string {
-  return `${tab.group.viewColumn} ${uriIn(tab)?.fsPath}`;
 }
 
 function stemOf(file: Uri | undefined): string | undefined {
@@ -299,13 +205,4 @@ function stemOf(file: Uri | undefined): string | undefined {
 
 function isLog(file: Uri): boolean {
   return fileKindOfName(fileNameOf(file)) === "log";
-}
-
-function isNodeTab(tab: Tab): boolean {
-  const uri = uriIn(tab);
-  return uri !== undefined && fileKindOfName(fileNameOf(uri)) !== null;
-}
-
-function isPage({ input }: Tab): boolean {
-  return input instanceof TabInputWebview || input instanceof TabInputCustom;
 }

@@ -1,5 +1,5 @@
-import { TabInputWebview, window, type Tab } from "vscode";
-import { panelView } from "../ui/manifest.ts";
+import { window } from "vscode";
+import { allTabs, isPanelTab } from "../ui/tabs.ts";
 
 /**
  * Closes the cluster panels that were behind another editor when the window was closed. VS Code restores such a
@@ -9,11 +9,7 @@ import { panelView } from "../ui/manifest.ts";
  * the one in front. If none is in front, we cannot tell them apart, and close nothing.
  */
 export async function closeLeftoverPanelTabs(): Promise<void> {
-  const tabs = window.tabGroups.all.flatMap((group) => group.tabs).filter(isPanelTab);
+  const tabs = allTabs().filter(isPanelTab);
   const hidden = tabs.filter(({ isActive }) => !isActive);
   if (hidden.length > 0 && hidden.length < tabs.length) await window.tabGroups.close(hidden, true);
-}
-
-export function isPanelTab({ input }: Tab): boolean {
-  return input instanceof TabInputWebview && input.viewType.endsWith(panelView);
 }

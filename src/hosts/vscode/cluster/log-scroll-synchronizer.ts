@@ -1,5 +1,4 @@
 import {
-  commands,
   Range,
   TextEditorRevealType,
   window,
@@ -10,6 +9,7 @@ import {
 } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
 import type { fileStack } from "./file-stack.ts";
+import { tabsSettled } from "../ui/tabs.ts";
 import { logOwner } from "../window/log-owner.ts";
 
 /** With `editor.smoothScrolling`, an editor moves for 125 ms. */
@@ -65,7 +65,7 @@ export class LogScrollSynchronizer implements Disposable {
   #adoptEditors(): void {
     for (const editor of this.#stack.logEditors.filter((each) => !this.#topLines.has(each))) {
       this.#topLines.set(editor, topOf(editor));
-      if (this.#isFollowing) void windowSettled().then(() => this.#follow());
+      if (this.#isFollowing) void tabsSettled().then(() => this.#follow());
       else void this.#ignoreScrolling(editor);
     }
   }
@@ -122,7 +122,7 @@ export class LogScrollSynchronizer implements Disposable {
   async #ignoreScrolling(editor: TextEditor): Promise<void> {
     const move = Symbol();
     this.#moving.set(editor, move);
-    await windowSettled();
+    await tabsSettled();
     setTimeout(
       () => this.#moving.get(editor) === move && this.#moving.delete(editor),
       smoothScrollMillis,
@@ -132,11 +132,6 @@ export class LogScrollSynchronizer implements Disposable {
   #firstIndexOf({ document }: TextEditor): number {
     return logOwner(document, this.#lab.latestStarted)?.firstIndex ?? 1;
   }
-}
-
-/** However busy the window is, it reports its scrolling before it responds to a later command. */
-async function windowSettled(): Promise<void> {
-  await Promise.allSettled([commands.executeCommand("vscode.getEditorLayout")]);
 }
 
 function topOf({ visibleRanges }: TextEditor): number {

@@ -21,6 +21,8 @@ import { defaultStackSize, fileStack } from "./file-stack.ts";
 export interface LogsRequest {
   /** Null stands for the lab's folder. */
   readonly folder: string | null;
+  /** If false, only the three logs that differ most are opened. */
+  readonly all: boolean;
   /** The entry to show; null for the ends of the logs. */
   readonly index: LogIndex | null;
   /** If the logs are open already, a user may choose others, and the panel's button also closes them. */
@@ -35,7 +37,7 @@ interface LogItem extends PickItem {
 
 /** Opens the replicated logs of a folder beside the panel. Returns undefined if the user wants none opened. */
 export async function openLogs(
-  { folder: given, index, from }: LogsRequest,
+  { folder: given, all, index, from }: LogsRequest,
   context: WindowContext,
 ): Promise<Opened | Refused | undefined> {
   const { lab, panel } = context;
@@ -48,13 +50,14 @@ export async function openLogs(
   if (logs.length === 0) return refuse(l10n.t("{0} has no replicated logs.", folder));
 
   const shown = logs.filter(({ path }) => visible.includes(path));
-  const hasMore = logs.length > defaultStackSize;
+  const maxShown = all ? logs.length : Math.min(logs.length, defaultStackSize);
+  const hasMore = logs.length > maxShown;
   // Of a larger cluster, the user may have chosen fewer than three.
-  const minShown = hasMore && from !== "program" ? 1 : Math.min(logs.length, defaultStackSize);
+  const minShown = hasMore && from !== "program" ? 1 : maxShown;
   const isOpen = shown.length >= minShown;
   const isRepeated = isOpen && panel.isVisible && index === null && from !== "program";
   let chosen: readonly LogItem[] | undefined = shown;
-  if (!isOpen) chosen = await pickDifferingLogs(logs, defaultStackSize);
+  if (!isOpen) chosen = await pickDifferingLogs(logs, maxShown);
   else if (isRepeated && hasMore) chosen = await askForLogs(logs, shown);
   else if (isRepeated && from === "panel") chosen = [];
   if (chosen === undefined) return undefined;
@@ -62,6 +65,9 @@ export async function openLogs(
   const [first] = chosen;
   if (first === undefined) {
     await fileStack.close();
+    if (fileStack.logPaths.length > 0) {
+      showDoneStatus(l10n.t("Logs that you have opened, moved, pinned or edited stay open."));
+    }
     return undefined;
   }
   const locations = chosen.map(({ path, beginsAfter }) => {
@@ -78,6 +84,20 @@ export async function openLogs(
     );
   }
   return { file: first.path };
+}
+
+/** After Start Over, the files of our tabs may be gone. The logs of the new cluster then replace them. */
+export async function replaceOldLogs(running: RunningCluster): Promise<void> {
+  const { files, cluster } = running;
+  if (files === null) return;
+  const current = cluster.known.flatMap(({ id }) => Object.values(files.filesOf(id)));
+  const isCurrent = ({ fsPath }: Uri) => current.some((path) => Uri.file(path).fsPath === fsPath);
+  if (fileStack.ownFiles.every(isCurrent)) return;
+  const shown = fileStack.logPaths.length;
+  await files.settled();
+  const logs = shown === 0 ? [] : await logsIn(files.folder, running);
+  const chosen = await pickDifferingLogs(logs, Math.max(shown, defaultStackSize));
+  await fileStack.replaceLogs(chosen.map(({ path }) => ({ uri: Uri.file(path), line: null })));
 }
 
 function labFolder({ lab, extension }: WindowContext): string | undefined {

@@ -57,7 +57,7 @@ function openLogsOfLab(
   context: WindowContext,
 ): Promise<Opened | Refused | undefined> {
   const from = isPanelArgument(raw) ? "panel" : "palette";
-  return openLogs({ folder: null, index: entryArgument(raw), from }, context);
+  return openLogs({ folder: null, all: false, index: entryArgument(raw), from }, context);
 }
 
 /**

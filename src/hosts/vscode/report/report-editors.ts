@@ -1,5 +1,6 @@
 import { commands, ViewColumn, window, type Uri, type WebviewPanel } from "vscode";
 import { reportEditorViewType } from "../ui/manifest.ts";
+import { columnForPage } from "../ui/tabs.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { PrintCopies } from "./node/print-copies.ts";
 import { ReportEditor } from "./report-editor.ts";
@@ -29,7 +30,7 @@ export class ReportEditors {
       await commands.executeCommand("markdown.showPreviewToSide", file);
       return;
     }
-    const viewColumn = this.#of(file)?.column ?? ViewColumn.Active;
+    const viewColumn = this.#of(file)?.column ?? columnForPage();
     const options = { viewColumn, preview: false };
     await commands.executeCommand("vscode.openWith", file, reportEditorViewType, options);
   }

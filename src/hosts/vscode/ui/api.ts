@@ -71,8 +71,8 @@ export type { Bookmark } from "../../../run/index.ts";
 /**
  * `raftLab.openNodeAccount` and `raftLab.openReplicatedLog`, called with a node's id, name or address.
  * `raftLab.openReplicatedLog` also takes `{ node, index }`, to show an entry. With `{ all: true, folder? }` it
- * opens the logs of the lab, or of the folder at this path, beside the panel, and returns the first. Of more than
- * three logs, it opens the three that differ most.
+ * opens every log of the lab, or of the folder at this path, beside the panel, and returns the first. With only
+ * `{ folder }`, it opens the three logs that differ most.
  */
 export interface Opened {
   /** An absolute path. */

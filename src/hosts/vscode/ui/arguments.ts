@@ -20,10 +20,14 @@ export function startArgument(raw: unknown): StartArgument {
   };
 }
 
-/** Reads `{ all: true, folder }` of Open Replicated Log. Returns null if the log of one node is meant. */
-export function allLogsArgument(raw: unknown): { readonly folder: string | null } | null {
-  const { all, folder } = argumentFields(raw);
-  return all === true ? { folder: typeof folder === "string" ? folder : null } : null;
+/** Reads `{ all, folder }` of Open Replicated Log. Returns null if neither is given, or if one node is meant. */
+export function logsArgument(
+  raw: unknown,
+): { readonly folder: string | null; readonly all: boolean } | null {
+  const { all, folder, node } = argumentFields(raw);
+  const path = typeof folder === "string" ? folder : null;
+  const isMeant = all === true || (path !== null && node === undefined);
+  return isMeant ? { folder: path, all: all === true } : null;
 }
 
 /** Reads `{ file }`, the URI that a link above a replicated log passes. */

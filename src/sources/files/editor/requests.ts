@@ -44,8 +44,14 @@ export interface DirtyState {
   readonly isDirty: boolean;
 }
 
-/** From the server: the file of the document `uri` has changed, and VS Code has not loaded it again. */
+/** From the server: the file of a document has changed, and VS Code has missed the change. */
 export const staleDocumentNotification = "raftLab/staleDocument";
+
+export interface StaleDocument {
+  readonly uri: string;
+  /** The version of the document that lags behind. VS Code may have loaded a newer one since. */
+  readonly version: number;
+}
 
 /** A command of the extension. It saves the document with a URI, if that has a given version. */
 export const saveRestoredFileCommand = "raftLab.saveRestoredFile";

@@ -33,7 +33,7 @@ async function openLog(
   const editor = await TestEditor.open(t, labTiming);
   const uri = uriOf(path(name));
   await editor.setDirty(uri, false);
-  await editor.show(uri, text, language);
+  await editor.show(uri, text.replace("\uFEFF", ""), language);
   await editor.ask("textDocument/foldingRange", uri);
   return {
     editor,
@@ -149,6 +149,50 @@ test("a log keeps its links when its file grows below unsaved edits", async (t) 
   await lab.commitsSecondEntry();
   await editor.hasCodes(uri, "not-compared");
   assert.match(JSON.stringify(await editor.ask("textDocument/codeLens", uri)), /state_machine/);
+});
+
+test("an editor that has reported a change is given time to load it, even after one was missed", async (t) => {
+  const patient = { ...timing, lateEventTimeoutMillis: 600_000 };
+  const lab = await openLog(t, logName, first, "raft-log", patient);
+  await lab.commitsSecondEntry();
+  await lab.reloads(1);
+  await lab.editor.change(lab.uri, { text: second });
+  await lab.editor.changedOnDisk(lab.uri);
+  await lab.marks();
+  const requests = lab.editor.reloads.length;
+  await appendFile(lab.path(logName), log("2:x=3"));
+  await waitUntilQuiet(timing);
+  assert.equal(lab.editor.reloads.length, requests);
+});
+
+test("before any event, an editor is given time to load a change by itself", async (t) => {
+  const patient = { ...timing, eventTimeoutMillis: 600_000 };
+  const lab = await openLog(t, logName, first, "raft-log", patient);
+  await lab.commitsSecondEntry();
+  await waitUntilQuiet(timing);
+  assert.deepEqual(lab.editor.reloads, []);
+});
+
+test("a log whose change was missed is reloaded at once, although other files have events", async (t) => {
+  const patient = { ...timing, lateEventTimeoutMillis: 600_000 };
+  const lab = await openLog(t, logName, first, "raft-log", patient);
+  await lab.commitsSecondEntry();
+  await lab.reloads(1);
+  await lab.editor.change(lab.uri, { text: second });
+  await lab.editor.changedOnDisk(uriOf(lab.path(stateName)));
+  await lab.marks();
+  const requests = lab.editor.reloads.length;
+  await appendFile(lab.path(logName), log("2:x=3"));
+  await lab.reloads(requests + 1);
+});
+
+test("another program's log with a byte order mark is reloaded only when it grows", async (t) => {
+  const text = await readFile("test/fixtures/dialects/op-3-hashicorp.log", "utf8");
+  const lab = await openLog(t, "server.log", `\uFEFF${text}`, "raft-output");
+  await waitUntilQuiet(timing);
+  assert.deepEqual(lab.editor.reloads, []);
+  await appendFile(lab.path("server.log"), "one more line\n");
+  await lab.reloads(1);
 });
 
 test("a malformed request for highlights gets none", async (t) => {

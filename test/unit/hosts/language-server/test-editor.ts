@@ -22,7 +22,8 @@ export const testTiming: LabTiming = {
   maxDelayMillis: 50,
   settleMillis: 400,
   poll: 600_000,
-  reloadGrace: 0,
+  eventTimeoutMillis: 0,
+  lateEventTimeoutMillis: 0,
 };
 
 /** Something that ends the editor when it ends itself: a test or a measurement. */

@@ -17,7 +17,6 @@ import { standInForVscode } from "./vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { allCommands, runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
-const { fileStack } = await import("../../../../src/hosts/vscode/cluster/file-stack.ts");
 const { vscodeHost } = await import("../../../../src/hosts/vscode/ui/host.ts");
 
 const nothing = () => {};
@@ -86,7 +85,6 @@ test("the files of a node open while the panel shows the past", async () => {
       // Without an argument, Open Node Output asks for a node.
       calls.press(0);
       await run(id, ...given);
-      await fileStack.close();
       assert.deepEqual(done, ["open"], `${id} ${JSON.stringify(given)}`);
     }
   }

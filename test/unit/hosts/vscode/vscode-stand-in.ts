@@ -23,6 +23,11 @@ const vscode = `
   export const InputBoxValidationSeverity = {}, ProgressLocation = {}, QuickPickItemKind = {};
   export const StatusBarAlignment = {}, ViewColumn = {}, TextEditorRevealType = {};
   export const TextEditorSelectionChangeKind = {}, DecorationRangeBehavior = {};
+  export class CodeLens {
+    constructor(range, command) {
+      Object.assign(this, { range, command });
+    }
+  }
   export class DebugAdapterInlineImplementation {}
   export class Diagnostic {}
   export class Disposable {}

@@ -4,8 +4,9 @@ import {
   dirtyStateNotification,
   staleDocumentNotification,
   type DirtyState,
+  type StaleDocument,
 } from "../../../../sources/files/index.ts";
-import { ActiveTabTracker, reloadIfVisible } from "./reload-tab.ts";
+import { StaleLogs } from "./stale-logs.ts";
 
 /**
  * Keeps open logs in step with their files, also where VS Code gets no file events. The server polls the files.
@@ -26,19 +27,16 @@ export function syncOpenLogsWithDisk(
     // A server that has crashed gets all states again when it has restarted.
     client.sendNotification(dirtyStateNotification, state).catch(() => {});
   };
-  const tabs = new ActiveTabTracker();
+  const staleLogs = new StaleLogs(selector, (error) => channel.error(String(error)));
   return Disposable.from(
-    tabs,
+    staleLogs,
     client.onDidChangeState(() => workspace.textDocuments.forEach(send)),
     workspace.onDidOpenTextDocument(send),
     workspace.onDidChangeTextDocument(({ document }) => {
       if (sent.get(document) === !document.isDirty) send(document);
     }),
-    client.onNotification(staleDocumentNotification, ({ uri }: { readonly uri?: unknown }) => {
-      tabs
-        .settled()
-        .then(() => reloadIfVisible(uri))
-        .catch((error: unknown) => channel.error(String(error)));
-    }),
+    client.onNotification(staleDocumentNotification, (stale: StaleDocument) =>
+      staleLogs.add(stale),
+    ),
   );
 }

@@ -2,9 +2,7 @@ import { basename, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import type * as Vscode from "vscode";
 import {
-  firstGroups,
   groupCount,
-  totalSize,
   type EditorLayout,
 } from "../../../../../src/hosts/vscode/cluster/editor-layout.ts";
 
@@ -17,72 +15,99 @@ interface Group {
 interface Tab {
   readonly label: string;
   readonly input: unknown;
-  group: Group;
+  readonly group: Group;
+  readonly isActive: boolean;
   isDirty: boolean;
+  isPinned: boolean;
 }
+
+type LayoutGroups = EditorLayout["groups"];
 
 function uriOf(fsPath: string, scheme = "file") {
-  return { scheme, fsPath, path: fsPath.replaceAll("\\", "/") };
+  const path = fsPath.replaceAll("\\", "/");
+  return { scheme, fsPath, path, toString: () => `${scheme}:${fsPath}` };
 }
 
-/** Imitates VS Code's editor groups: an emptied group closes, and a smaller layout merges the last groups. */
+/** Leaves out the editor group at this position, counted from 0. */
+function withoutGroup(groups: LayoutGroups, position: number): LayoutGroups {
+  return groups.flatMap((group, at) => {
+    const inner = position - groupCount(groups.slice(0, at));
+    if (group.groups === undefined) return inner === 0 ? [] : group;
+    const left = withoutGroup(group.groups, inner);
+    return groupCount(left) > 1 ? { ...group, groups: left } : { size: group.size ?? 1 };
+  });
+}
+
+/** Imitates VS Code's editor groups: an emptied group closes, and the groups of floating windows come last. */
 export function editorWindow(vscode: typeof Vscode, width: number) {
-  const changes = new vscode.EventEmitter();
+  const [tabChanges, groupChanges] = [new vscode.EventEmitter(), new vscode.EventEmitter()];
   const groups: Group[] = [];
   /** The label of each tab that was made the active editor, in order. */
   const activated: string[] = [];
-  let layout: EditorLayout;
-  const setLayout = (given: EditorLayout) => {
-    const count = groupCount(given.groups);
-    const factor = (given.orientation === 0 ? width : 700) / totalSize(given.groups);
+  let layout: EditorLayout = { orientation: 1, groups: [] };
+  const addGroup = (at: number) => {
+    groups.splice(at, 0, {
+      tabs: [],
+      get viewColumn() {
+        return groups.indexOf(this) + 1;
+      },
+      get activeTab() {
+        return this.tabs.at(-1);
+      },
+    });
+  };
+  const resize = (given: EditorLayout) => {
+    const total = given.groups.reduce((sum, { size = 1 }) => sum + size, 0);
+    const factor = (given.orientation === 0 ? width : 700) / total;
     const sized = given.groups.map((each) => ({
       ...each,
       size: Math.round((each.size ?? 1) * factor),
     }));
     layout = { ...given, groups: sized };
-    while (groups.length < count) {
-      groups.push({
-        tabs: [],
-        get viewColumn() {
-          return groups.indexOf(this) + 1;
-        },
-        get activeTab() {
-          return this.tabs.at(-1);
-        },
-      });
-    }
-    const merged = groups.splice(count).flatMap(({ tabs }) => tabs);
-    const group = groups.at(-1);
-    group?.tabs.push(...merged.map((tab) => Object.assign(tab, { group })));
+  };
+  const setLayout = (given: EditorLayout) => {
+    const [before, after] = [groupCount(layout.groups), groupCount(given.groups)];
+    if (after < before) throw new Error("this layout would merge groups of the user");
+    resize(given);
+    for (let at = before; at < after; at++) addGroup(at);
+    groupChanges.fire({});
   };
   const tabs = () => groups.flatMap((group) => group.tabs);
-  const open = (label: string, input: unknown, column = 1, background = false) => {
+  const open = (label: string, input: unknown, column = 1, isQuiet = false) => {
     const group = groups[column - 1];
     if (group === undefined) throw new Error(`there is no group ${column}`);
     const known = group.tabs.find((tab) => tab.label === label);
-    const front = known ?? { label, input, group, isDirty: false };
-    if (!background) {
-      group.tabs = [...group.tabs.filter((tab) => tab !== known), front];
-      activated.push(label);
-    } else if (known === undefined) group.tabs.unshift(front);
-    changes.fire({ opened: known === undefined ? [front] : [] });
+    const front = known ?? {
+      label,
+      input,
+      group,
+      isDirty: false,
+      isPinned: false,
+      get isActive() {
+        return group.activeTab === this;
+      },
+    };
+    group.tabs = [...group.tabs.filter((tab) => tab !== known), front];
+    if (!isQuiet) activated.push(label);
+    tabChanges.fire({});
   };
   const close = (closed: readonly Tab[]) => {
     for (const tab of closed) {
       const { group } = tab;
       group.tabs = group.tabs.filter((each) => each !== tab);
-      changes.fire({ opened: [] });
+      tabChanges.fire({});
       if (group.tabs.length > 0 || groups.length === 1) continue;
+      resize({ ...layout, groups: withoutGroup(layout.groups, groups.indexOf(group)) });
       groups.splice(groups.indexOf(group), 1);
-      setLayout({ ...layout, groups: firstGroups(layout.groups, groups.length) });
+      groupChanges.fire({});
     }
   };
-  const openFile = (path: string, column = 1, background = false) =>
+  const openFile = (path: string, column = 1, isQuiet = false) =>
     open(
       basename(path).replace("127.0.0.1_", ""),
       new vscode.TabInputText(vscode.Uri.file(path)),
       column,
-      background,
+      isQuiet,
     );
   setLayout({ orientation: 1, groups: [{}] });
   Object.assign(vscode.Uri, {
@@ -94,32 +119,68 @@ export function editorWindow(vscode: typeof Vscode, width: number) {
     executeCommand(
       command: string,
       given: Vscode.Uri & EditorLayout,
-      { viewColumn = 1, background = false } = {},
+      options: { readonly viewColumn?: number } & readonly [number, { activation: number }],
     ) {
       if (command === "vscode.setEditorLayout") setLayout(given);
-      if (command === "vscode.open") openFile(given.fsPath, viewColumn, background);
+      if (command === "vscode.open") openFile(given.fsPath, options.viewColumn);
+      if (command === "_workbench.open")
+        openFile(given.fsPath, options[0] + 1, options[1].activation === 3);
       return layout;
     },
   });
   Object.assign(vscode.window, {
-    tabGroups: { all: groups, activeTabGroup: groups[0], onDidChangeTabs: changes.event, close },
+    tabGroups: {
+      all: groups,
+      activeTabGroup: groups[0],
+      onDidChangeTabs: tabChanges.event,
+      onDidChangeTabGroups: groupChanges.event,
+      close,
+    },
   });
   const page = Object.assign(new vscode.TabInputWebview(""), { viewType: "raftLab.panel" });
+  const panelChanges = new vscode.EventEmitter<void>();
   const panel = {
     get isVisible() {
       return groups.some(({ activeTab }) => activeTab?.input === page);
     },
-    show: () => open("panel", page, tabs().find(({ input }) => input === page)?.group.viewColumn),
+    get isOpen() {
+      return tabs().some(({ input }) => input === page);
+    },
+    onDidChange: panelChanges.event,
+    show() {
+      panelChanges.fire();
+      open("panel", page, tabs().find(({ input }) => input === page)?.group.viewColumn);
+      panelChanges.fire();
+    },
+  };
+  const tab = (label: string): Tab => {
+    const found = tabs().findLast((each) => each.label === label);
+    if (found === undefined) throw new Error(`there is no tab ${label}`);
+    return found;
   };
   return {
     panel,
     activated,
-    tabs,
-    open,
+    tab,
     openFile,
-    close,
     setLayout,
     layout: () => layout,
+    close: (...labels: readonly string[]) => close(labels.map(tab)),
+    pin(label: string, isPinned: boolean) {
+      tab(label).isPinned = isPinned;
+      tabChanges.fire({});
+    },
+    move(label: string, column: number) {
+      const moved = tab(label);
+      open(label, moved.input, column);
+      close([moved]);
+    },
+    /** Adds an empty group in a floating window, and returns its number. */
+    addWindow() {
+      addGroup(groups.length);
+      groupChanges.fire({});
+      return groups.length;
+    },
     /** The tabs of each group, with the one in front last. */
     async screen() {
       await setImmediate();

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { pickDifferingLogs } from "../../../../../src/hosts/vscode/cluster/node/differing-logs.ts";
+import { until } from "../../../../support/until.ts";
 import { crashed, viewOf } from "../../../commands/cluster/three-nodes.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -13,6 +14,9 @@ standInForVscode();
 const vscode = await import("vscode");
 const { liveClusterCommands } = await import("../../../../../src/hosts/vscode/cluster/commands.ts");
 const { fileStack } = await import("../../../../../src/hosts/vscode/cluster/file-stack.ts");
+const { followClusterWithLogs } =
+  await import("../../../../../src/hosts/vscode/cluster/follow-cluster-with-logs.ts");
+const { columnForPage } = await import("../../../../../src/hosts/vscode/ui/tabs.ts");
 
 const button = { webviewSection: "button" };
 const threeLogs = "8000.log | 8001.log | 8002.log";
@@ -27,12 +31,36 @@ async function windowWith(nodes: number, context: TestContext, width = 1000) {
   }
   const calls = recordVscodeCalls(vscode);
   const window = editorWindow(vscode, width);
+  const stored = new Map<string, unknown>();
+  const state = {
+    keys: () => [...stored.keys()],
+    get: (key: string) => stored.get(key),
+    update: (key: string, value: unknown) => Promise.resolve(void stored.set(key, value)),
+  };
+  let following = fileStack.start(state);
   context.after(async () => {
     await fileStack.close();
+    following.dispose();
     await rm(folder, { recursive: true });
   });
   const latest = { files: { folder, settled() {} }, watch: { isEnded: true } };
-  const windowContext = { lab: { latest, latestStarted: latest }, panel: window.panel };
+  const labChanges = new vscode.EventEmitter<void>();
+  const lab = { latest, latestStarted: latest, onDidChange: labChanges.event };
+  const windowContext = { lab, panel: window.panel, channel: { error: assert.fail } };
+  Reflect.apply(followClusterWithLogs, undefined, [windowContext]);
+  const reload = () => {
+    following.dispose();
+    following = fileStack.start(state);
+  };
+  /** Replaces the cluster with one whose nodes have these numbers. */
+  const startOver = async (numbers: readonly number[]) => {
+    for (let at = 0; at < nodes; at++) await rm(logOf(at));
+    for (const at of numbers) await writeFile(logOf(at), "");
+    const files = { ...latest.files, filesOf: (at: number) => ({ log: logOf(at) }) };
+    const cluster = { known: numbers.map((id) => ({ id })) };
+    Object.assign(lab, { latestStarted: { ...latest, files, cluster } });
+    labChanges.fire();
+  };
   const openLogs = (raw: unknown) =>
     Reflect.apply(liveClusterCommands["raftLab.openReplicatedLog"], undefined, [
       raw,
@@ -43,13 +71,13 @@ async function windowWith(nodes: number, context: TestContext, width = 1000) {
       { file: `file:${join(folder, name)}` },
       windowContext,
     ]);
-  return { ...window, calls, logOf, openLogs, follow };
+  return { ...window, calls, folder, logOf, openLogs, follow, reload, startOver };
 }
 
 for (const [from, raw] of Object.entries({
   panel: button,
   palette: undefined,
-  list: { all: true },
+  program: { all: true },
 })) {
   test(`the ${from} opens the logs above each other, to the right of the panel`, async (context) => {
     const window = await windowWith(3, context);
@@ -128,51 +156,168 @@ test("a link opens a node's file in front of its log, never over the panel, and 
   assert.equal(await window.screen(), `panel | ${threeLogs}`);
 });
 
+for (const nodes of [5, 9]) {
+  test(`a program that asks for all logs gets each of ${nodes} in a group of its own`, async (context) => {
+    const window = await windowWith(nodes, context);
+    await window.openLogs(button);
+    assert.deepEqual(await window.openLogs({ all: true }), { file: window.logOf(0) });
+    const logs = Array.from({ length: nodes }, (_, at) => `${8000 + at}.log`);
+    assert.equal(await window.screen(), ["panel", ...logs].join(" | "));
+  });
+}
+
+test("a folder without `all` gets three logs, as the list asks for", async (context) => {
+  const window = await windowWith(5, context);
+  await window.openLogs({ folder: window.folder });
+  assert.equal(await window.screen(), `panel | ${threeLogs}`);
+});
+
 for (const orientation of [0, 1] as const) {
-  test(`closing the logs restores the user's ${["columns", "rows"][orientation]}, and a log that was open there`, async (context) => {
+  test(`the logs use the second of the user's ${["columns", "rows"][orientation]}, and leave a log that was open there`, async (context) => {
     const window = await windowWith(3, context);
     window.setLayout({ orientation, groups: [{ size: 3 }, { size: 7 }] });
     window.openFile(window.logOf(0), 2);
     window.openFile("notes.md", 2);
-    const own = window.layout();
     await window.openLogs(button);
-    assert.equal(await window.screen(), `panel | 8000.log notes.md | ${threeLogs}`);
-    window.close(window.tabs().slice(3));
-    assert.equal(await window.screen(), "panel | 8000.log notes.md");
-    assert.deepEqual(window.layout(), own);
+    assert.equal(await window.screen(), `panel | notes.md ${threeLogs}`);
+    assert.equal(window.layout().orientation, orientation);
+    await window.openLogs(button);
+    assert.equal(await window.screen(), "panel | notes.md 8000.log");
+    assert.match(window.calls.texts.join(), /stay open/);
   });
 }
 
-test("a page gets the earlier layout back, and an unsaved log stays open", async (context) => {
+test("the user's column before the panel keeps its tab and its width", async (context) => {
+  const window = await windowWith(3, context, 1600);
+  window.setLayout({ orientation: 0, groups: [{ size: 600 }, { size: 1000 }] });
+  window.openFile("notes.md");
+  window.panel.show();
+  window.move("panel", 2);
+  await window.openLogs(button);
+  assert.equal(await window.screen(), `notes.md | panel | ${threeLogs}`);
+  assert.deepEqual(
+    window.layout().groups.map(({ size }) => size),
+    [600, 520, 480],
+  );
+});
+
+test("a double click opens the logs once, and an unsaved log stays open", async (context) => {
   const window = await windowWith(3, context);
   await Promise.all([window.openLogs(button), window.openLogs(button)]);
+  assert.equal(await window.screen(), `panel | ${threeLogs}`);
+  window.tab("8001.log").isDirty = true;
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | 8001.log");
+});
+
+test("a log that was ever pinned stays open", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.pin("8000.log", true);
+  window.pin("8002.log", true);
+  window.pin("8002.log", false);
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | 8000.log | 8002.log");
+});
+
+test("a log that was moved stays open, even if its group has the old number", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.move("8000.log", 3);
+  await fileStack.close();
+  assert.equal(await window.screen(), "panel | 8000.log");
+});
+
+test("a log stays open if the user has moved a tab of the same file onto it", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.openFile(window.logOf(0), 4);
+  window.move("8000.log", 2);
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | 8000.log");
+});
+
+test("a log in a floating window stays there, and is not opened again", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.move("8001.log", window.addWindow());
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | 8001.log");
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | 8000.log | 8002.log | 8001.log");
+});
+
+test("a log that the user has closed and opened again stays open", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.openFile("notes.md", 3);
+  window.close("8001.log");
+  window.openFile(window.logOf(1), 3);
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | notes.md 8001.log");
+});
+
+test("our logs stay ours when the user closes a group before them", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.close("8000.log");
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel | 8001.log | 8002.log | 8000.log");
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel");
+});
+
+test("dragging the panel onto a log closes nothing, and that log then opens in a group that is there", async (context) => {
+  const window = await windowWith(3, context);
   window.openFile("notes.md");
-  assert.equal(await window.screen(), `panel notes.md | ${threeLogs}`);
-  Object.assign(window.tabs()[3] ?? {}, { isDirty: true });
-  window.open("report", new vscode.TabInputCustom(vscode.Uri.file("report"), ""), 4);
-  assert.equal(await window.screen(), "panel notes.md 8001.log report");
+  await window.openLogs(button);
+  window.move("panel", 3);
+  assert.equal(await window.screen(), "notes.md | 8000.log | 8001.log panel | 8002.log");
+  await window.openLogs(undefined);
+  assert.equal(await window.screen(), "notes.md 8001.log | 8000.log | panel | 8002.log");
 });
 
 test("a panel that was closed does not come back in the small group of a log", async (context) => {
   const window = await windowWith(3, context);
   await window.openLogs(button);
-  window.close(window.tabs().slice(0, 1));
+  window.close("panel");
   assert.equal(await window.screen(), threeLogs);
   window.panel.show();
-  assert.equal(await window.screen(), "8000.log panel");
+  assert.equal(await window.screen(), "panel");
 });
 
-test("logs that a reload of the window has brought back are not opened twice", async (context) => {
+test("a page opens in the panel's group instead of a log's", async (context) => {
   const window = await windowWith(3, context);
-  window.setLayout({ orientation: 0, groups: [{}, { groups: [{}, {}, {}] }] });
-  window.panel.show();
-  for (const at of [0, 1, 2]) window.openFile(window.logOf(at), at + 2);
+  await window.openLogs(button);
+  Object.assign(vscode.window.tabGroups, { activeTabGroup: window.tab("8002.log").group });
+  assert.equal(columnForPage(), 1);
+});
+
+test("after a reload of the window, the logs are not opened twice, and are still ours", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.reload();
   await window.openLogs({ all: true });
   assert.equal(await window.screen(), `panel | ${threeLogs}`);
+  await window.openLogs(button);
+  assert.equal(await window.screen(), "panel");
+});
+
+test("the logs of a new cluster replace ours of the old one, and take no focus", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.pin("8002.log", true);
+  await window.startOver([3, 4]);
+  await until("the new logs", async () => (await window.screen()).includes("8004") || undefined);
+  assert.equal(await window.screen(), "panel | 8003.log | 8004.log | 8002.log");
+  assert.deepEqual(window.activated, ["panel"]);
 });
 
 test("the panel takes the focus once, and no log becomes the active editor", async (context) => {
-  const { activated, openLogs } = await windowWith(3, context);
+  const { activated, openFile, openLogs } = await windowWith(3, context);
   await openLogs(button);
   assert.deepEqual(activated, ["panel"]);
+  openFile("notes.md", 3);
+  await openLogs(button);
+  assert.deepEqual(activated, ["panel", "notes.md", "panel"]);
 });

@@ -25,6 +25,7 @@ function run(
 
 test("the files of a cluster that was stopped are opened by the same commands", async () => {
   Object.assign(vscode.commands, { executeCommand: () => Promise.resolve() });
+  Object.assign(vscode.window, { tabGroups: { all: [] } });
   Object.assign(vscode.Uri, { file: (fsPath: string) => ({ fsPath }) });
   const members = [{ id: "n2", name: "node2", address: "" }];
   const latest = {

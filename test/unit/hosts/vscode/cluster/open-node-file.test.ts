@@ -20,6 +20,7 @@ const { RunWatcher } = await import("../../../../../src/run/run-watcher.ts");
 /** The line at which the log of a node opens for an entry, counted from 0. */
 async function lineFor(index: number, happenings: readonly NodeHappening[]): Promise<number> {
   let line = Number.NaN;
+  Object.assign(vscode.window, { tabGroups: { all: [] } });
   Object.assign(vscode.Uri, { file: (path: string) => path });
   Object.assign(vscode.commands, {
     executeCommand: (_command: string, _file: string, options: { selection: { line: number } }) => {
@@ -66,6 +67,7 @@ test("the next day, before a cluster is started, the files of the last one are o
   const root = await mkdtemp(join(tmpdir(), "raft-lab-"));
   context.after(() => rm(root, { recursive: true }));
   const opened: string[] = [];
+  Object.assign(vscode.window, { tabGroups: { all: [] } });
   Object.assign(vscode.Uri, {
     file: (path: string) => path,
     joinPath: (base: { readonly fsPath: string }, ...segments: readonly string[]) => {

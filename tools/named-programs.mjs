@@ -37,6 +37,10 @@ export const namedPrograms = {
       "the time until a new line has its tick, beside plain text",
       [],
     ),
+    submits: program(
+      "bench/submits.ts",
+      "how long the panel and the logs lag behind quick submits",
+    ),
     "logs:large": program("bench/large-logs.ts", "large logs, beside lnav", ["--command"]),
     recording: program("bench/recording-cost.ts", "what recording a Go test costs", ["--command"]),
     bugs: program("bench/bugs.ts", "the seconds until a check shows the first bug of a Go lab"),

@@ -35,8 +35,8 @@ const goJourneys = [
   "test/window/seed.test.ts",
 ];
 const webTests = testsBelow("test/panel/web");
-/** It installs the package, and imitates the file events of laptops. */
-const newUserJourney = "test/window/new-user.test.ts";
+/** They install the package, and imitate the file events of laptops. */
+const newUserJourneys = ["test/window/new-user.test.ts", "test/window/random-user.test.ts"];
 const pythonJourney = "test/window/own-nodes.test.ts";
 /** This test packs the extension and the library, which takes too long for `npm test`. */
 const shipped = "test/commands/package/shipped.test.ts";
@@ -104,7 +104,7 @@ const forAll = [
   journey(
     "journey",
     "newest",
-    testsWithout("test/window", [...goJourneys, pythonJourney, newUserJourney]),
+    testsWithout("test/window", [...goJourneys, pythonJourney, ...newUserJourneys]),
   ),
   journey("journey:go", "newest", goJourneys, ["go", "delve"]),
   journey("journey:python", "newest", [pythonJourney], ["python"]),
@@ -123,7 +123,7 @@ const forAll = [
     after: ["build"],
   },
   // `npm start` has packed raft-lab.vsix.
-  { ...journey("new-user", "newest", [newUserJourney], ["patchelf"]), after: ["start"] },
+  { ...journey("new-user", "newest", newUserJourneys, ["patchelf"]), after: ["start"] },
 ];
 
 /**

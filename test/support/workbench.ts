@@ -53,6 +53,8 @@ export interface WorkbenchOptions {
    * notifications as toasts: the driver that loads an extension under development hides them.
    */
   readonly isNewUser?: boolean;
+  /** The package that a new user installs; by default this checkout's raft-lab.vsix. */
+  readonly vsix?: string;
   /** Whose file events VS Code gets; Linux's by default. */
   readonly fileEvents?: "linux" | "mac" | "wsl";
   /** Files in the workspace: path → content. */
@@ -93,7 +95,7 @@ export class Workbench {
 
   static async open(options: WorkbenchOptions): Promise<Workbench> {
     const { version, settings = {}, files = {}, width = 1280, height = 800 } = options;
-    const { isNewUser = false, fileEvents = "linux" } = options;
+    const { isNewUser = false, fileEvents = "linux", vsix = join(root, "raft-lab.vsix") } = options;
     const browser = await launchChromium();
     const home = await mkdtemp(join(tmpdir(), "raft-lab-window-"));
     const dataFolder = join(home, "data");
@@ -103,8 +105,7 @@ export class Workbench {
       await mkdir(join(workspace, name, ".."), { recursive: true });
       await writeFile(join(workspace, name), content);
     }
-    if (isNewUser)
-      await installExtension({ version, dataFolder, vsix: join(root, "raft-lab.vsix") });
+    if (isNewUser) await installExtension({ version, dataFolder, vsix });
     const own = (await prepareServer(version)).node;
     const node = fileEvents === "linux" ? own : await withLaptopFileEvents(own, home);
     const development = !isNewUser;

@@ -47,8 +47,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
   const goOn = (label: string | RegExp) =>
     press(list.locator("button.primary", { hasText: label }));
   const groups = () => workbench.page.locator(".editor-group-container");
-  const allLogsShow = (text: string) =>
-    groups().locator(".view-lines", { hasText: text }).nth(2).waitFor({ timeout: 60_000 });
+  const allLogsShow = (text: string) => untilDecorated(workbench.page, new RegExp(text), 3);
   /** Opens the walkthrough, and waits until it has ticked exactly these steps. */
   const walkthroughTicks = async (names: string) => {
     await runFromMoreByKeys(workbench.page, "Getting Started");

@@ -1,4 +1,4 @@
-import { DiagnosticSeverity, type Diagnostic, type Position } from "vscode-languageserver";
+import type { Diagnostic } from "vscode-languageserver";
 
 /**
  * Sends the diagnostics of each file to the editor, but only when they have changed.
@@ -9,29 +9,17 @@ import { DiagnosticSeverity, type Diagnostic, type Position } from "vscode-langu
  */
 export class DiagnosticsPublisher {
   readonly #send: (uri: string, diagnostics: Diagnostic[]) => void;
-  readonly #sent = new Map<string, readonly Diagnostic[]>();
+  readonly #sent = new Map<string, string>();
 
   constructor(send: (uri: string, diagnostics: Diagnostic[]) => void) {
     this.#send = send;
   }
 
   publish(uri: string, diagnostics: Diagnostic[]): void {
-    if (JSON.stringify(this.#sent.get(uri) ?? []) === JSON.stringify(diagnostics)) return;
-    if (diagnostics.length === 0) this.#sent.delete(uri);
-    else this.#sent.set(uri, diagnostics);
+    const text = diagnostics.length === 0 ? undefined : JSON.stringify(diagnostics);
+    if (this.#sent.get(uri) === text) return;
+    if (text === undefined) this.#sent.delete(uri);
+    else this.#sent.set(uri, text);
     this.#send(uri, diagnostics);
   }
-
-  hasErrorAt(uri: string, position: Position): boolean {
-    return (this.#sent.get(uri) ?? []).some(
-      ({ severity, range: { start, end } }) =>
-        severity === DiagnosticSeverity.Error &&
-        isInOrder(start, position) &&
-        isInOrder(position, end),
-    );
-  }
-}
-
-function isInOrder(first: Position, second: Position): boolean {
-  return (first.line - second.line || first.character - second.character) <= 0;
 }

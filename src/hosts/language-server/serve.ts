@@ -13,7 +13,6 @@ import {
   type InitializeParams,
   type InitializeResult,
   type Location,
-  type Position,
   type Range,
   type SemanticTokens,
 } from "vscode-languageserver";
@@ -36,6 +35,7 @@ import {
   documentHighlights,
   readableCommandHints,
 } from "./document-highlights.ts";
+import { documentHover } from "./document-hover.ts";
 import { defaultLabTiming, type LabTiming } from "./watched-lab.ts";
 import { LabRegistry, type DocumentInLab, type EditorConnection } from "./lab-registry.ts";
 import { isLinesFile, LinesFileDiagnostics } from "./lines-file-diagnostics.ts";
@@ -85,7 +85,7 @@ export function serve(connection: Connection, timing: LabTiming = defaultLabTimi
   });
   connection.onShutdown(() => labs.close());
   followDocuments(connection, documents, labs, editor);
-  registerRequestHandlers({ connection, labs, documents, editor, abilities: () => abilities });
+  registerRequestHandlers({ connection, labs, documents, abilities: () => abilities });
 }
 
 function followDocuments(
@@ -139,11 +139,10 @@ interface Server {
   readonly connection: Connection;
   readonly labs: LabRegistry;
   readonly documents: TextDocuments<TextDocument>;
-  readonly editor: ConnectedEditor;
   readonly abilities: () => EditorCapabilities;
 }
 
-function registerRequestHandlers({ connection, labs, documents, editor, abilities }: Server): void {
+function registerRequestHandlers({ connection, labs, documents, abilities }: Server): void {
   /**
    * Responds to a request about a document's current text. If `respond` fails, logs the error and returns null.
    */
@@ -167,13 +166,9 @@ function registerRequestHandlers({ connection, labs, documents, editor, abilitie
     }
   };
   connection.onHover(({ textDocument: { uri }, position }, token) =>
-    withDocument(uri, token, ({ lab, file, uriOf }) => {
-      // The editor shows the error in the same hover, and the error says what is wrong with the value.
-      const { logs, storages } = lab.folder.analysisOf(file).view;
-      const hasValues = [...logs, ...storages].some((each) => each.file === file);
-      if (hasValues && editor.hasErrorAt(uri, position)) return null;
-      const hover = lab.folder.hover(file, position);
-      return hover === null ? null : toHover(hover, abilities().hoverFormat, uriOf);
+    withDocument(uri, token, async (found) => {
+      const hover = await documentHover(found, position);
+      return hover === null ? null : toHover(hover, abilities().hoverFormat, found.uriOf);
     }),
   );
   connection.onCodeAction(({ textDocument: { uri }, context }, token) =>
@@ -300,7 +295,6 @@ async function tokensIn(
 
 interface ConnectedEditor extends EditorConnection {
   readonly lines: LinesFileDiagnostics;
-  hasErrorAt(uri: string, position: Position): boolean;
 }
 
 function connectEditor(
@@ -314,7 +308,6 @@ function connectEditor(
   const lines = new LinesFileDiagnostics((uri, diagnostics) => publisher.publish(uri, diagnostics));
   return {
     lines,
-    hasErrorAt: (uri, position) => publisher.hasErrorAt(uri, position),
     learned: (uri, problems) => lines.learned(uri, problems),
     get roots() {
       return abilities().roots;

@@ -348,11 +348,8 @@ export type Notice =
   | { readonly kind: "tailCut"; readonly file: string; readonly bytes: number }
   /** A file that we write from the wal did not match it. We kept it under the name `keptAs`. */
   | { readonly kind: "fileDiffers"; readonly file: string; readonly keptAs: string }
-  /**
-   * A file that we write from the wal lacked the newest entries, as after a crash. We added them.
-   * `wasDeleted` is present if the whole file disappeared while its node ran.
-   */
-  | { readonly kind: "fileCompleted"; readonly file: string; readonly wasDeleted?: true }
+  /** A file that we write from the wal lacked the newest entries, as after a crash. We added them. */
+  | { readonly kind: "fileCompleted"; readonly file: string }
   /** The folder had only files of raftos. We copied their entries into a new wal. */
   | { readonly kind: "imported"; readonly entries: number; readonly term: Term }
   /** Another program uses the node's address, so the node listens on `port` for now. */

@@ -198,11 +198,7 @@ export const failureSchema = v.variant("kind", [
 export const noticeSchema = v.variant("kind", [
   v.strictObject({ kind: v.literal("tailCut"), file, bytes: countSchema }),
   v.strictObject({ kind: v.literal("fileDiffers"), file, keptAs: v.string() }),
-  v.strictObject({
-    kind: v.literal("fileCompleted"),
-    file,
-    wasDeleted: v.exactOptional(v.literal(true)),
-  }),
+  v.strictObject({ kind: v.literal("fileCompleted"), file }),
   v.strictObject({ kind: v.literal("imported"), entries: countSchema, term: termSchema }),
   v.strictObject({ kind: v.literal("portMoved"), address: v.string(), port: countSchema }),
   v.strictObject({

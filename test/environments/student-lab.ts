@@ -96,7 +96,7 @@ export class StudentLab {
       signal: new AbortController().signal,
       fileFailed: (_node, file, error) => failed(`a warning about ${file}`)(error),
       folderLost: failed("the folder was lost"),
-      wroteAgain: failed("a wal was written again"),
+      wroteAgain: failed("a file was written again"),
     });
     const cluster = source.control;
     [this.files, this.cutOff] = [cluster, []];

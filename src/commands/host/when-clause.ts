@@ -10,8 +10,17 @@ export function clauseHolds(clause: string, contexts: ContextValues): boolean {
   const tokens: string[] = clause.match(/'[^']*'|&&|\|\||[=!]=|[\w.-]+|\S/g) ?? [];
   const takes = (token: string): boolean => tokens[0] === token && tokens.shift() === token;
   const next = (): string => tokens.shift() ?? "";
-  const any = (): boolean => [all(), takes("||") && any()].includes(true);
-  const all = (): boolean => ![one(), !takes("&&") || all()].includes(false);
+  // Each operand must be read, even if the first one decides the result.
+  const any = (): boolean => {
+    const operands = [all()];
+    while (takes("||")) operands.push(all());
+    return operands.includes(true);
+  };
+  const all = (): boolean => {
+    const operands = [one()];
+    while (takes("&&")) operands.push(one());
+    return !operands.includes(false);
+  };
   const one = (): boolean => {
     if (takes("!")) return !one();
     if (takes("(")) {

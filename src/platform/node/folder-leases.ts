@@ -49,8 +49,8 @@ export interface FolderListener {
   /** See `reportBytesRead`. */
   hasRead(bytes: number): void;
   /**
-   * Another program has deleted or changed the wal of a running node, so the node has written it again.
-   * `keptAs` is the name under which we kept the changed wal; null if the wal was missing.
+   * Another program has deleted a file of a running node, or changed its wal, so the node has written it again.
+   * `keptAs` is the name under which we kept the changed wal; null if the file was missing.
    */
   wroteAgain(file: string, keptAs: string | null): void;
 }

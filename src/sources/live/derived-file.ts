@@ -1,7 +1,12 @@
 import { readdir, rename } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { Notice } from "../../trace/index.ts";
-import { isNotFoundError, readRegular, retryWhileHeld } from "../../platform/node/index.ts";
+import {
+  findFolderLease,
+  isNotFoundError,
+  readRegular,
+  retryWhileHeld,
+} from "../../platform/node/index.ts";
 import { readFileStamp } from "./file-change-detector.ts";
 
 // A node writes its derived files from the wal, for people and programs that want to read them. The node
@@ -80,6 +85,7 @@ export function fileCompletedNotice(path: string): Notice {
   return { kind: "fileCompleted", file: basename(path) };
 }
 
-export function fileDeletedNotice(path: string): Notice {
-  return { kind: "fileCompleted", file: basename(path), wasDeleted: true };
+/** Tells the user that a running node has written a deleted file again. Its notice is also that of a lagging file. */
+export function reportWrittenAgain(path: string): void {
+  findFolderLease(path)?.listener.wroteAgain(basename(path), null);
 }

@@ -101,10 +101,7 @@ const failures: Kinds<Failure> = {
 const notices: Kinds<Notice> = {
   tailCut: of("tailCut", { file: text, bytes: count }),
   fileDiffers: of("fileDiffers", { file: text, keptAs: text }),
-  fileCompleted: fc.oneof(
-    of("fileCompleted", { file: text }),
-    of("fileCompleted", { file: text, wasDeleted: fc.constant(true as const) }),
-  ),
+  fileCompleted: of("fileCompleted", { file: text }),
   imported: of("imported", { entries: count, term: count }),
   portMoved: of("portMoved", { address: text, port: count }),
   logFileBegins: of("logFileBegins", { file: text, after: count, keptAs: fc.option(text) }),

@@ -11,5 +11,7 @@ import { allTabs, isPanelTab } from "../ui/tabs.ts";
 export async function closeLeftoverPanelTabs(): Promise<void> {
   const tabs = allTabs().filter(isPanelTab);
   const hidden = tabs.filter(({ isActive }) => !isActive);
-  if (hidden.length > 0 && hidden.length < tabs.length) await window.tabGroups.close(hidden, true);
+  const unpinned = hidden.filter(({ isPinned }) => !isPinned);
+  if (unpinned.length > 0 && hidden.length < tabs.length)
+    await window.tabGroups.close(unpinned, true);
 }

@@ -127,7 +127,7 @@ async function startAndShow(
     fileFailed: (node, file, error) => notifyWriteFailed({ node, file, error }, context),
     folderLost: (error) => void stopOnFolderLost(folder, error, context),
     waitsFor: (file) => notifyFileLocked(file, context.channel),
-    wroteAgain: (file, keptAs) => notifyWalRewritten(file, keptAs, context.channel),
+    wroteAgain: (file, keptAs) => notifyFileRewritten(file, keptAs, context.channel),
   });
   if (started instanceof FolderInUse) {
     return refuseFolderInUse(
@@ -399,7 +399,7 @@ function notifyFileLocked(file: string, channel: LogOutputChannel): void {
   notify("warning", text, [showOutputButton()]);
 }
 
-function notifyWalRewritten(file: string, keptAs: string | null, channel: LogOutputChannel): void {
+function notifyFileRewritten(file: string, keptAs: string | null, channel: LogOutputChannel): void {
   const text =
     keptAs === null
       ? l10n.t("{0} was deleted while its node was running. The node has written it again.", file)

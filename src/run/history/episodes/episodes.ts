@@ -145,11 +145,9 @@ function afterNodeEvent(
       return event.action === null ? list : appendEpisode(list, event);
     case "transferEnded":
       return event.outcome.kind === "steppedDown" ? list : appendEpisode(list, event);
-    case "noticed": {
+    case "noticed":
       // Files lag after every crash.
-      const hasLagged = event.notice.kind === "fileCompleted" && event.notice.wasDeleted !== true;
-      return hasLagged ? list : appendEpisode(list, event);
-    }
+      return event.notice.kind === "fileCompleted" ? list : appendEpisode(list, event);
     case "crashPlanned":
     case "transferRequested":
     case "membershipRequested":

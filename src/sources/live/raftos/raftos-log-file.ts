@@ -12,9 +12,9 @@ import {
 import type { Notice } from "../../../trace/index.ts";
 import {
   fileCompletedNotice,
-  fileDeletedNotice,
   moveAside,
   moveAsideIfExists,
+  reportWrittenAgain,
   type MovedAsideNotice,
   type OnNotice,
 } from "../derived-file.ts";
@@ -234,11 +234,12 @@ export class RaftosLogFile {
       const kept = await moveAsideIfExists(this.#path);
       onNotice(
         hasValidPrefix
-          ? (kept ?? fileDeletedNotice(this.#path))
+          ? (kept ?? fileCompletedNotice(this.#path))
           : logFileBeginsNotice(this.#path, log.start, kept),
       );
       try {
         const handle = await create(this.#path);
+        if (kept === null) reportWrittenAgain(this.#path);
         const file = new RaftosLogFile(this.#path, handle, { log, beginning });
         return await file.#filledFrom(before);
       } catch (error) {

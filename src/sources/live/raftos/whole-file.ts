@@ -1,6 +1,11 @@
 import { rename, rm } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import { fileDeletedNotice, moveAsideIfExists, type OnNotice } from "../derived-file.ts";
+import {
+  fileCompletedNotice,
+  moveAsideIfExists,
+  reportWrittenAgain,
+  type OnNotice,
+} from "../derived-file.ts";
 import {
   createReplacement,
   isFileHeldError,
@@ -40,12 +45,13 @@ export class WholeFile {
 
   async write(text: string): Promise<void> {
     const since = await this.#changeDetector.check();
-    if (since === "gone") this.#onNotice(fileDeletedNotice(this.#path));
+    if (since === "gone") this.#onNotice(fileCompletedNotice(this.#path));
     if (since === "touched" && !(await this.#isSame())) {
       const kept = await moveAsideIfExists(this.#path);
       if (kept !== null) this.#onNotice(kept);
     }
     await replaceFileText(this.#path, text);
+    if (since === "gone") reportWrittenAgain(this.#path);
     await this.recordContent(text);
   }
 

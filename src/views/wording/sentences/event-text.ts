@@ -111,8 +111,7 @@ export function isSuccessResponse({ kind }: Answer): boolean {
 function isExpected(notice: Notice): boolean {
   const { kind } = notice;
   if (kind === "logFileBegins") return notice.keptAs === null;
-  if (kind === "fileCompleted") return notice.wasDeleted !== true;
-  return kind === "imported";
+  return kind === "fileCompleted" || kind === "imported";
 }
 
 function nodeEventText(event: NodeEvent, node: string, format: FormatContext): string {

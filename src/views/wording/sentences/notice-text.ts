@@ -21,8 +21,6 @@ export function noticeText(notice: Notice, node: string, format: FormatContext):
         notice.keptAs,
       );
     case "fileCompleted":
-      if (notice.wasDeleted === true)
-        return format.t("{0}: {1} was deleted, and has been written again.", node, notice.file);
       return format.t(
         "{0}: {1} was missing or out of date, and has been brought up to date.",
         node,

@@ -39,11 +39,7 @@ const differs = (ending: string, count = "") => ({
   keptAs: `${stem}.${ending}.differs${count}`,
 });
 
-const deleted = (ending: string) => ({
-  kind: "fileCompleted",
-  file: `${stem}.${ending}`,
-  wasDeleted: true,
-});
+const completed = (ending: string) => ({ kind: "fileCompleted", file: `${stem}.${ending}` });
 
 /** A node that goes from one term to the next. Each term writes something into all its files. */
 class Node {
@@ -180,7 +176,7 @@ test("a file that is deleted while its node runs is written anew", async (t) => 
   await node.storeAll(1);
   assert.deepEqual(
     node.opened.laterNotices,
-    ["storage", "log", "state_machine"].map((ending) => deleted(ending)),
+    ["storage", "log", "state_machine"].map((ending) => completed(ending)),
   );
   await node.assertWhole();
 });
@@ -299,7 +295,7 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
   const cases = [
     ["", []],
     ["mine", [differs("log")]],
-    [null, [deleted("log")]],
+    [null, [completed("log")]],
   ] as const;
   for (const [text, before] of cases) {
     const folder = await newNode(t);

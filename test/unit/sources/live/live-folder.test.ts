@@ -487,6 +487,20 @@ test(
   },
 );
 
+test("the user is told once of a running node's log that was deleted", async (context) => {
+  const told: string[] = [];
+  const wroteAgain = (file: string): void => void told.push(file);
+  const lab = await Lab.open(context, await folderOf(context), { size: 1, wroteAgain });
+  const { log } = lab.cluster.filesOf("n1");
+  for (const command of ['{"a": 1}', '{"b": 2}', '{"c": 3}']) {
+    await lab.write(command);
+    await lab.cluster.settled();
+    if (command.includes("a")) await rm(log);
+  }
+  await lab.cluster.close();
+  assert.deepEqual(told, [basename(log)]);
+});
+
 test(
   "a wal that is deleted, replaced or emptied while its node runs is written again",
   { skip: isWindows && "nobody can delete or replace an open file" },

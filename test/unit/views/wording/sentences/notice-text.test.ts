@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Notice } from "../../../../../src/trace/index.ts";
-import { eventLevelOf } from "../../../../../src/views/wording/sentences/index.ts";
 import { noticeText } from "../../../../../src/views/wording/sentences/notice-text.ts";
 import { format } from "../../presenter/faulty-cluster.ts";
 
@@ -12,10 +11,6 @@ test("a notice tells what was found and what was done about it", () => {
     [
       { kind: "fileCompleted", file: "a.log" },
       /a\.log was missing or out of date, and has been brought up to date/,
-    ],
-    [
-      { kind: "fileCompleted", file: "a.log", wasDeleted: true },
-      /a\.log was deleted, and has been written again/,
     ],
     [
       { kind: "imported", entries: 1, term: 4 },
@@ -29,12 +24,4 @@ test("a notice tells what was found and what was done about it", () => {
     [{ kind: "logFileBegins", file: "a.log", after: 7, keptAs: "b" }, /after entry 7.* kept as b/],
   ];
   for (const [notice, text] of notices) assert.match(noticeText(notice, "node1", format), text);
-});
-
-test("a deleted file is a warning, as an edited one is, but a file that only lagged is none", () => {
-  const levelOf = (notice: Notice) =>
-    eventLevelOf({ kind: "noticed", seq: 1, time: 0, node: "n1", notice });
-  assert.equal(levelOf({ kind: "fileDiffers", file: "a.log", keptAs: "b" }), "warning");
-  assert.equal(levelOf({ kind: "fileCompleted", file: "a.log", wasDeleted: true }), "warning");
-  assert.notEqual(levelOf({ kind: "fileCompleted", file: "a.log" }), "warning");
 });

@@ -31,6 +31,16 @@ test("Submit needs no typing, takes a typed entry, and keeps a text that cannot 
   assert.deepEqual(texts, ["x=1", "x=2", "y=7", '{"a":']);
 });
 
+test("an arrow key moves along the toolbar, but with a modifier it is left to VS Code", async (context) => {
+  const { page } = await open(context, "n3");
+  const button = page.locator(".toolbar [data-command=submitEntry]");
+  const hasFocus = () => button.evaluate((element) => element === document.activeElement);
+  await button.press("Control+Alt+ArrowRight");
+  assert(await hasFocus());
+  await button.press("ArrowRight");
+  assert(!(await hasFocus()));
+});
+
 test("Details adds lanes and countdowns; a lesson opens with it, and does not change the preference", async (context) => {
   const preview = await open(context, "n3");
   const { page, sent } = preview;

@@ -21,7 +21,7 @@ export function enableRovingTabindex(
       return;
     }
     const next = stepFrom(event.key);
-    if (next === null || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (next === null || hasModifier(event)) return;
     const all = selector
       .split(", ")
       .flatMap((each) => [...within.querySelectorAll(each)])
@@ -63,6 +63,11 @@ function isShown({ style }: SVGElement | HTMLElement): boolean {
 
 function isFocusable(element: Element): element is SVGElement | HTMLElement {
   return element instanceof SVGElement || element instanceof HTMLElement;
+}
+
+/** Such a key belongs to VS Code. For example, Ctrl+Alt+Right moves the panel's tab. */
+export function hasModifier({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  return ctrlKey || metaKey || altKey;
 }
 
 export function consumeEvent(event: Event): void {

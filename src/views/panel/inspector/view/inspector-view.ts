@@ -16,7 +16,11 @@ import { renderFindings } from "./findings.ts";
 import { renderMessageDetails } from "./message.ts";
 import type { InspectorContext } from "./widgets.ts";
 import { renderFigure2Rules } from "./rules.ts";
-import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
+import {
+  consumeEvent,
+  hasModifier,
+  isolateButtonKeys,
+} from "../../drawing/view/roving-tabindex.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
@@ -177,7 +181,7 @@ export class InspectorView implements View {
   #key(event: KeyboardEvent): void {
     const isTab = event.target instanceof Element && event.target.getAttribute("role") === "tab";
     const next = isTab ? tabAfterKey(this.#tab, event.key) : undefined;
-    if (next === undefined) return;
+    if (next === undefined || hasModifier(event)) return;
     consumeEvent(event);
     this.#open(next);
     this.element.querySelector<HTMLElement>(`#tab-${next}`)?.focus();

@@ -15,7 +15,11 @@ import {
   type VariableLine,
 } from "../../protocol/protocol.ts";
 import type { InspectorContext } from "./widgets.ts";
-import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
+import {
+  consumeEvent,
+  hasModifier,
+  isolateButtonKeys,
+} from "../../drawing/view/roving-tabindex.ts";
 
 /** The student's own variables of a node, and what the node has printed last. */
 export function renderProgramDetails(
@@ -42,6 +46,7 @@ export function renderProgramDetails(
 function moveFocus(event: KeyboardEvent): void {
   const { key, currentTarget: list, target } = event;
   if ((key !== "ArrowDown" && key !== "ArrowUp") || !(list instanceof Element)) return;
+  if (hasModifier(event)) return;
   consumeEvent(event);
   const buttons = [
     ...list.querySelectorAll<HTMLElement>("button:not(.change-line, .debug-moment)"),

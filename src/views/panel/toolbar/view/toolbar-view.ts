@@ -8,7 +8,7 @@ import { toolsOf, type Tool } from "../toolbar-tools.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
-import { consumeEvent } from "../../drawing/view/roving-tabindex.ts";
+import { consumeEvent, hasModifier } from "../../drawing/view/roving-tabindex.ts";
 import { setText } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
@@ -202,7 +202,7 @@ export class ToolbarView implements View {
   /** The space bar and the Enter key press a button. VS Code must not use them too. */
   #key(event: KeyboardEvent): void {
     const { key, target } = event;
-    if (target === this.#submitBox.element) return;
+    if (target === this.#submitBox.element || hasModifier(event)) return;
     if (key === " " || key === "Enter") return event.stopPropagation();
     if (key === "Escape" && this.#isMenuOpen) {
       consumeEvent(event);

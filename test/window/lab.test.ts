@@ -138,7 +138,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
   test("the three logs open beside the panel, and a changed line fails their step until it is undone", async () => {
     const { page } = workbench;
     const panel = await workbench.panel();
-    await goOn("Open the Logs");
+    await goOn("Open Replicated Log");
     await isDone("agree");
     const entries = page.locator(".view-line", { hasText: '"x"' });
     await entries.nth(2).waitFor();

@@ -15,7 +15,7 @@ export function checklistActionLabel(action: ChecklistAction, t: Translate): str
     case "openFolder":
       return t("Open a Folder");
     case "openLogs":
-      return t("Open the Logs");
+      return t("Open Replicated Log");
     case "start":
       return t("Start Raft Cluster");
     case "startOwnNodes":

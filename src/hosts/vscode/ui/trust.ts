@@ -1,5 +1,6 @@
 import { commands, l10n, window, workspace, type Disposable } from "vscode";
 import { notifyWithButtons, type NotificationButton, type Refused } from "./notifications.ts";
+import { allTabs, tabsSettled } from "./tabs.ts";
 
 // What happens in Restricted Mode. Granting trust does not restart the extension host, so a start that waits
 // for it is kept in memory.
@@ -12,8 +13,8 @@ type Start = () => Thenable<unknown>;
 /** A window has one cluster, so only the latest start waits. */
 let pendingStart: Disposable | undefined;
 
-/** The labels of the tabs that were there when we opened VS Code's page for trust. */
-let labelsBeforeTrustPage: ReadonlySet<string> | undefined;
+/** The label of VS Code's page for trust, if we have opened that page. It depends on the user's language. */
+let trustPageLabel: string | undefined;
 
 let isRequestInSight = (): boolean => false;
 
@@ -52,9 +53,10 @@ export async function manageTrust(start?: Start): Promise<void> {
 }
 
 async function openTrustPage(): Promise<void> {
-  const tabs = window.tabGroups.all.flatMap((group) => group.tabs);
-  labelsBeforeTrustPage = new Set(tabs.map(({ label }) => label));
+  const before = allTabs().map(({ label }) => label);
   await commands.executeCommand(manageCommand);
+  await tabsSettled();
+  trustPageLabel = allTabs().find(({ label }) => !before.includes(label))?.label;
 }
 
 /** Closes the page for trust if we have opened it. It would lie behind the questions of the start. */
@@ -62,7 +64,7 @@ async function closeTrustPage(): Promise<void> {
   // The user grants trust on that page, so it is in front. A page of VS Code's own has no `input`.
   const tab = window.tabGroups.activeTabGroup.activeTab;
   if (tab === undefined || tab.input !== undefined || tab.isPinned) return;
-  if (labelsBeforeTrustPage?.has(tab.label) === false) await window.tabGroups.close(tab, true);
+  if (tab.label === trustPageLabel) await window.tabGroups.close(tab, true);
 }
 
 function startWhenTrusted(start: Start): void {

@@ -69,7 +69,10 @@ test("no catch-up is asked for after its question is answered, or by a teacher's
 test("the logs are ticked only after the student has seen all three", async () => {
   const one = await labStudent();
   await one.does(...wholeLab);
-  assert.equal((await one.sees({ seenLogs: logs.slice(1) })).lines[0], "agree: [Open the Logs]!");
+  assert.equal(
+    (await one.sees({ seenLogs: logs.slice(1) })).lines[0],
+    "agree: [Open Replicated Log]!",
+  );
   assert.deepEqual(await one.sees({ seenLogs: logs }), {
     lines: ["agree: The files agree.", "report: [Write Lab Report]!"],
     done: ["tour", "leader", "crash", "majority", "entries", "agree"],

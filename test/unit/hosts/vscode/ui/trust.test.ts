@@ -19,8 +19,14 @@ function restrictedWindow(context: TestContext, tabs: readonly object[] = []) {
   const done: string[] = [];
   const close = ({ label }: typeof trustPage) => done.push(`close ${label}`);
   const activeTabGroup = {};
-  Object.assign(vscode.commands, { executeCommand: (id: string) => done.push(id) });
-  Object.assign(vscode.window, { tabGroups: { all: [{ tabs }], activeTabGroup, close } });
+  const group = { tabs };
+  const executeCommand = (id: string) => {
+    if (id === "vscode.getEditorLayout") return;
+    done.push(id);
+    if (!tabs.includes(trustPage)) group.tabs = [...tabs, trustPage];
+  };
+  Object.assign(vscode.commands, { executeCommand });
+  Object.assign(vscode.window, { tabGroups: { all: [group], activeTabGroup, close } });
   const start = () => Promise.resolve(done.push("start"));
   const grantOn = (activeTab: object) => {
     Object.assign(activeTabGroup, { activeTab });
@@ -46,6 +52,7 @@ test("while the list asks for trust, a start opens the page for trust without as
   const { calls, done, start, grantOn } = restrictedWindow(context);
   deferToTrustRequest(() => true);
   refuseUntrusted("It needs trust.", start);
+  await setImmediate();
   await grantOn(trustPage);
   assert.deepEqual(calls.shown, []);
   assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
@@ -54,6 +61,7 @@ test("while the list asks for trust, a start opens the page for trust without as
 for (const [name, tabs, inFront] of [
   ["a page that the user had opened", [trustPage], trustPage],
   ["a pinned page", [], { ...trustPage, isPinned: true }],
+  ["another page", [], { label: "Settings" }],
   ["a file", [], { label: "notes.txt", input: {} }],
 ] as const) {
   test(`the grant does not close ${name}`, async (context) => {

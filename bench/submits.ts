@@ -20,7 +20,7 @@ const burstLength = 40;
 const goal = 2;
 /** The window must be at rest before a measurement. */
 const pauseMillis = 3_000;
-const timeoutMillis = 90_000;
+const timeoutMillis = 60_000;
 
 const checkout = process.argv[2];
 const workbench = await Workbench.open({
@@ -81,8 +81,8 @@ async function lagAfter(count: number): Promise<number> {
 }
 
 async function timeOfCommit(value: string): Promise<number> {
-  const names = (await readdir(folder)).filter((name) => name.endsWith(".state_machine"));
   for (const end = Date.now() + timeoutMillis; Date.now() < end; await sleep(10)) {
+    const names = (await readdir(folder)).filter((name) => name.endsWith(".state_machine"));
     const texts = await Promise.all(names.map((name) => readFile(join(folder, name), "utf8")));
     if (texts.some((text) => text.includes(value))) return Date.now();
   }
@@ -94,13 +94,13 @@ interface Wanted {
   readonly timeoutMillis: number;
 }
 
-/** Runs in the panel. Resolves when the grid has the value in the entries and state machines of all three nodes. */
+/** Runs in the panel. Resolves when the grid shows the value as committed on all three nodes. */
 function timeInPanel({ value, timeoutMillis: timeout }: Wanted): Promise<number> {
   return new Promise((done, fail) => {
     setTimeout(() => fail(new Error(`the panel did not show ${value}`)), timeout);
     const timer = setInterval(() => {
-      const text = document.querySelector(".log-table")?.textContent ?? "";
-      if (text.split(value).length - 1 < 6) return;
+      const cells = [...document.querySelectorAll(".log-table .cell.is-committed")];
+      if (cells.filter(({ textContent }) => textContent.includes(`x=${value}`)).length < 3) return;
       clearInterval(timer);
       done(Date.now());
     }, 20);

@@ -20,16 +20,17 @@ export class HighlightPainter implements Disposable {
   readonly #types = new Map<string, TextEditorDecorationType>();
   readonly #painted = new WeakMap<DecoratedEditor, Painted>();
 
-  paint(editor: DecoratedEditor, spans: readonly StyledSpan[]): void {
+  /** Returns whether any decoration has changed. */
+  paint(editor: DecoratedEditor, spans: readonly StyledSpan[]): boolean {
     const before = this.#painted.get(editor);
     const now = new Map<TextEditorDecorationType, StyledSpan[]>();
     for (const span of spans) addToGroup(now, this.#typeOf(span), span);
     this.#painted.set(editor, now);
-    for (const type of new Set([...(before?.keys() ?? []), ...now.keys()])) {
-      const ofType = now.get(type) ?? [];
-      if (JSON.stringify(ofType) === JSON.stringify(before?.get(type))) continue;
-      editor.setDecorations(type, decorationsOf(ofType));
-    }
+    const changed = [...new Set([...(before?.keys() ?? []), ...now.keys()])].filter(
+      (type) => JSON.stringify(now.get(type) ?? []) !== JSON.stringify(before?.get(type)),
+    );
+    for (const type of changed) editor.setDecorations(type, decorationsOf(now.get(type) ?? []));
+    return changed.length > 0;
   }
 
   /** Call this when the text has changed from `line` on. */

@@ -9,6 +9,7 @@ import {
 import { nodeSummary, type Lab } from "../../../commands/index.ts";
 import type { Highlights, LineInterval } from "../../../sources/files/index.ts";
 import { t } from "../ui/translate.ts";
+import { tabsSettled } from "../ui/tabs.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { logOwner } from "../window/log-owner.ts";
 import { HighlightPainter } from "./highlight-painter.ts";
@@ -122,7 +123,9 @@ export class Highlighter implements Disposable {
     while (state.isOutdated) {
       state.isOutdated = false;
       await this.#fetch(document, state);
-      for (const editor of editorsOf(document)) this.#paint(editor);
+      const painted = editorsOf(document).filter((editor) => this.#paint(editor));
+      // Without this wait, outdated decorations would queue up in a busy window, and delay the panel, too.
+      if (painted.length > 0) await tabsSettled();
     }
     state.isRequesting = false;
   }
@@ -142,16 +145,17 @@ export class Highlighter implements Disposable {
       .reduce(highlightsAfterChange, response);
   }
 
-  #paint(editor: TextEditor): void {
+  /** Returns whether any decoration has changed. */
+  #paint(editor: TextEditor): boolean {
     const { document, selections } = editor;
     const state = this.#states.get(document);
     if (state === undefined || this.#isDisposed || !window.visibleTextEditors.includes(editor))
-      return;
+      return false;
     state.role = this.#roleOf(document);
-    if (state.highlights === null) return;
+    if (state.highlights === null) return false;
     const { version, lines, footer, termColours } = state.highlights;
     // The newer text causes a request of its own.
-    if (version !== document.version) return;
+    if (version !== document.version) return false;
 
     const isSelected = (line: number) =>
       selections.some(
@@ -162,7 +166,7 @@ export class Highlighter implements Disposable {
       const text = [footer.node, state.role, footer.status].filter(Boolean).join(" · ");
       spans.push(noteSpan(pastLastLine, 0, text));
     }
-    this.#painter.paint(editor, spans);
+    return this.#painter.paint(editor, spans);
   }
 
   #updateRoles(): void {

@@ -13,7 +13,9 @@ export class FailedLineDiagnostics implements Disposable {
   readonly #shown = languages.createDiagnosticCollection("raftLab.scenario");
   readonly #listeners = [
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.length > 0) this.#shown.delete(document.uri);
+      // Each deletion is a message to the window, and a log changes many times a second.
+      if (contentChanges.length > 0 && this.#shown.has(document.uri))
+        this.#shown.delete(document.uri);
     }),
     workspace.onDidCloseTextDocument(({ uri }) => this.#shown.delete(uri)),
   ];

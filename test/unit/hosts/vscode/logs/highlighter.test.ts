@@ -42,6 +42,7 @@ async function shownLog(t: TestContext) {
     onDidChangeTextEditorSelection: never,
     onDidChangeTextEditorVisibleRanges: never,
   });
+  Object.assign(vscode.commands, { executeCommand() {} });
   let resolve = (_response: Highlights | null): void => {};
   const highlighter: unknown = Reflect.construct(Highlighter, [
     { started: { kind: "none" }, onDidChange: never, onDidHappen: never },
@@ -105,6 +106,22 @@ test("a response still counts if the log has grown since", async (t) => {
   window.replaceLines(3, 3, "1:4");
   await window.respond(response(2, "1:1 1:2 1:3"));
   assert.equal(window.marks(), "0✓ 1? 2?");
+});
+
+test("a busy window gets no more decorations until it has caught up, and then the newest", async (t) => {
+  const window = await shownLog(t);
+  let catchUp = (): void => {};
+  const busy = new Promise<void>((resolve) => (catchUp = resolve));
+  Object.assign(vscode.commands, { executeCommand: () => busy });
+  for (const entries of ["1:1 1:2 1:3", "1:1 1:2 1:3 1:4"]) {
+    window.refresh();
+    await window.respond(response(1, entries));
+  }
+  assert.equal(window.marks(), "0✓ 1? 2?");
+  catchUp();
+  await setImmediate();
+  await window.respond(response(1, "1:1"));
+  assert.equal(window.marks(), "0✓");
 });
 
 test("a mark moves with its line, and goes with it", async (t) => {

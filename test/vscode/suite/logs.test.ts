@@ -293,6 +293,20 @@ suite("the logs of nodes", () => {
     await executeCommand("workbench.action.closeAllEditors");
   });
 
+  test("a program that asks for all logs gets each of seven in sight", async () => {
+    const names = Array.from({ length: 7 }, (_, at) => `127.0.0.1_${8000 + at}.log`);
+    const folder = await folderWith(Object.fromEntries(names.map((name) => [name, validLogText])));
+    await vscode.commands.executeCommand("workbench.action.closeAllEditors");
+    await vscode.commands.executeCommand("raftLab.openReplicatedLog", { all: true, folder });
+    await until("seven logs", () => {
+      const shown = vscode.window.visibleTextEditors.map(({ document }) =>
+        basename(document.fileName),
+      );
+      return isDeepStrictEqual(shown.toSorted(), names) || undefined;
+    });
+    await vscode.commands.executeCommand("workbench.action.closeAllEditors");
+  });
+
   test("a log of another name is told by what is in it, if the user says so", async function () {
     this.timeout(60_000);
     const folder = await folderWith({

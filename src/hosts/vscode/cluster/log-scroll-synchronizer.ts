@@ -15,6 +15,9 @@ import { logOwner } from "../window/log-owner.ts";
 /** With `editor.smoothScrolling`, an editor moves for 125 ms. */
 const smoothScrollMillis = 200;
 
+/** A column beyond the end. A wrapped entry has its value in its last row. */
+const lastColumn = 1_000_000_000;
+
 type Stack = Pick<typeof fileStack, "logEditors" | "onDidShowLogs">;
 
 /**
@@ -76,9 +79,11 @@ export class LogScrollSynchronizer implements Disposable {
 
   /** A needless request could reach a busy window after the user has begun to scroll. */
   #revealEnd(editor: TextEditor): void {
-    const { isDirty, lineCount } = editor.document;
-    if (isDirty || (showsEnd(editor) && !this.#moving.has(editor))) return;
-    editor.revealRange(new Range(lineCount - 1, 0, lineCount - 1, 0));
+    if (editor.document.isDirty || (showsEnd(editor) && !this.#moving.has(editor))) return;
+    const line = endOf(editor);
+    const { InCenter, Default } = TextEditorRevealType;
+    const range = new Range(line, lastColumn, line, lastColumn);
+    editor.revealRange(range, isCramped(editor) ? InCenter : Default);
   }
 
   #onChange({ document, contentChanges: [change], reason }: TextDocumentChangeEvent): void {
@@ -142,6 +147,15 @@ function bottomOf({ visibleRanges }: TextEditor): number {
   return visibleRanges.at(-1)?.end.line ?? 0;
 }
 
+function isCramped(editor: TextEditor): boolean {
+  return topOf(editor) === bottomOf(editor);
+}
+
+/** The empty last line has the footer. An editor with room for only one line shows the last entry instead. */
+function endOf(editor: TextEditor): number {
+  return Math.max(editor.document.lineCount - (isCramped(editor) ? 2 : 1), 0);
+}
+
 function showsEnd(editor: TextEditor): boolean {
-  return bottomOf(editor) >= editor.document.lineCount - 1;
+  return isCramped(editor) ? bottomOf(editor) === endOf(editor) : bottomOf(editor) >= endOf(editor);
 }

@@ -13,7 +13,6 @@ const { EntryHighlighter } =
 const { LogScrollSynchronizer } =
   await import("../../../../../src/hosts/vscode/cluster/log-scroll-synchronizer.ts");
 
-const height = 5;
 const ids = ["n1", "n2", "n3"];
 const emitter = () => new vscode.EventEmitter<unknown>();
 const lineOf = (term: number) => `{"term": ${term}, "command": {}}`;
@@ -29,6 +28,7 @@ function viewWith(term: number, ...lengths: readonly number[]) {
 function editorOf(fsPath: string, entries: number, scrolled: ReturnType<typeof emitter>) {
   const editor = {
     top: 0,
+    height: 5,
     highlighted: undefined as number | undefined,
     selection: { active: { line: 0 } },
     document: {
@@ -38,15 +38,15 @@ function editorOf(fsPath: string, entries: number, scrolled: ReturnType<typeof e
       lineAt: (line: number) => ({ text: line < entries ? lineOf(2) : "" }),
     },
     get visibleRanges() {
-      return [{ start: { line: this.top }, end: { line: this.top + height - 1 } }];
+      return [{ start: { line: this.top }, end: { line: this.top + this.height - 1 } }];
     },
     scrollTo(top: number) {
-      editor.top = Math.max(Math.min(top, editor.document.lineCount - height), 0);
+      editor.top = Math.max(Math.min(top, editor.document.lineCount - editor.height), 0);
       queueMicrotask(() => scrolled.fire({ textEditor: editor }));
     },
     revealRange({ line }: { line: number }, how?: string) {
       if (how === "top" || line < editor.top) editor.scrollTo(line);
-      else if (line >= editor.top + height) editor.scrollTo(line - height + 1);
+      else if (line >= editor.top + editor.height) editor.scrollTo(line - editor.height + 1);
     },
     setDecorations(_type: unknown, [range]: readonly { line: number }[]) {
       editor.highlighted = range?.line;
@@ -163,6 +163,15 @@ test("the logs follow their ends until the user scrolls, and then show the same 
   await tops();
   append();
   assert.deepEqual(await tops(), [29, 16, 8]);
+});
+
+test("a log with room for one line follows its last entry, and not the footer", async (context) => {
+  const { one, tops, append } = await openLogs(context);
+  one.height = 1;
+  append();
+  assert.deepEqual(await tops(), [30, 16, 8]);
+  append();
+  assert.deepEqual(await tops(), [31, 16, 8]);
 });
 
 test("a reloaded log follows, too, and does not count as scrolled by the user", async (context) => {

@@ -80,14 +80,17 @@ export function episodesAfterWin(
     .flatMap(electionsIn)
     .findLast((each) => matchesElection(each, event.term, id));
   const { voters } = configuration;
-  const isPlainVote = !isJoint(configuration) && voters.includes(id);
+  const seen = [...(election?.votes.values() ?? [])].filter((candidate) => candidate === id).length;
+  // Without the winner's own vote, the run began in the middle of the election.
+  const canCount =
+    election?.votes.has(id) === true && !isJoint(configuration) && voters.includes(id);
   const won: Episode = {
     ...(election === undefined ? electionFrom(event) : withEventAdded(election, event)),
     kind: "won",
     winner: id,
     wonAt: eventTimeOf(event),
-    // A candidate becomes leader with the vote that completes its majority (§5.2).
-    winningVotes: isPlainVote ? majorityOf(voters.length) : null,
+    // A candidate becomes leader with the vote that completes its majority (§5.2). A faulty one may have fewer.
+    winningVotes: canCount ? Math.min(seen, majorityOf(voters.length)) : null,
     index: lastIndex(log) + 1,
   };
   // Restarted nodes may elect a third candidate in a term whose vote had looked split.

@@ -53,7 +53,7 @@ export interface WonElection extends TermElection {
   readonly kind: "won";
   readonly winner: NodeId;
   readonly wonAt: EventTime;
-  /** The votes with which it won. Later ones do not count. Null during a change of the members. */
+  /** The votes with which it won. Later ones do not count. Null if they were not seen, or the members change. */
   readonly winningVotes: number | null;
   /** Where the winner's no-op is. */
   readonly index: LogIndex;

@@ -40,6 +40,16 @@ function submit(cluster: SampleCluster, node: string, x: number, millis = 1000):
   cluster.run(millis);
 }
 
+test("a winner is not credited with votes that nobody was seen to give", () => {
+  const { history } = elected();
+  const run = new SampleCluster(3, 4);
+  const events = history.events(run.history.count, history.count);
+  for (const event of events.filter((each) => each.kind !== "voted" || each.node === "n1")) {
+    run.history.take({ ...event, seq: run.history.count });
+  }
+  assert.equal(rowsOf(run).at(-1), "node1 wins term 1");
+});
+
 test("a submit is one row that follows its entry, and opens into eleven events", () => {
   const cluster = elected();
   const before = ["3 nodes start", "node1 wins term 1 with 2 votes"];

@@ -66,7 +66,9 @@ export async function openLogs(
   if (first === undefined) {
     await fileStack.close();
     if (fileStack.logPaths.length > 0) {
-      showDoneStatus(l10n.t("Logs that you have opened, moved, pinned or edited stay open."));
+      showDoneStatus(
+        l10n.t("Logs stay open if they are unsaved, or if you have opened, moved or pinned them."),
+      );
     }
     return undefined;
   }

@@ -64,7 +64,7 @@ export async function startLanguageServer({
       // A hover shows text from files, and a link in a file must not run a command.
       markdown: { isTrusted: false, supportHtml: false },
       errorHandler: errorHandler(() => {
-        highlighter.dispose();
+        dispose();
         onGone();
       }),
       middleware: {
@@ -93,16 +93,23 @@ export async function startLanguageServer({
       });
   });
   client.onNotification(highlightsChangedNotification, () => highlighter.refresh());
-  extension.subscriptions.push(follower, highlighter);
-  await client.start();
+  // The next server registers the same command and the same lenses.
+  const dispose = (): void => {
+    follower.dispose();
+    highlighter.dispose();
+  };
+  extension.subscriptions.push({ dispose });
+  await client.start().catch((error: unknown) => {
+    dispose();
+    throw error;
+  });
   return {
     checkFolder: (folder) =>
       client.sendRequest<CheckFolderResponse>(checkFolderRequest, {
         folder,
       } satisfies CheckFolderParameters),
     stop(millis) {
-      follower.dispose();
-      highlighter.dispose();
+      dispose();
       return client.stop(millis);
     },
   };

@@ -26,6 +26,7 @@ const scenes: readonly Scene[] = [
   { sample: "empty" },
   { sample: "empty", limits: { lacking: ["startCluster"] } },
   { sample: "fresh" },
+  { sample: "fresh", clicks: [".details[aria-pressed=false]"] },
   { sample: "fresh", source: { state: "ended" } },
   { sample: "fresh", source: { about: ownNodes, isObserved: true } },
   { sample: "fresh", source: { about: ownNodes, isObserved: true, state: "ended" } },

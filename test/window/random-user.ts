@@ -211,16 +211,24 @@ export class RandomUser {
     this.#focus = focus;
   }
 
-  /** Goes to a random one of the suitable tabs by keys. Returns undefined if there is none. */
+  /** Goes to a random one of the suitable tabs. Returns undefined if there is none. */
   async #goToTab(
     purpose: string,
     isSuitable: (tab: ShownTab) => boolean,
   ): Promise<ShownTab | undefined> {
-    const tab = this.#random.pick((await this.#look()).tabs.filter(isSuitable));
+    const { tabs } = await this.#look();
+    const tab = this.#random.pick(tabs.filter(isSuitable));
     if (tab === undefined) return undefined;
     this.moves.push(`${purpose} ${tab.name} (group ${tab.column})`);
     this.#focus = undefined;
-    await this.#workbench.press(`Control+${tab.column}`);
+    const front = tabs.find(({ groupId, isInFront }) => groupId === tab.groupId && isInFront);
+    if (front?.name === panelName) {
+      // After the key for its group, the focus has been seen to stay in VS Code's frame around the page.
+      const body = (await this.#workbench.panel()).locator("body");
+      // The pointer may rest on a tab, whose tooltip covers the headline.
+      await this.#workbench.page.mouse.move(0, 0);
+      await body.click({ position: { x: 30, y: 25 } });
+    } else await this.#workbench.press(`Control+${tab.column}`);
     await this.#untilFocusIn("the group", ({ groupId }) => groupId === tab.groupId);
     if (!tab.isInFront) await this.#workbench.press(`Alt+${tab.index}`);
     return await this.#untilFocusIn(tab.name, (active) => keyOf(active) === keyOf(tab));

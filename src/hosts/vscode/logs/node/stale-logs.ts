@@ -18,6 +18,9 @@ import { reloadIfInactive } from "./reload-tab.ts";
 /** Only the lens calls this command, so the manifest does not list it. */
 const reloadCommand = "_raftLab.reloadActiveLog";
 
+/** A user who has just gone to another group may come back at once. A click during a reload would hit nothing. */
+const settleMillis = 2_500;
+
 /**
  * The open logs whose changes VS Code has missed. A forced reload would take the keyboard from the active editor,
  * so that editor gets a lens instead, and is reloaded when the user clicks the lens or leaves the editor.
@@ -29,6 +32,7 @@ export class StaleLogs implements Disposable {
   readonly #onError: (error: unknown) => void;
   readonly #disposables: readonly Disposable[];
   #reloading = Promise.resolve();
+  #switchedAt = -Infinity;
 
   constructor(selector: DocumentSelector, onError: (error: unknown) => void) {
     this.#onError = onError;
@@ -39,7 +43,10 @@ export class StaleLogs implements Disposable {
         provideCodeLenses: (document) => this.#lensesOf(document),
       }),
       commands.registerCommand(reloadCommand, () => this.#reloadActive()),
-      window.tabGroups.onDidChangeTabGroups(() => this.#reloadLater()),
+      window.tabGroups.onDidChangeTabGroups(() => {
+        this.#switchedAt = Date.now();
+        this.#reloadLater();
+      }),
       workspace.onDidCloseTextDocument(({ uri }) => this.#versions.delete(uri.toString())),
     ];
   }
@@ -64,8 +71,7 @@ export class StaleLogs implements Disposable {
 
   async #reloadInactive(): Promise<void> {
     for (const [uri, version] of this.#versions) {
-      // A busy window may be about to report that it has loaded the file, or that the user has clicked into it.
-      await tabsSettled();
+      await this.#userSettled();
       const document = workspace.textDocuments.find((each) => each.uri.toString() === uri);
       if (document !== undefined && this.#isStale(document)) {
         if (!(await reloadIfInactive(document.uri))) continue;
@@ -73,6 +79,17 @@ export class StaleLogs implements Disposable {
       if (this.#versions.get(uri) === version) this.#versions.delete(uri);
     }
     if (this.#versions.size > 0) this.#lensesChanged.fire();
+  }
+
+  async #userSettled(): Promise<void> {
+    for (;;) {
+      // A busy window may be about to report that it has loaded the file, or that the user has clicked into it.
+      await tabsSettled();
+      const left = this.#switchedAt + settleMillis - Date.now();
+      // More than the whole time is left if the clock was set back.
+      if (left <= 0 || left > settleMillis) return;
+      await new Promise((resolve) => setTimeout(resolve, left));
+    }
   }
 
   #lensesOf(document: TextDocument): CodeLens[] {

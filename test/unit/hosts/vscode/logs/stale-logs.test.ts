@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import type { CodeLens } from "vscode";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -8,10 +8,10 @@ standInForVscode();
 const vscode = await import("vscode");
 const { StaleLogs } = await import("../../../../../src/hosts/vscode/logs/node/stale-logs.ts");
 
-afterEach(() => void Object.assign(vscode.window, { activeTextEditor: undefined }));
-
 /** A window with a log in front of its only group. */
-function windowWithLog(isActive: boolean) {
+function windowWithLog(t: TestContext, isActive: boolean) {
+  t.mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  t.after(() => Object.assign(vscode.window, { activeTextEditor: undefined }));
   const uri = { toString: () => "file:log" };
   const document = { uri, version: 1, isDirty: false, lineCount: 4 };
   const group = { viewColumn: 1, isActive, activeTab: {} };
@@ -47,39 +47,42 @@ function windowWithLog(isActive: boolean) {
       Object.assign(vscode.window, { activeTextEditor: undefined });
       groupChanges.fire();
     },
-    async executed() {
+    async executed(afterMillis = 2_500) {
+      await setImmediate();
+      t.mock.timers.tick(afterMillis);
       await setImmediate();
       return executed;
     },
   };
 }
 
-test("a stale log in another group is reloaded once", async () => {
-  const window = windowWithLog(false);
+test("a stale log in another group is reloaded once", async (t) => {
+  const window = windowWithLog(t, false);
   window.report(1);
   await window.executed();
   window.leave();
   assert.deepEqual(await window.executed(), ["_workbench.open"]);
 });
 
-test("a log that VS Code has loaded meanwhile is not reloaded", async () => {
-  const window = windowWithLog(false);
+test("a log that VS Code has loaded meanwhile is not reloaded", async (t) => {
+  const window = windowWithLog(t, false);
   window.report(1);
   window.document.version = 2;
   assert.deepEqual(await window.executed(), []);
 });
 
-test("the active log gets an offer at its end, and is reloaded when the user leaves it", async () => {
-  const window = windowWithLog(true);
+test("the active log gets an offer at its end, and is reloaded when the user leaves it", async (t) => {
+  const window = windowWithLog(t, true);
   window.report(1);
   assert.deepEqual([await window.executed(), window.offeredLines()], [[], [3]]);
   window.leave();
+  assert.deepEqual(await window.executed(500), [], "the user may come back at once");
   assert.deepEqual([await window.executed(), window.offeredLines()], [["_workbench.open"], []]);
 });
 
 for (const isDirty of [false, true]) {
-  test(`a click on the offer ${isDirty ? "drops no edit" : "reverts the log"}`, async () => {
-    const window = windowWithLog(true);
+  test(`a click on the offer ${isDirty ? "drops no edit" : "reverts the log"}`, async (t) => {
+    const window = windowWithLog(t, true);
     window.report(1);
     await window.executed();
     window.document.isDirty = isDirty;

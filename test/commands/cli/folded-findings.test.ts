@@ -24,13 +24,13 @@ async function check(t: TestContext, files: Record<string, string>, command = "c
 
 const causes = ["1.log:5 cause", "2.log:30 cause", "2.log:35 cause"];
 
-test("check prints each edited line once, and counts its consequences in one line", async (t) => {
+test("check prints each edited line once, counts its consequences in one line, and keeps an error for scripts", async (t) => {
   const inFolder = Object.entries(edited).map(([name, text]) => [`a/${name}`, text]);
   for (const { printed, labels, errors, code } of [
     await check(t, edited),
     await check(t, Object.fromEntries(inFolder), "check --recursive"),
   ]) {
-    assert.deepEqual(labels, causes);
+    assert.deepEqual(labels, [...causes, "0.log:5 error"]);
     const folded = `8001.log:5 … ${errors - 2} findings in 3 files follow from this line.`;
     assert.ok(printed.includes(folded), printed);
     assert.equal(code, 1);

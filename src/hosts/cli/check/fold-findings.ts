@@ -22,10 +22,12 @@ export function foldFindings({ causes, findings }: CausesAndFindings): CausesAnd
     if (consequences.length <= maxSeriesLength) return cause;
     return withFoldedConsequences(cause, consequences.flatMap(take), cutFiles);
   });
-  return {
-    causes: foldSeries(shownCauses),
-    findings: foldSeries(findings.filter((each) => left.has(keyOf(each)))),
-  };
+  const unfolded = findings.filter((each) => left.has(keyOf(each)));
+  // A script may look for a line with "error" or "warning", and a cause has neither word.
+  const examples = (["error", "warning"] as const)
+    .filter((severity) => !unfolded.some((each) => each.severity === severity))
+    .flatMap((severity) => findings.find((each) => each.severity === severity) ?? []);
+  return { causes: foldSeries(shownCauses), findings: foldSeries([...examples, ...unfolded]) };
 }
 
 function keyOf({ file, line, character, code, message }: PrintedFinding): string {

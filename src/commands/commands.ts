@@ -4,19 +4,14 @@ import type { CommandTable } from "./lab/command.ts";
 import { closeScenario } from "./scenarios/show-scenario.ts";
 import { simulationCommands } from "./simulation/commands.ts";
 import { timelineCommands } from "./timeline/commands.ts";
-import { tourCommands } from "./tour/commands.ts";
-import type { TourGuide } from "./tour/tour-guide.ts";
 
 /**
  * The commands that every host has, by their ids. A host adds those that need files, processes or editors.
  */
-export function sharedCommands(guide: TourGuide) {
-  return {
-    ...clusterCommands,
-    ...timelineCommands,
-    ...simulationCommands,
-    ...tourCommands(guide),
-    "raftLab.closeScenario": (_raw, { panel }) => closeScenario(panel),
-    "raftLab.closeRun": (_raw, context) => closeRun(context),
-  } satisfies CommandTable;
-}
+export const sharedCommands = {
+  ...clusterCommands,
+  ...timelineCommands,
+  ...simulationCommands,
+  "raftLab.closeScenario": (_raw, { panel }) => closeScenario(panel),
+  "raftLab.closeRun": (_raw, context) => closeRun(context),
+} satisfies CommandTable;

@@ -8,11 +8,10 @@
 // - The theme, as `--vscode-*` variables: VS Code's own; `media/web/theme.css`.
 // - Context menus and keys: `package.json`; `menus/`.
 //
-// The host then makes a `Lab` and a `TourGuide`, and calls the handlers of `sharedCommands`. For puzzles and
-// questions it gives a `PracticeGuide` a page, an outline and a place for the answers. Commands that need files,
-// processes or editors are the host's own; `test/support/host-commands.ts` lists them. The panel shows no button
-// for a command that its host lacks (`Host.has`, `HostLimits`). `test/unit/commands/scripted-host.ts` is the
-// smallest host, and `test/panel/preview.ts` shows the pages with sample data.
+// The host then makes a `Lab`, and calls the handlers of `sharedCommands`. Commands that need files, processes or
+// editors are the host's own; `test/support/host-commands.ts` lists them. The panel shows no button for a command
+// that its host lacks (`Host.has`, `HostLimits`). `test/unit/commands/scripted-host.ts` is the smallest host, and
+// `test/panel/preview.ts` shows the pages with sample data.
 
 export { refuseBusy } from "./cluster/busy.ts";
 export { requireRunningCluster, resolveSelectionArgument } from "./cluster/commands.ts";
@@ -87,7 +86,7 @@ export {
   showOpenedRun,
 } from "./saved/saved-runs.ts";
 export { pickScenario, scenarioHeadings, type OfferedScenario } from "./scenarios/pick-scenario.ts";
-export { playScenarioFile } from "./scenarios/play-scenario-file.ts";
+export { playScenarioFile, type OpenPuzzle } from "./scenarios/play-scenario-file.ts";
 export { repeatSimulation, type RepeatSimulationOptions } from "./simulation/repeat-simulation.ts";
 export { isRule, maxSeed, toSimulationArgument } from "./simulation/simulation-choices.ts";
 export { isTiming, timingNames } from "./simulation/timings.ts";
@@ -100,4 +99,5 @@ export {
   pngScale,
   type PictureFormat,
 } from "./timeline/picture-choice.ts";
+export { tourCommands } from "./tour/commands.ts";
 export { TourGuide } from "./tour/tour-guide.ts";

@@ -1,3 +1,4 @@
+import { invariant } from "../../raft/index.ts";
 import { withLesson, withStudentName, type PracticeAnswers } from "../../teaching/answers/index.ts";
 import {
   courseOutlineOf,
@@ -12,10 +13,11 @@ import {
   type PracticeOptions,
   type SavedPracticeState,
 } from "../../teaching/practice/index.ts";
-import type { Level } from "../../teaching/puzzles/index.ts";
+import { readLevel } from "../../teaching/puzzles/index.ts";
 import type { PracticeAction, PracticeScreen } from "../../views/practice/index.ts";
 import type { Practised, Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
+import type { OpenPuzzle } from "../scenarios/play-scenario-file.ts";
 import { askStudentName } from "./ask-student-name.ts";
 import { exerciseNamed, practiseArgument } from "./practise-argument.ts";
 
@@ -77,11 +79,14 @@ export class PracticeGuide {
     return undefined;
   }
 
-  /** Opens the puzzle of a file. */
-  async openFile(name: string, text: string, level: Level): Promise<void> {
-    await this.session.openFile(name, text, level);
+  readonly openPuzzle: OpenPuzzle = async (name, text) => {
+    const read = readLevel(text);
+    invariant(read.kind !== "noGoal", "only a scenario with a goal is opened as a puzzle");
+    if (read.kind === "problems") return read.problems;
+    await this.session.openFile(name, text, read.level);
     this.#practiceHost.reveal();
-  }
+    return [];
+  };
 
   /** Does what the user asks for on the page. */
   async perform(action: PracticeAction, turn: number): Promise<void> {

@@ -5,7 +5,6 @@ import type {
   ScenarioProblem,
   ScenarioTask,
 } from "../../sources/scenario/index.ts";
-import { readLevel, type Level } from "../../teaching/puzzles/index.ts";
 import type { Played, Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
@@ -20,13 +19,17 @@ export interface ScenarioFile {
     task: ScenarioTask,
     signal: AbortSignal,
   ) => Promise<PlayedScenario & { readonly run: Run }>;
-  readonly openPuzzle: (level: Level) => Promise<void>;
+  /** Undefined in a host without puzzles, which plays the solution instead. */
+  readonly openPuzzle: OpenPuzzle | undefined;
   /** Called when the panel has played the run to its end. */
   readonly playedToEnd: () => void;
   /** A host with an editor shows the location of a mistake, and the lines that have failed. */
   readonly showProblem?: (problem: ScenarioProblem) => Promise<void>;
   readonly showFailures?: (failures: readonly FailedLine[]) => void;
 }
+
+/** Opens a scenario with a goal as a puzzle. Returns the problems that prevent this. */
+export type OpenPuzzle = (name: string, text: string) => Promise<readonly ScenarioProblem[]>;
 
 /** About how many events are kept. The panel can travel through these. */
 const keep = 100_000;
@@ -51,10 +54,9 @@ export async function playScenarioFile(
   if (opened === undefined) return undefined;
   if (opened.kind === "problems") return refuseUnread(file, opened.problems, host);
   const { scenario, outcome } = opened;
-  const read = scenario.puzzle && readLevel(text);
-  if (read?.kind === "problems") return refuseUnread(file, read.problems, host);
-  if (read?.kind === "level") {
-    await file.openPuzzle(read.level);
+  if (scenario.puzzle !== undefined && file.openPuzzle !== undefined) {
+    const problems = await file.openPuzzle(name, text);
+    if (problems.length > 0) return refuseUnread(file, problems, host);
     reportSolution(name, outcome.failures, host);
   } else {
     showScenario(opened, panel, file.playedToEnd);

@@ -1,26 +1,16 @@
 import { checkOptions, checksSubcommand, checkSubcommand } from "./check/check.ts";
 import { UsageError } from "./failure.ts";
-import { leadersSubcommand } from "./leaders/leaders.ts";
-import { markSubcommand } from "./mark.ts";
+import { cliFeatures } from "./features.ts";
 import { helpOverview } from "./overview.ts";
 import { pageSubcommand } from "./page.ts";
-import { recordSubcommand } from "./record/record.ts";
-import { reportSubcommand } from "./report.ts";
-import { runSubcommand } from "./run/run.ts";
 import { subcommand } from "./subcommand.ts";
-import { teachSubcommand } from "./teach.ts";
 import type { Terminal } from "./terminal.ts";
 
 export const subcommands = [
   checkSubcommand,
   checksSubcommand,
-  leadersSubcommand,
-  teachSubcommand,
-  recordSubcommand,
-  runSubcommand,
-  markSubcommand,
-  reportSubcommand,
   pageSubcommand,
+  ...cliFeatures.flatMap((feature) => feature.subcommands),
 ];
 
 /** Runs `raft-lab` with the arguments after its name. Returns the exit code. */

@@ -31,3 +31,7 @@ export const limitExceededText = "there is no result, because the input exceeds 
 /** Ends the output if the logs have exceeded their `LineBudget`. A notice before it names the limit. */
 export const tooManyLinesText =
   "the logs do not fit in memory. NODE_OPTIONS=--max-old-space-size=MEGABYTES gives the command more";
+
+export function warnAboutFile({ err }: Terminal, path: string, sentence: string): void {
+  err(`raft-lab: ${oneLine(path)}: ${oneLine(sentence)}\n`);
+}

@@ -5,19 +5,14 @@ import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { isMainThread } from "node:worker_threads";
 import { hasErrorCode, serveJobs } from "../../platform/node/index.ts";
-import { searchJob, testWorkerJob } from "../../sources/go-tests/index.ts";
-import { markSubmissionsJob } from "../../teaching/marking/index.ts";
 import { runCommandLine } from "./command-line.ts";
 import { errorExitCode } from "./failure.ts";
+import { cliFeatures } from "./features.ts";
 
 // The command is one file, so its thread runs this file, too.
 if (isMainThread) void main();
 else
-  void serveJobs({
-    submissions: () => Promise.resolve(markSubmissionsJob),
-    search: () => Promise.resolve(searchJob),
-    testWorker: () => Promise.resolve(testWorkerJob),
-  });
+  void serveJobs(Object.fromEntries(cliFeatures.flatMap(({ jobs = {} }) => Object.entries(jobs))));
 
 async function main(): Promise<void> {
   const exitCode = await runCommandLine(process.argv.slice(2), {

@@ -16,9 +16,9 @@ import {
 import { exportPrivacyNotice } from "../../views/wording/index.ts";
 import { inEnglish } from "../../views/wording/sentences/index.ts";
 import { fail, UsageError } from "./failure.ts";
+import { cliFeatures } from "./features.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { loadRunForPage } from "./page-run.ts";
-import { loadTaskFilesForPage } from "./page-task.ts";
 import { subcommand, type ParsedArguments } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -64,7 +64,7 @@ async function page(
       `${plainPageName} is missing beside this program. Install Raft Lab again`,
     );
   }
-  const course = task === undefined ? undefined : await loadTaskFilesForPage(task, terminal);
+  const course = task === undefined ? undefined : await loadCourse(task, terminal);
   const run = positionals.length === 0 ? undefined : await loadRunForPage(positionals, terminal);
   if (typeof run === "number") return run;
   const content: PageContent = { run: run && announced(run, terminal), course };
@@ -79,6 +79,12 @@ async function page(
     }
     return fail(terminal, `${out} cannot be written (${errorName(error)})`);
   }
+}
+
+function loadCourse(task: string, terminal: Terminal): Promise<PageContent["course"]> {
+  const load = cliFeatures.find((feature) => feature.loadTaskFilesForPage)?.loadTaskFilesForPage;
+  if (load === undefined) throw new UsageError("this build of Raft Lab cannot read tasks");
+  return load(task, terminal);
 }
 
 /** Says what the page will show of the user's program, and returns the run as it goes into the page. */

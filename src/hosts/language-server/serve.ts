@@ -36,14 +36,11 @@ import {
   readableCommandHints,
 } from "./document-highlights.ts";
 import { documentHover } from "./document-hover.ts";
-import { defaultLabTiming, type LabTiming } from "./watched-lab.ts";
+import type { ServerFeatures } from "./server-features.ts";
+import type { LabTiming } from "./watched-lab.ts";
 import { LabRegistry, type DocumentInLab, type EditorConnection } from "./lab-registry.ts";
 import { isLinesFile, LinesFileDiagnostics } from "./lines-file-diagnostics.ts";
-import {
-  EventLoopYielder,
-  findPrintCallOfLine,
-  linesFileName,
-} from "../../sources/files/node/index.ts";
+import { EventLoopYielder, linesFileName } from "../../sources/files/node/index.ts";
 import { DiagnosticsPublisher } from "./diagnostics-publisher.ts";
 import { restoreFromWalActions } from "./restore-action.ts";
 import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
@@ -68,7 +65,11 @@ interface EditorCapabilities {
 }
 
 /** Responds to an editor's requests about the files of labs. The caller must start the connection. */
-export function serve(connection: Connection, timing: LabTiming = defaultLabTiming): void {
+export function serve(
+  connection: Connection,
+  timing: LabTiming,
+  features: ServerFeatures = {},
+): void {
   let abilities: EditorCapabilities = {
     watches: false,
     refreshesTokens: false,
@@ -85,7 +86,7 @@ export function serve(connection: Connection, timing: LabTiming = defaultLabTimi
   });
   connection.onShutdown(() => labs.close());
   followDocuments(connection, documents, labs, editor);
-  registerRequestHandlers({ connection, labs, documents, abilities: () => abilities });
+  registerRequestHandlers({ connection, labs, documents, abilities: () => abilities }, features);
 }
 
 function followDocuments(
@@ -142,7 +143,10 @@ interface Server {
   readonly abilities: () => EditorCapabilities;
 }
 
-function registerRequestHandlers({ connection, labs, documents, abilities }: Server): void {
+function registerRequestHandlers(
+  { connection, labs, documents, abilities }: Server,
+  features: ServerFeatures,
+): void {
   /**
    * Responds to a request about a document's current text. If `respond` fails, logs the error and returns null.
    */
@@ -217,7 +221,7 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
     const document = documents.get(uri);
     if (document === undefined || fileKindByLanguage[document.languageId] !== "labLog") return null;
     const text = document.getText(wholeLine(line)).trimEnd();
-    const print = await findPrintCallOfLine(text, labs.sourcesOf(uri));
+    const print = (await features.findPrintCall?.(text, labs.sourcesOf(uri))) ?? null;
     return print && { uri: pathToFileURL(print.path).href, range: wholeLine(print.line) };
   };
   connection.onDefinition(({ textDocument: { uri }, position }, token) =>

@@ -1,8 +1,13 @@
 /** Starts the language server. It is a separate process that VS Code talks to. */
 import { createConnection, ProposedFeatures } from "vscode-languageserver/node";
+import { findPrintCallOfLine } from "../../sources/files/node/index.ts";
+import type { ServerFeatures } from "./server-features.ts";
 import { defaultLabTiming } from "./watched-lab.ts";
 import { serve } from "./serve.ts";
 
+const features: ServerFeatures = {
+  findPrintCall: findPrintCallOfLine,
+};
 const connection = createConnection(ProposedFeatures.all);
-serve(connection, { ...defaultLabTiming, readsAhead: true });
+serve(connection, { ...defaultLabTiming, readsAhead: true }, features);
 connection.listen();

@@ -5,29 +5,18 @@
 import { commands, EventEmitter, window, type ExtensionContext } from "vscode";
 import { Lab } from "../../commands/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Features } from "./features.ts";
+import { activateTeaching } from "./activate-teaching.ts";
+import type { Features, Activated } from "./features.ts";
 import { LanguageClient } from "./logs/language-client.ts";
 import { LogDetection } from "./logs/log-detection.ts";
 import { NodeDecorations } from "./logs/node-decorations.ts";
 import { registerSaveRestoredFile } from "./logs/save-restored-file.ts";
-import { CourseTree } from "./practice/course-tree.ts";
-import { watchStudentLabs } from "./recording/student-labs.ts";
+import { activateGoLab } from "./recording/activate-go-lab.ts";
 import { registerRunEditor } from "./saved/run-editor.ts";
-import { showWhereToBegin } from "./tour/first-start.ts";
-import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
-import {
-  checklistViewId,
-  commandIds,
-  labResultViewType,
-  nodeOutputViewId,
-  panelView,
-  practiceViewType,
-  reportEditorViewType,
-} from "./ui/manifest.ts";
+import { commandIds, nodeOutputViewId, panelView } from "./ui/manifest.ts";
 import { reportCommandFailure } from "./ui/notifications.ts";
 import { ContextKeyUpdater } from "./window/context-key-updater.ts";
-import { hasLastRun } from "./window/last-run.ts";
 import { NodesView } from "./window/nodes-view.ts";
 import { StatusBar } from "./window/status-bar.ts";
 import { WorkspaceContexts } from "./window/workspace-contexts.ts";
@@ -51,30 +40,25 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const lab = new Lab();
   const channel = window.createOutputChannel(displayName, { log: true });
   const nodes = new NodesView(lab);
-  const course = new CourseTree(async () => (await features()).practice.outline());
   const contexts = new ContextKeyUpdater(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
-  const walkthrough = new WalkthroughContexts(extension, () => {
-    // The page may as well be the settings. Where no lab was done, it loads nothing.
-    if (loaded === undefined && !hasLastRun(extension)) return;
-    features().then(
-      ({ checklist }) => checklist.refresh(),
-      (error: unknown) => channel.error(String(error)),
-    );
-  });
   const language = new LanguageClient(extension, channel, lab);
   const detection = new LogDetection(extension);
-  const activated = {
+  const context = {
     extension,
-    lab,
     channel,
-    nodes,
-    course,
-    contexts,
     inWorkspace,
-    walkthrough,
+    areFeaturesLoaded: () => loaded !== undefined,
+  };
+  activateGoLab(context, async () => (await features()).list.goLab);
+  const activated: Activated = {
+    ...context,
+    lab,
+    nodes,
+    contexts,
     language,
     detection,
+    teaching: activateTeaching(context, async () => (await features()).list.teaching),
   };
   const events = new EventEmitter<TraceEvent>();
   // Other extensions get the events of the cluster that the user started, not those of a simulation.
@@ -85,44 +69,19 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     lab,
     channel,
     nodes,
-    course,
     contexts,
     inWorkspace,
-    walkthrough,
     language,
     detection,
     events,
     new StatusBar(lab, displayName),
     new NodeDecorations(lab),
     registerRunEditor(),
-    watchStudentLabs(async () => {
-      inWorkspace.goLabOpened();
-      await (await features()).findStudentLabs();
-    }),
     window.registerWebviewPanelSerializer(panelView, {
       deserializeWebviewPanel: async (page) => (await features()).panel.adopt(page),
     }),
-    window.registerWebviewPanelSerializer(practiceViewType, {
-      deserializeWebviewPanel: async (page) => (await features()).practice.adopt(page),
-    }),
-    window.registerWebviewPanelSerializer(labResultViewType, {
-      deserializeWebviewPanel: async (page, state) =>
-        (await features()).adoptLabResult(page, state),
-    }),
-    window.registerCustomEditorProvider(
-      reportEditorViewType,
-      {
-        // The editor saves each change itself, so VS Code has no unsaved state to keep.
-        openCustomDocument: (uri) => ({ uri, dispose() {} }),
-        resolveCustomEditor: async ({ uri }, tab) => (await features()).reports.adopt(uri, tab),
-      },
-      { webviewOptions: { enableFindWidget: true, retainContextWhenHidden: true } },
-    ),
     window.registerWebviewViewProvider(nodeOutputViewId, {
       resolveWebviewView: async (view) => (await features()).nodeOutput.adopt(view),
-    }),
-    window.registerWebviewViewProvider(checklistViewId, {
-      resolveWebviewView: async (view) => (await features()).checklist.adopt(view),
     }),
     registerSaveRestoredFile(),
     ...commandIds.map((id) =>
@@ -139,7 +98,6 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     const closing = Promise.all([lab.close(), language.close()]);
     await Promise.all([closing, loaded?.then((each) => each.close(closing))]);
   };
-  void showWhereToBegin();
   return {
     onEvent: events.event,
     get members() {

@@ -1,90 +1,69 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
-import type { WebviewPanel } from "vscode";
-import { notifyOfProblems, TourGuide } from "../../commands/index.ts";
-import { ChecklistView } from "./checklist/checklist-view.ts";
+import { notifyOfProblems } from "../../commands/index.ts";
+import { invariant } from "../../raft/index.ts";
 import { EntryHighlighter } from "./cluster/entry-highlighter.ts";
 import { fileStack } from "./cluster/file-stack.ts";
 import { followClusterWithLogs } from "./cluster/follow-cluster-with-logs.ts";
 import { LogScrollSynchronizer } from "./cluster/log-scroll-synchronizer.ts";
-import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
+import { allCommands, runCommand } from "./commands.ts";
+import type { LogCommandServices } from "./logs/commands.ts";
+import { programLogsInWindow } from "./logs/program-logs-in-window.ts";
 import { NodeOutputView } from "./node-output/node-output-view.ts";
-import type { CourseTree } from "./practice/course-tree.ts";
-import { Practice } from "./practice/practice.ts";
-import { Recordings } from "./recording/recordings.ts";
-import { ReportEditors } from "./report/report-editors.ts";
+import { ownNodesInWindow } from "./own-nodes/own-nodes-in-window.ts";
+import { GoLabInWindow } from "./recording/go-lab-in-window.ts";
 import { FailedLineDiagnostics } from "./scenarios/failed-line-diagnostics.ts";
-import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
+import { TeachingInWindow, type ActivatedTeaching } from "./teaching-in-window.ts";
 import { vscodeHost } from "./ui/host.ts";
 import type { CommandId } from "./ui/manifest.ts";
-import { deferToTrustRequest } from "./ui/trust.ts";
+import type { CommandHandlers } from "./window/command.ts";
 import type { ContextKeyUpdater } from "./window/context-key-updater.ts";
 import { followEditedFiles } from "./window/edited-files.ts";
 import { LastRunSaver } from "./window/last-run.ts";
 import { logEventsToOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
 import type { WindowContext } from "./window/window-context.ts";
-import { rememberTour } from "./window/tour-taken.ts";
+import type { WindowFeature } from "./window/window-feature.ts";
 import type { WorkspaceContexts } from "./window/workspace-contexts.ts";
 
 /** The objects that `activate` creates. */
-export interface ActivationContext
-  extends
-    Omit<WindowContext, "host" | "lastRun" | "panel">,
-    Pick<FeatureState, "detection" | "language"> {
+export interface Activated
+  extends Omit<WindowContext, "host" | "lastRun" | "panel">, LogCommandServices {
   readonly contexts: ContextKeyUpdater;
   readonly inWorkspace: WorkspaceContexts;
-  readonly course: CourseTree;
-  readonly walkthrough: WalkthroughContexts;
+  readonly teaching: ActivatedTeaching;
 }
 
-/** Makes the rest of the window and the state of each feature, and connects them. */
+/** Makes the rest of the window and the features, and connects them. */
 export class Features {
   readonly panel: ClusterPanel;
   readonly nodeOutput: NodeOutputView;
-  readonly checklist: ChecklistView;
-  readonly reports: ReportEditors;
-  readonly practice: Practice;
+  readonly list;
   readonly #context: WindowContext;
-  readonly #commands: AllCommands;
-  #recordings: Recordings | undefined;
+  readonly #commands: CommandHandlers;
 
-  constructor({
-    contexts,
-    inWorkspace,
-    course,
-    walkthrough,
-    language,
-    detection,
-    ...window
-  }: ActivationContext) {
-    const { extension, lab, channel } = window;
+  constructor(activated: Activated) {
+    const { extension, lab, channel, nodes, contexts, inWorkspace, language, detection } =
+      activated;
     const host = vscodeHost(extension, channel);
     const panel = new ClusterPanel(extension, lab, host);
     const failedLines = new FailedLineDiagnostics();
     this.panel = panel;
     this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);
-    this.#context = { ...window, host, panel, lastRun: new LastRunSaver(window) };
-    this.reports = new ReportEditors(this.#context);
-    this.checklist = new ChecklistView(this.#context, inWorkspace, walkthrough, (file, write) =>
-      this.reports.replace(file, write),
-    );
-    this.practice = new Practice(this.#context, course);
-    this.#commands = allCommands({
+    const lastRun = new LastRunSaver(activated);
+    this.#context = { extension, lab, channel, nodes, host, panel, lastRun };
+    this.list = {
+      goLab: new GoLabInWindow(this.#context),
+      ownNodes: ownNodesInWindow,
+      programLogs: programLogsInWindow(() => import("./logs/logs-entry.ts")),
+      teaching: new TeachingInWindow(this.#context, activated.teaching),
+    };
+    this.#commands = allCommands(Object.values(this.list), {
       language,
       detection,
       failedLines,
-      reports: this.reports,
-      practice: this.practice,
-      guide: new TourGuide(panel, () => {
-        rememberTour(extension);
-        this.checklist.refresh();
-        this.practice.refresh();
-      }),
-      recordings: () => this.#openRecordings(),
       contextValues: async () => ({ ...(await inWorkspace.values()), ...contexts.values }),
     });
     contexts.follow(panel);
-    deferToTrustRequest(() => this.checklist.asksForTrust);
     logEventsToOutput(channel, lab);
     const scrolling = new LogScrollSynchronizer(fileStack, lab);
     extension.subscriptions.push(
@@ -94,8 +73,6 @@ export class Features {
       scrolling,
       new EntryHighlighter(this.#context, scrolling),
       this.nodeOutput,
-      this.checklist,
-      this.practice,
       failedLines,
       notifyOfProblems(this.#context),
       followEditedFiles(this.#context),
@@ -103,36 +80,15 @@ export class Features {
   }
 
   run(id: CommandId, given: readonly unknown[]): Promise<unknown> {
-    return runCommand(this.#commands[id], given, this.#context);
+    const command = this.#commands[id];
+    invariant(command !== undefined, `the feature with the command ${id} is in the list`);
+    return runCommand(command, given, this.#context);
   }
 
-  findStudentLabs(): Promise<void> {
-    this.checklist.refresh();
-    return this.#recordings === undefined ? this.#openRecordings().refresh() : Promise.resolve();
-  }
-
-  adoptLabResult(page: WebviewPanel, state: unknown): Promise<void> {
-    return this.#openRecordings().adoptResult(page, state);
-  }
-
-  /** Stops the tests that run. The last run is complete only when its cluster has been closed. */
+  /** The last run is complete only when its cluster has been closed. */
   async close(clusterClosed: Promise<unknown>): Promise<void> {
-    this.checklist.dispose();
-    await Promise.all([
-      clusterClosed,
-      this.#recordings?.close(),
-      this.reports.close(),
-      this.practice.settled(),
-    ]);
+    const features = Object.values<WindowFeature>(this.list);
+    await Promise.all([clusterClosed, ...features.map(async (feature) => await feature.close?.())]);
     await this.#context.lastRun.close();
-  }
-
-  /** Made on first use, because they add the Test Explorer to the window. */
-  #openRecordings(): Recordings {
-    if (this.#recordings === undefined) {
-      this.#recordings = new Recordings(this.#context);
-      this.#context.extension.subscriptions.push(this.#recordings);
-    }
-    return this.#recordings;
   }
 }

@@ -1,18 +1,18 @@
 /** Entry of the bundle for all threads. A thread runs one job, and sets up only the code of that job. */
-import { serveJobs, type JobLoader } from "../../platform/node/index.ts";
-import type { JobName } from "./ui/thread.ts";
+import { serveJobs } from "../../platform/node/index.ts";
+import { ownNodesJobs } from "./own-nodes/own-nodes-jobs.ts";
+import { goLabJobs } from "./recording/go-lab-jobs.ts";
+import { teachingJobs } from "./teaching-jobs.ts";
+import type { JobsOf } from "./ui/thread.ts";
+
+const mainJobs: JobsOf<"main"> = {
+  drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,
+  scenario: async () => (await import("./scenarios/scenario-job.ts")).scenarioJob,
+};
 
 void serveJobs({
-  check: async () => (await import("../../sources/go-tests/index.ts")).checkJob,
-  testWorker: async () => (await import("../../sources/go-tests/index.ts")).testWorkerJob,
-  checklist: async () => (await import("./checklist/checklist-job.ts")).checklistJob,
-  debugging: async () => (await import("./recording/debugging/debug-job.ts")).debugJob,
-  drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,
-  marking: async () => (await import("./marking/mark-job.ts")).markJob,
-  ownNodes: async () => (await import("./own-nodes/own-nodes-job.ts")).ownNodesJob,
-  recording: async () => (await import("./recording/recording-job.ts")).recordingJob,
-  report: async () => (await import("./report/report-job.ts")).reportJob,
-  scenario: async () => (await import("./scenarios/scenario-job.ts")).scenarioJob,
-  search: async () => (await import("../../sources/go-tests/index.ts")).searchJob,
-  submissions: async () => (await import("../../teaching/marking/index.ts")).markSubmissionsJob,
-} satisfies Record<JobName, JobLoader>);
+  ...mainJobs,
+  ...goLabJobs,
+  ...ownNodesJobs,
+  ...teachingJobs,
+});

@@ -1,16 +1,16 @@
-// Joins the features of the web page. Each has a folder, and imports `window` and `ui`, never another feature.
+// Joins the parts of the web page. Each has a folder, and imports `window` and `ui`, never another part.
 // Each view runs unchanged in a frame of its own. A link, a dropped file and a packed run or course are data:
 // they are decoded within `linkLimits` and `pageLimits`, their text stays text, and a damaged one gets a sentence.
 
-import { Lab, notifyOfProblems, sharedCommands, TourGuide } from "../../commands/index.ts";
-import { WebCourse } from "./course/course.ts";
+import { Lab, notifyOfProblems, sharedCommands } from "../../commands/index.ts";
+import { teachingInPage } from "./course/teaching-in-page.ts";
 import { LandingPage } from "./landing/landing-page.ts";
 import { installDeepLinks } from "./link/links.ts";
 import { installMenusAndKeys } from "./menus/menus.ts";
+import type { PageCourse } from "./page-course.ts";
 import { downloadPicture } from "./pictures/download-picture.ts";
 import { registerSavedRunCommands, showEmbeddedRun } from "./saved/saved-runs.ts";
 import { WebScenarios } from "./scenarios/scenarios.ts";
-import { tourButton } from "./scenarios/tour-button.ts";
 import { acceptDroppedFiles } from "./ui/dropped-files.ts";
 import { WebHost } from "./ui/host.ts";
 import { embeddedAssetText } from "./ui/embedded-assets.ts";
@@ -31,11 +31,15 @@ const panel = new PanelInFrame(shell, lab, host);
 const context: WebContext = { host, lab, panel, shell };
 notifyOfProblems(context);
 addSimulationButtons(context);
-const course = new WebCourse(context);
-const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));
-host.offer(withFallbackSimulation(sharedCommands(guide)), context);
-const scenarios = new WebScenarios(context, course.guide);
-for (const item of [tourButton(context, guide), scenarios.section, course.section]) shell.add(item);
+host.offer(withFallbackSimulation(sharedCommands), context);
+const features: { readonly course?: PageCourse } = {
+  course: teachingInPage(context),
+};
+const { course } = features;
+const scenarios = new WebScenarios(context, course?.practice);
+for (const item of [course?.tourButton, scenarios.section, course?.practiceButton]) {
+  if (item !== undefined) shell.add(item);
+}
 const landingPage = new LandingPage(context);
 registerSavedRunCommands(context);
 installMenusAndKeys(context);
@@ -43,11 +47,11 @@ host.offer({ "raftLab.exportPicture": downloadPicture }, context);
 markPageReady();
 
 installDeepLinks(context, {
-  guide,
+  guide: course?.guide,
   lessonOf: (run) => scenarios.nameOf(run),
-  exercise: () => course.guide.session.savedState?.exercise,
-  onDidPractise: course.onDidChange,
-  showTask: () => course.showTask(),
+  exercise: () => course?.exercise(),
+  onDidPractise: (listener) => course?.onDidPractise(listener),
+  showTask: () => course?.showTask() ?? Promise.resolve(false),
   showLandingPage: () => landingPage.open(),
   showOwnRun: () => showEmbeddedRun(context),
 });

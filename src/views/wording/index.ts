@@ -61,7 +61,8 @@ export {
 } from "./format-counterexample.ts";
 export type { FormattedLogs } from "./format-logs.ts";
 export type { FormattedBug } from "./lab-result/format-bugs.ts";
-export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
+export { ownNodesSummary } from "./own-nodes-summary.ts";
+export { rowStatusText } from "./row-status-text.ts";
 export { exportPrivacyNotice } from "./privacy-notice.ts";
 export { recordingSummary } from "./recording-summary.ts";
 export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./verdict-summary.ts";

@@ -35,10 +35,6 @@ export function ownNodesSummary(nodes: OwnNodesSummaryInput, t: Translate): OwnN
   };
 }
 
-export function rowStatusText({ status }: SummaryRow, t: Translate): string {
-  return { yes: t("yes"), no: t("no"), notTested: t("not tested") }[status];
-}
-
 function detailLines(nodes: OwnNodesSummaryInput, t: Translate): readonly string[] {
   const { result, series } = nodes;
   const aims = (isReached: boolean) =>

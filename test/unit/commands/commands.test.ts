@@ -2,31 +2,29 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { sharedCommands } from "../../../src/commands/commands.ts";
 import { pickScenario, scenarioHeadings } from "../../../src/commands/scenarios/pick-scenario.ts";
 import { showScenario } from "../../../src/commands/scenarios/show-scenario.ts";
-import { TourGuide } from "../../../src/commands/tour/tour-guide.ts";
 import { Run } from "../../../src/run/index.ts";
 import { scenarioSource } from "../../../src/sources/scenario/index.ts";
 import { leaderIn } from "../../../src/trace/index.ts";
 import { panelCommands } from "../../../src/views/panel/protocol/commands.ts";
 import { hostSpecificCommands } from "../../support/host-commands.ts";
 import { until } from "../../support/until.ts";
-import { scriptedContext } from "./scripted-host.ts";
+import { contextWithTour } from "./tour/context-with-tour.ts";
 
 const soon = () => AbortSignal.timeout(20_000);
 
 test("every host has the panel's commands, but for those that need files, processes or other views", (context) => {
-  const shared = sharedCommands(new TourGuide(scriptedContext(context).panel, () => {}));
+  const { commands } = contextWithTour(context);
   assert.deepEqual(
-    panelCommands.filter((name) => !(`raftLab.${name}` in shared)).toSorted(),
+    panelCommands.filter((name) => !commands.has(`raftLab.${name}`)).toSorted(),
     hostSpecificCommands,
   );
 });
 
 /** A simulated cluster of three that has a leader, on a panel whose page has loaded. */
 async function simulated(context: TestContext) {
-  const commandContext = scriptedContext(context);
+  const commandContext = contextWithTour(context);
   const { lab, panel, run } = commandContext;
   await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });
   await panel.onMessage({ kind: "ready" });
@@ -113,7 +111,7 @@ test("the tour takes the cluster's place, protects it, and gives the panel back"
 });
 
 test("a lesson that the host has read is chosen, played to its end and closed", async (context) => {
-  const { host, panel, run: call } = scriptedContext(context);
+  const { host, panel, run: call } = contextWithTour(context);
   const name = "heartbeats";
   const text = await readFile(join(import.meta.dirname, `../../../scenarios/${name}.raft`), "utf8");
   const lesson = { name, title: "", shows: "", ...scenarioHeadings(text) };
@@ -144,14 +142,14 @@ test("a lesson that the host has read is chosen, played to its end and closed", 
 });
 
 test("the list of lessons starts the lesson in the paper's words, which has no file", async (context) => {
-  const { host, beat } = scriptedContext(context);
+  const { host, beat } = contextWithTour(context);
   host.press(1);
   assert.equal(await pickScenario([], [], host), undefined);
   assert.deepEqual([beat().of, beat().at], ["paper", 0]);
 });
 
 test("without a run, the page can start the tour, and cannot call a command that it does not offer", async (context) => {
-  const { host, panel, beat } = scriptedContext(context);
+  const { host, panel, beat } = contextWithTour(context);
   await panel.onMessage({ kind: "run", command: "crashNode" });
   assert.deepEqual(host.shown, []);
   await panel.onMessage({ kind: "run", command: "startTour" });
@@ -159,7 +157,7 @@ test("without a run, the page can start the tour, and cannot call a command that
 });
 
 test("the page learns which commands its host lacks, and is offered a simulation in place of a cluster", async (context) => {
-  const { host, lab, panel, run, beat } = scriptedContext(context);
+  const { host, lab, panel, run, beat } = contextWithTour(context);
   host.lacking.add("raftLab.startCluster");
   await panel.onMessage({ kind: "ready" });
   const closed = await until("the page", () =>

@@ -15,7 +15,6 @@ import type {
 import type { CommandHandler } from "../../../src/commands/lab/command.ts";
 import { Lab } from "../../../src/commands/lab/lab.ts";
 import { Panel } from "../../../src/commands/lab/panel.ts";
-import { TourGuide } from "../../../src/commands/tour/tour-guide.ts";
 import type { PanelUpdate } from "../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
 
@@ -162,10 +161,7 @@ export function scriptedContext(context: TestContext) {
   const host: ScriptedHost = new ScriptedHost(run);
   const lab = new Lab();
   const panel = new ScriptedPanel(lab, host);
-  /** The reader's guesses, each time that the tour was followed to its end. */
-  const tourEnds: "ended"[] = [];
-  const guide = new TourGuide(panel, () => tourEnds.push("ended"));
-  const commands = new Map<string, CommandHandler>(Object.entries(sharedCommands(guide)));
+  const commands = new Map<string, CommandHandler>(Object.entries(sharedCommands));
   context.after(() => {
     panel.dispose();
     return lab.close();
@@ -175,5 +171,5 @@ export function scriptedContext(context: TestContext) {
     const own = panel.session?.beats.picture() ?? null;
     return panel.guide?.picture(own) ?? own ?? assert.fail("no beat");
   };
-  return { host, lab, panel, guide, run, beat, tourEnds };
+  return { host, lab, panel, commands, run, beat };
 }

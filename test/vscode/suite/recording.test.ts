@@ -5,12 +5,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type {
-  HandlerShown,
-  RunExplained,
-  RunSaved,
-  TestRecorded,
-} from "../../../src/hosts/vscode/ui/api.ts";
+import type { TestRecorded } from "../../../src/hosts/vscode/recording/test-recorded.ts";
+import type { HandlerShown, RunExplained, RunSaved } from "../../../src/hosts/vscode/ui/api.ts";
 import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
 import { click, hasWindow, press, screenshot, texts, type } from "../../support/window-control.ts";

@@ -2,7 +2,7 @@ import { Run, type RunSink, type RunSource } from "../../../run/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RecordArguments } from "./record-arguments.ts";
-import type { ReportedTest } from "./recording-report.ts";
+import type { ReportedTest } from "../finding-lines.ts";
 
 export interface Recording<Result = RecordedTests> {
   readonly result: Result;

@@ -4,12 +4,7 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import type { FinishedOwnNodesRun } from "./execute-own-nodes.ts";
-import {
-  causeLines,
-  findingJson,
-  formatListedFinding,
-  listedFindings,
-} from "../record/recording-report.ts";
+import { causeLines, findingJson, formatListedFinding, listedFindings } from "../finding-lines.ts";
 import {
   alignColumns,
   causeHeading,

@@ -1,5 +1,4 @@
 import type { CommandHandlers } from "../window/command.ts";
-import type { WindowContext } from "../window/window-context.ts";
 import type { LanguageClient } from "./language-client.ts";
 import { checkLogs, goToSameEntry, treatAsRaftLog } from "./log-commands.ts";
 import type { LogDetection } from "./log-detection.ts";
@@ -15,13 +14,5 @@ export function logCommands({ language, detection }: LogCommandServices) {
     "raftLab.goToSameEntry": () => goToSameEntry(language),
     "raftLab.treatAsRaftLog": (raw) => treatAsRaftLog(raw, detection),
     "raftLab.restartLanguageServer": () => language.restart(),
-    "raftLab.playLogs": async (raw, context) =>
-      (await import("./logs-entry.ts")).playLogs(raw, context),
-    "raftLab.teachForm": async (raw) => (await import("./logs-entry.ts")).teachForm(raw),
   } satisfies CommandHandlers;
-}
-
-/** `raftLab.goToCode`, while the panel plays logs. */
-export async function goToLineOfLog(raw: unknown, { panel }: Pick<WindowContext, "panel">) {
-  return await (await import("./logs-entry.ts")).goToLogLine(raw, panel);
 }

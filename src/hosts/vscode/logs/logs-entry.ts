@@ -3,7 +3,5 @@
  * readers would make the first command of every user wait a quarter longer.
  */
 export { isReplicatedLog } from "../../../sources/files/index.ts";
-export { goToLogLine } from "./log-line-synchronizer.ts";
-export { playLogs } from "./play-logs.ts";
+export { programLogsCommands } from "./program-logs-commands.ts";
 export { isLabLog } from "./taught-forms.ts";
-export { teachForm } from "./teach-form.ts";

@@ -1,9 +1,9 @@
-import type { CommandHandlers } from "../window/command.ts";
+import type { CommandsOf } from "../window/command.ts";
 import { goToLastWrite } from "./debugging/last-write.ts";
 import { chooseGoFolder } from "./go-folder.ts";
 import type { Recordings } from "./recordings.ts";
 
-export function recordingCommands(recordings: () => Recordings) {
+export function recordingCommands(recordings: () => Recordings): CommandsOf<"goLab"> {
   return {
     "raftLab.checkLab": (raw) => recordings().checkLab(raw),
     "raftLab.recordTest": (raw) => recordings().record(raw),
@@ -12,9 +12,8 @@ export function recordingCommands(recordings: () => Recordings) {
     "raftLab.debugSeed": (raw) => recordings().debugSeed(raw),
     "raftLab.debugMoment": (raw) => recordings().debugMoment(raw),
     "raftLab.goToLastWrite": goToLastWrite,
-    "raftLab.goToCode": (raw) => recordings().goToCode(raw),
     "raftLab.showFinding": (raw) => recordings().showFinding(raw),
     "raftLab.explainRun": () => recordings().explainRun(),
     "raftLab.chooseGoFolder": chooseGoFolder,
-  } satisfies CommandHandlers;
+  };
 }

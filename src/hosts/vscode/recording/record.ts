@@ -12,7 +12,6 @@ import {
 import type { TraceEvent } from "../../../trace/index.ts";
 import { verdictLines } from "../../../views/wording/index.ts";
 import { t } from "../ui/translate.ts";
-import type { TestRecorded } from "../ui/api.ts";
 import { threadFor } from "../ui/thread.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { Throttle } from "../ui/throttle.ts";
@@ -20,6 +19,7 @@ import { runPattern } from "./go-tests.ts";
 import type { Problems } from "./problems.ts";
 import { summaryOfTests } from "./result-text.ts";
 import { TestExplorerReporter, type KnownFailureLookup } from "./test-explorer-reporter.ts";
+import type { TestRecorded } from "./test-recorded.ts";
 import type { LabTest } from "./test-tree.ts";
 import type { VirtualProgress } from "./virtual-progress.ts";
 import type { TestMode } from "./test-mode-choice.ts";

@@ -1,10 +1,10 @@
 import {
-  type Disposable,
   l10n,
   languages,
   TestRunProfileKind,
   TestRunRequest,
   workspace,
+  type Disposable,
   type CancellationToken,
   type Uri,
   type WebviewPanel,
@@ -16,7 +16,6 @@ import type {
   HandlerShown,
   LabChecked,
   RunExplained,
-  TestRecorded,
 } from "../ui/api.ts";
 import { askToConfirm } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -38,6 +37,7 @@ import {
   promptForTests,
   testsFromArguments,
 } from "./test-choice.ts";
+import type { TestRecorded } from "./test-recorded.ts";
 import { TestRuns, type RecordingContext, type TestRunOutcome } from "./test-runs.ts";
 import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";

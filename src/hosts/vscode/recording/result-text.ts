@@ -8,9 +8,9 @@ import {
   verdictBrief,
   type VerdictSummary,
 } from "../../../views/wording/index.ts";
-import type { TestRecorded } from "../ui/api.ts";
 import { notify, showDoneStatus, type NotificationButton } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
+import type { TestRecorded } from "./test-recorded.ts";
 
 export interface RecordingNotificationOptions {
   /** The name of the test, or of the lab if several tests ran. */

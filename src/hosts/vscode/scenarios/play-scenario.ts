@@ -1,6 +1,5 @@
 import { Range, window, workspace, type TextDocument } from "vscode";
-import { playScenarioFile } from "../../../commands/index.ts";
-import type { Level } from "../../../teaching/puzzles/index.ts";
+import { playScenarioFile, type OpenPuzzle } from "../../../commands/index.ts";
 import type { Played } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { chooseScenario } from "./choose-scenario.ts";
@@ -14,7 +13,7 @@ import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 
 export interface ScenarioState {
   readonly failedLines: FailedLineDiagnostics;
-  readonly openPuzzle: (name: string, text: string, level: Level) => Promise<void>;
+  readonly openPuzzle: OpenPuzzle | undefined;
 }
 
 /** Plays the scenario of a file on the panel, or opens its puzzle. */
@@ -34,7 +33,7 @@ export async function playScenario(
       name,
       text,
       open: (task, signal) => openScenario({ ...task, thread, signal }),
-      openPuzzle: (level) => openPuzzle(name, text, level),
+      openPuzzle,
       playedToEnd: () => panel.scenarioEnded(document.uri),
       async showProblem({ line, column }) {
         const selection = new Range(line - 1, column - 1, line - 1, column - 1);

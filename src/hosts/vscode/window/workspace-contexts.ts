@@ -1,5 +1,5 @@
 import { commands, Uri, workspace, type Disposable, type ExtensionContext } from "vscode";
-import type { ContextValues, Lab } from "../../../commands/index.ts";
+import { Emitter, type ContextValues, type Lab } from "../../../commands/index.ts";
 import { membersFileName } from "../../../sources/files/index.ts";
 import { goLabFiles, workspaceContextKeys, type WorkspaceContextKey } from "../ui/manifest.ts";
 import { readSettings } from "../ui/settings.ts";
@@ -11,10 +11,13 @@ export class WorkspaceContexts implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
   readonly #disposables: readonly Disposable[];
+  readonly #goLabOpened = new Emitter<void>();
   #isGoLabOpened = false;
   #hasRaftFiles = false;
   /** Settles when the last look at the disk is over. An older look must not overwrite a newer one. */
   #pendingScan = Promise.resolve<ContextValues>({});
+
+  readonly onDidOpenGoLab = this.#goLabOpened.event;
 
   constructor(extension: ExtensionContext, lab: Lab) {
     this.#extension = extension;
@@ -36,6 +39,7 @@ export class WorkspaceContexts implements Disposable {
   goLabOpened(): void {
     this.#isGoLabOpened = true;
     this.#refresh();
+    this.#goLabOpened.fire();
   }
 
   /** The contexts, once the last look at the disk is over. */

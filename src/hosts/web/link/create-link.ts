@@ -2,16 +2,16 @@ import {
   toSimulationArgument,
   type CommandContext,
   type ShownRun,
-  type TourGuide,
 } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { PanelSession } from "../../../views/presenter/index.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { linkLimits, readLink, serializeLink, type Link } from "./link.ts";
+import type { LinkedTours } from "./linked-tours.ts";
 
 /** What a link needs of the other features. */
 export interface LinkContext extends CommandContext {
-  readonly guide: TourGuide;
+  readonly guide: LinkedTours | undefined;
   /** The name of the lesson that has this run, if the page brings that lesson. */
   readonly lessonOf: (run: Run) => string | undefined;
   readonly isPacked: (run: Run) => boolean;
@@ -104,7 +104,7 @@ function watchedStartOf(
   { guide, lessonOf, isPacked }: LinkContext,
   branch?: number,
 ): Link | undefined {
-  const [tour, lesson] = [guide.tourOf(run), lessonOf(run)];
+  const [tour, lesson] = [guide?.tourOf(run), lessonOf(run)];
   if (tour?.isPaperLesson === true)
     return { tour: branch === undefined ? tour.stopIn(run) + 1 : 1 };
   if (tour !== undefined)

@@ -121,7 +121,7 @@ async function showWatched({ lesson, tour, beat }: Link, context: LinkContext): 
     return "made";
   }
   const stop = tour ?? beat;
-  if (stop !== undefined) {
+  if (stop !== undefined && guide !== undefined) {
     // An open tour keeps the reader's guesses.
     const open = tour === undefined && guide.tour?.isPaperLesson === false ? guide.tour : undefined;
     const shown = open ?? (await guide.start(host, tour !== undefined));

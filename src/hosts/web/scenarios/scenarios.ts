@@ -5,8 +5,8 @@ import {
   playScenarioFile,
   scenarioHeadings,
   type Played,
-  type PracticeGuide,
   type Refused,
+  type OpenPuzzle,
 } from "../../../commands/index.ts";
 import { Run } from "../../../run/index.ts";
 import { scenarioSource } from "../../../sources/scenario/index.ts";
@@ -18,20 +18,26 @@ import type { WebContext } from "../window/web-context.ts";
 
 type Result = Promise<Played | Refused | undefined>;
 
+/** Takes the scenarios that are puzzles, and records the lessons that were played. */
+export interface ScenarioPractice {
+  readonly openPuzzle: OpenPuzzle;
+  playedToEnd(lesson: string): Promise<void>;
+}
+
 /** The language allows fewer characters. A larger file is not even read. */
 const maxBytes = 4 * 1024 * 1024;
 
 /** Plays the scenarios that come with Raft Lab, and `.raft` files. */
 export class WebScenarios {
   readonly #context: WebContext;
-  readonly #practice: PracticeGuide;
+  readonly #practice: ScenarioPractice | undefined;
   /** The names of the scenarios that come with Raft Lab, by their runs. */
   readonly #names = new WeakMap<Run, string>();
   #running = new AbortController();
 
   readonly section: BarItem;
 
-  constructor(context: WebContext, practice: PracticeGuide) {
+  constructor(context: WebContext, practice: ScenarioPractice | undefined) {
     const { host, shell } = context;
     this.#context = context;
     this.#practice = practice;
@@ -95,9 +101,9 @@ export class WebScenarios {
             if (bundled !== undefined) this.#names.set(run, bundled);
             return { ...(await run.start(AbortSignal.any([cancelled, replaced]))), run };
           },
-          openPuzzle: (level) => this.#practice.openFile(name, text, level),
+          openPuzzle: this.#practice?.openPuzzle,
           playedToEnd: () => {
-            if (bundled !== undefined) void this.#practice.playedToEnd(bundled);
+            if (bundled !== undefined) void this.#practice?.playedToEnd(bundled);
           },
         },
         this.#context,

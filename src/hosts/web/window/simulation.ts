@@ -54,22 +54,28 @@ export function addSimulationButtons(context: WebContext): void {
   });
 }
 
-const closing = ["closeSimulation", "closeScenario", "closeRun", "endTour"];
+const closing = [
+  "raftLab.closeSimulation",
+  "raftLab.closeScenario",
+  "raftLab.closeRun",
+  "raftLab.endTour",
+];
 
 /** The same commands, but one that closes the last run starts a new simulation. So the page is never empty. */
 export function withFallbackSimulation(
   commands: Readonly<Record<string, CommandHandler<WebContext>>>,
 ): Readonly<Record<string, CommandHandler<WebContext>>> {
-  const changed = closing.map((name) => {
-    const id = `raftLab.${name}`;
-    const close: CommandHandler<WebContext> = async (raw, context, isByHand) => {
-      await commands[id]?.(raw, context, isByHand);
-      if (context.panel.run !== undefined) return;
-      const other = context.lab.runs.all.at(-1);
-      if (other === undefined) await startDefaultSimulation(context);
-      else context.panel.showRun(other);
-    };
-    return [id, close] as const;
-  });
+  const changed = closing
+    .filter((id) => id in commands)
+    .map((id) => {
+      const close: CommandHandler<WebContext> = async (raw, context, isByHand) => {
+        await commands[id]?.(raw, context, isByHand);
+        if (context.panel.run !== undefined) return;
+        const other = context.lab.runs.all.at(-1);
+        if (other === undefined) await startDefaultSimulation(context);
+        else context.panel.showRun(other);
+      };
+      return [id, close] as const;
+    });
   return { ...commands, ...Object.fromEntries(changed) };
 }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
 import { isInvokedByUser } from "../../../../src/commands/host/arguments.ts";
+import { tourCommands } from "../../../../src/commands/index.ts";
 import { unreachable } from "../../../../src/raft/index.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 import {
@@ -14,9 +15,8 @@ import {
 
 const nothing = () => {};
 const guide = { start: nothing, end: nothing };
-const commands: ReturnType<typeof sharedCommands> = Reflect.apply(sharedCommands, undefined, [
-  guide,
-]);
+const ofTour: ReturnType<typeof tourCommands> = Reflect.apply(tourCommands, undefined, [guide]);
+const commands = { ...sharedCommands, ...ofTour };
 type CommandId = keyof typeof commands;
 const commandIds = Object.keys(commands).filter((id): id is CommandId => id in commands);
 

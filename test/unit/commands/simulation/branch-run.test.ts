@@ -20,7 +20,7 @@ import { observedRun } from "../../../support/observed-run.ts";
 import { until } from "../../../support/until.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { scriptedContext } from "../scripted-host.ts";
+import { contextWithTour } from "../tour/context-with-tour.ts";
 
 // From any moment of a run the user can let it go on in another way, and can come back.
 
@@ -28,7 +28,7 @@ import { scriptedContext } from "../scripted-host.ts";
 const soon = () => AbortSignal.timeout(20_000);
 
 function newLab(context: TestContext) {
-  const commandContext = scriptedContext(context);
+  const commandContext = contextWithTour(context);
   return { ...commandContext, parts: commandContext };
 }
 

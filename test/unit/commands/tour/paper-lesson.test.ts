@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { tourRun } from "../../../support/tour-run.ts";
-import { scriptedContext } from "../scripted-host.ts";
+import { contextWithTour } from "./context-with-tour.ts";
 
 const { stops } = await tourRun();
 
 /** The lesson in the paper's words at its first stop. */
 async function started(context: TestContext) {
-  const commandContext = scriptedContext(context);
+  const commandContext = contextWithTour(context);
   const { panel, guide, run, beat } = commandContext;
   await run("raftLab.startTour", { inPapersWords: true });
   const [session, tour] = [panel.session ?? assert.fail(), guide.tour ?? assert.fail()];

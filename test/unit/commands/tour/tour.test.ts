@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { scriptedContext } from "../scripted-host.ts";
+import { contextWithTour } from "./context-with-tour.ts";
 
 // No test here depends on the tour's sentences, its seeds or the number of its beats.
 
@@ -8,7 +8,7 @@ const [next, back, space] = ["raftLab.tourNext", "raftLab.tourBack", "raftLab.pl
 
 /** The tour at its first beat. `press` calls a command, lets the run arrive, and returns the beat there. */
 async function started(context: TestContext) {
-  const commandContext = scriptedContext(context);
+  const commandContext = contextWithTour(context);
   const { panel, run, beat } = commandContext;
   await run("raftLab.startTour");
   const session = () => panel.session ?? assert.fail();

@@ -13,6 +13,7 @@ import {
   type ProtocolConnection,
   type TextDocumentContentChangeEvent,
 } from "vscode-languageserver/node";
+import type { ServerFeatures } from "../../../../src/hosts/language-server/server-features.ts";
 import type { LabTiming } from "../../../../src/hosts/language-server/watched-lab.ts";
 import { serve } from "../../../../src/hosts/language-server/serve.ts";
 
@@ -65,7 +66,11 @@ export class TestEditor {
     connection.onRequest("workspace/semanticTokens/refresh", () => {});
   }
 
-  static async open(test: Endable, timing: LabTiming = testTiming): Promise<TestEditor> {
+  static async open(
+    test: Endable,
+    timing: LabTiming = testTiming,
+    features: ServerFeatures = {},
+  ): Promise<TestEditor> {
     const there = new PassThrough();
     const back = new PassThrough();
     const server = createConnection(
@@ -73,7 +78,7 @@ export class TestEditor {
       new StreamMessageReader(there),
       new StreamMessageWriter(back),
     );
-    serve(server, timing);
+    serve(server, timing, features);
     server.listen();
     const connection = createProtocolConnection(
       new StreamMessageReader(back),

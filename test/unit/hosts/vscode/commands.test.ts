@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
+import type { CommandsOf } from "../../../../src/hosts/vscode/window/command.ts";
 import { standInForVscode } from "./vscode-stand-in.ts";
 
 standInForVscode();
@@ -29,7 +29,21 @@ test("Stop Raft Cluster ends only after the end of the run was saved", async () 
   const happened: string[] = [];
   const lab = { running: {}, stop: () => setImmediate().then(() => happened.push("stopped")) };
   const lastRun = { settled: () => setImmediate().then(() => happened.push("saved")) };
-  const all: AllCommands = Reflect.apply(allCommands, undefined, [{}]);
+  const all: CommandsOf<"main"> = Reflect.apply(allCommands, undefined, [[], {}]);
   await Reflect.apply(all["raftLab.stopCluster"], undefined, [undefined, { lab, lastRun }, false]);
   assert.deepEqual(happened, ["stopped", "saved"]);
+});
+
+test("Go to Code goes to the feature that knows the kind of run, and else to the default one", () => {
+  const features = [
+    { commands: {}, goToCode: { default: () => "default" } },
+    { commands: {} },
+    { commands: {}, goToCode: { logs: () => "logs" } },
+  ];
+  const all: CommandsOf<"main"> = Reflect.apply(allCommands, undefined, [features, {}]);
+  const chosen = ["logs", "recording", undefined].map((kind) => {
+    const run = kind && { description: { about: { kind } } };
+    return Reflect.apply(all["raftLab.goToCode"], undefined, [undefined, { panel: { run } }]);
+  });
+  assert.deepEqual(chosen, ["logs", "default", "default"]);
 });

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
-import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
+import { tourCommands } from "../../../../src/commands/index.ts";
 import { commandIds, type CommandId } from "../../../../src/hosts/vscode/ui/manifest.ts";
+import type { CommandHandlers } from "../../../../src/hosts/vscode/window/command.ts";
 import {
   labShowing,
   userInvocations,
@@ -18,9 +19,15 @@ standInForVscode();
 const vscode = await import("vscode");
 const { allCommands, runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
 const { vscodeHost } = await import("../../../../src/hosts/vscode/ui/host.ts");
+const { recordingCommands } = await import("../../../../src/hosts/vscode/recording/commands.ts");
+const { ownNodesInWindow } =
+  await import("../../../../src/hosts/vscode/own-nodes/own-nodes-in-window.ts");
+const { programLogsInWindow } =
+  await import("../../../../src/hosts/vscode/logs/program-logs-in-window.ts");
+const { teachingCommands } = await import("../../../../src/hosts/vscode/teaching-commands.ts");
 
 const nothing = () => {};
-const shared: object = Reflect.apply(sharedCommands, undefined, []);
+const shared: object = { ...sharedCommands, ...Reflect.apply(tourCommands, undefined, []) };
 /** These open files of the running cluster, which hold the past as well. */
 const opening: readonly CommandId[] = ["raftLab.openNodeAccount", "raftLab.openReplicatedLog"];
 const others = commandIds.filter((id) => !(id in shared) && !opening.includes(id));
@@ -59,18 +66,19 @@ function extension(shows: PanelContent) {
     runSeedAgain: nothing,
     debugSeed: nothing,
     debugMoment: nothing,
-    goToCode: nothing,
     showFinding: nothing,
     explainRun: nothing,
   };
   // The stand-ins have only what commands use.
-  const state = {
-    language: { restart: nothing },
-    practice: { guide: { practise: nothing } },
-    recordings: () => recordings,
-    contextValues: () => ({}),
-  };
-  const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
+  const practice = { guide: { practise: nothing } };
+  const features = [
+    { commands: Reflect.apply(recordingCommands, undefined, [() => recordings]) },
+    ownNodesInWindow,
+    programLogsInWindow(() => import("../../../../src/hosts/vscode/logs/logs-entry.ts")),
+    { commands: Reflect.apply(teachingCommands, undefined, [{}, practice]) },
+  ];
+  const state = { language: { restart: nothing }, contextValues: () => ({}) };
+  const all: CommandHandlers = Reflect.apply(allCommands, undefined, [features, state]);
   const run = (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>
     Reflect.apply(runCommand, undefined, [all[id], given, windowContext]);
   return { run, lab, done, calls, isLive };

@@ -2,8 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import type { TestContext } from "node:test";
-import type { AllCommands } from "../../../../../src/hosts/vscode/commands.ts";
-import type { CommandId } from "../../../../../src/hosts/vscode/ui/manifest.ts";
+import type { CommandsOf } from "../../../../../src/hosts/vscode/window/command.ts";
 import { sourceThread } from "../thread.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -13,6 +12,8 @@ const vscode = await import("vscode");
 const { Lab } = await import("../../../../../src/commands/lab/lab.ts");
 const { vscodeHost } = await import("../../../../../src/hosts/vscode/ui/host.ts");
 const { allCommands } = await import("../../../../../src/hosts/vscode/commands.ts");
+const { ownNodesInWindow } =
+  await import("../../../../../src/hosts/vscode/own-nodes/own-nodes-in-window.ts");
 
 const repository = join(import.meta.dirname, "../../../../..");
 
@@ -106,8 +107,11 @@ export async function editorWith(
       globalState,
     },
   };
-  const all: AllCommands = Reflect.apply(allCommands, undefined, [{}]);
-  const run = async (id: CommandId, raw?: unknown): Promise<unknown> =>
+  const all: CommandsOf<"main" | "ownNodes"> = Reflect.apply(allCommands, undefined, [
+    [ownNodesInWindow],
+    {},
+  ]);
+  const run = async (id: keyof typeof all, raw?: unknown): Promise<unknown> =>
     await Reflect.apply(all[id], undefined, [raw, parts, false]);
   return {
     root,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { TestRecorded } from "../../../../../src/hosts/vscode/recording/test-recorded.ts";
 import { noCoverage } from "../../../../../src/rules/observed/index.ts";
-import type { TestRecorded } from "../../../../../src/hosts/vscode/ui/api.ts";
 import { diagnosis, undiagnosed } from "../../../../support/diagnoses.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";

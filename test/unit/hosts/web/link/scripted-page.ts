@@ -8,7 +8,7 @@ import { PageAddress } from "../../../../../src/hosts/web/link/page-address.ts";
 import { serializeLink, type Link } from "../../../../../src/hosts/web/link/link.ts";
 import { Run } from "../../../../../src/run/index.ts";
 import { scenarioSource } from "../../../../../src/sources/scenario/index.ts";
-import { scriptedContext } from "../../../commands/scripted-host.ts";
+import { contextWithTour } from "../../../commands/tour/context-with-tour.ts";
 
 function lessonFile(name: string): string {
   return join(import.meta.dirname, `../../../../../scenarios/${name}.raft`);
@@ -35,7 +35,7 @@ export async function scriptedPage(
   first: string,
   { packed, hasTask = false, lastLocation }: Visit = {},
 ) {
-  const commandContext = scriptedContext(context);
+  const commandContext = contextWithTour(context);
   const { host, panel } = commandContext;
   const lessons = new WeakMap<Run, string>();
   const state = { at: 0, writes: 0, isSlide: false, doorsShown: 0, tasksShown: 0 };

@@ -128,22 +128,3 @@ test("the editor reads the logs anew when the file changes", async (t) => {
   await editor.hasCodes(uriOf(file));
   assert.deepEqual(editor.errors, []);
 });
-
-test("a line of a log leads to the call in the Go source that printed it", async (t) => {
-  const folder = await folderFor(t);
-  await mkdir(join(folder, "raft"));
-  const source = join(folder, "raft", "raft.go");
-  await writeFile(
-    source,
-    'package raft\n\n\tDPrintf("peer %d 成为本届领导 term=%d", rf.me, rf.currentTerm)\n',
-  );
-  const uri = uriOf(join(folder, "out.log"));
-  const editor = await TestEditor.open(t);
-  await editor.show(uri, log, "raft-output");
-  const ask = (line: number, method = "textDocument/definition") =>
-    editor.ask(method, uri, { position: { line, character: 3 } });
-  const range = { start: { line: 2, character: 0 }, end: { line: 3, character: 0 } };
-  assert.deepEqual(await ask(1), { uri: uriOf(source), range });
-  assert.deepEqual(await ask(1, "textDocument/implementation"), { uri: uriOf(source), range });
-  assert.equal(await ask(2), null);
-});

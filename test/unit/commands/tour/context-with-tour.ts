@@ -1,0 +1,14 @@
+import type { TestContext } from "node:test";
+import { TourGuide, tourCommands } from "../../../../src/commands/index.ts";
+import { scriptedContext } from "../scripted-host.ts";
+
+/** A scripted host that also has the guided tour. */
+export function contextWithTour(context: TestContext) {
+  const scripted = scriptedContext(context);
+  /** One item for each time that the tour was followed to its end. */
+  const tourEnds: "ended"[] = [];
+  const guide = new TourGuide(scripted.panel, () => tourEnds.push("ended"));
+  for (const [id, command] of Object.entries(tourCommands(guide)))
+    scripted.commands.set(id, command);
+  return { ...scripted, guide, tourEnds };
+}

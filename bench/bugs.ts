@@ -12,10 +12,10 @@ import { access, appendFile, cp, mkdtemp, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { findGo, type GoLab } from "../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
-import { requireLab } from "../src/sources/go-tests/lab/lab.ts";
-import { userCacheFolder } from "../src/sources/go-tests/virtual/index.ts";
+import { findGo, type GoLab } from "../src/features/go-lab/index.ts";
+import { writePlainOverlay } from "../src/features/go-lab/instrument/overlay.ts";
+import { requireLab } from "../src/features/go-lab/lab/lab.ts";
+import { userCacheFolder } from "../src/features/go-lab/virtual/index.ts";
 import { median } from "./median.ts";
 
 /** The seconds of each run; `Infinity` if it has shown no bug. */

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { GoLab, RecordOptions } from "../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
-import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
-import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
+import type { GoLab, RecordOptions } from "../src/features/go-lab/index.ts";
+import { writePlainOverlay } from "../src/features/go-lab/instrument/overlay.ts";
+import { goTest, runGo } from "../src/features/go-lab/running/run-tests.ts";
+import { prepareServers } from "../src/features/go-lab/running/server-processes.ts";
 
 /** The time of this process and of the programs that have ended. */
 export function cpuSeconds(): number {

@@ -1,11 +1,11 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findGo, findLab } from "../src/sources/go-tests/index.ts";
-import { writeOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
-import { RecordDecoder } from "../src/sources/go-tests/records/records.ts";
-import { RecordingReader } from "../src/sources/go-tests/recording/recording-reader.ts";
-import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
+import { findGo, findLab } from "../src/features/go-lab/index.ts";
+import { writeOverlay } from "../src/features/go-lab/instrument/overlay.ts";
+import { RecordDecoder } from "../src/features/go-lab/records/records.ts";
+import { RecordingReader } from "../src/features/go-lab/recording/recording-reader.ts";
+import { runProcess } from "../src/features/go-lab/lab/run-process.ts";
 
 export interface RecorderFigure {
   /** The size of everything that the nodes sent and saved. */

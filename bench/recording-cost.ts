@@ -9,10 +9,10 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { findGoForLab, findLab, type GoLab } from "../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
-import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
-import { goTest } from "../src/sources/go-tests/running/run-tests.ts";
+import { findGoForLab, findLab, type GoLab } from "../src/features/go-lab/index.ts";
+import { writePlainOverlay } from "../src/features/go-lab/instrument/overlay.ts";
+import { runProcess } from "../src/features/go-lab/lab/run-process.ts";
+import { goTest } from "../src/features/go-lab/running/run-tests.ts";
 import { median } from "./median.ts";
 
 /** CPU seconds. */

@@ -15,16 +15,17 @@
  * With `--failures [--suites N] [--churn N]`, the tester alone runs all tests with N seeds, and the failures are
  * listed. Only the first `--churn` seeds have the churn tests, which take most of the time.
  */
+import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { addToGroup } from "../src/platform/index.ts";
-import { findGoForLab, findLab, type GoLab } from "../src/sources/go-tests/index.ts";
-import { isSafetyViolationVerdict } from "../src/sources/go-tests/output/tester-output.ts";
-import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
-import type * as Trying from "../src/sources/go-tests/search/try-seed.ts";
+import { findGoForLab, findLab, type GoLab } from "../src/features/go-lab/index.ts";
+import { isSafetyViolationVerdict } from "../src/features/go-lab/output/tester-output.ts";
+import type * as Program from "../src/features/go-lab/running/virtual-program.ts";
+import type * as Trying from "../src/features/go-lab/search/try-seed.ts";
 import { median } from "./median.ts";
 import { cpuSeconds, measurePlainRun } from "./cpu-time.ts";
 
@@ -152,7 +153,11 @@ async function built(named: string, number: number) {
   const go = found.kind === "found" ? found.go.path : refuse(`no Go builds ${named}`);
   const options = { folder: lab.folder, run, go, environment };
   const buildWith = async (name: string, checkout: string) => {
-    const source = pathToFileURL(resolve(checkout, "src/sources/go-tests")).href;
+    // The other checkout may be a release up to 0.6.0.
+    const older = resolve(checkout, "src/sources/go-tests");
+    const source = pathToFileURL(
+      existsSync(older) ? older : resolve(checkout, "src/features/go-lab"),
+    ).href;
     const trying: typeof Trying = await import(`${source}/search/try-seed.ts`);
     const running: typeof Program = await import(`${source}/running/virtual-program.ts`);
     const folder = join(scratch, String(number), name);

@@ -90,7 +90,7 @@ async function bundled(): Promise<{ texts: ReadonlyMap<string, string>; metafile
       { in: "media/web/unready.css", out: "unready" },
       { in: "tools/web-panel.cjs", out: "panel" },
       { in: "media/panel.css", out: "panel" },
-      { in: "src/views/practice/main.ts", out: "practice" },
+      { in: "src/features/teaching/pages/practice/main.ts", out: "practice" },
       { in: "media/practice.css", out: "practice" },
     ],
     define: { contributedToPanel: JSON.stringify(contributedToPanel()) },

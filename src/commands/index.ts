@@ -65,7 +65,7 @@ export type {
 } from "./host/prompts.ts";
 export { clauseHolds, type ContextValues } from "./host/when-clause.ts";
 export { notifyOfProblems } from "./lab/notify-of-problems.ts";
-export type { CommandContext, CommandHandler } from "./lab/command.ts";
+export type { CommandContext, CommandHandler, CommandTable } from "./lab/command.ts";
 export { Emitter } from "./lab/emitter.ts";
 export { currentContextKeys } from "./lab/context-keys.ts";
 export { addToOpenRuns, findOpenRunByFile } from "./lab/keep-open.ts";
@@ -76,8 +76,6 @@ export { Panel, type Guide } from "./lab/panel.ts";
 export { runName } from "./lab/run-name.ts";
 export { runningCluster, type HostedCluster, type RunningCluster } from "./lab/running-cluster.ts";
 export { selectedNode } from "./lab/selected.ts";
-export { PracticeGuide, type PracticeHost } from "./practice/practice-guide.ts";
-export { exerciseNamed } from "./practice/practise-argument.ts";
 export {
   openWithProgress,
   proposedFileName,
@@ -99,5 +97,3 @@ export {
   pngScale,
   type PictureFormat,
 } from "./timeline/picture-choice.ts";
-export { tourCommands } from "./tour/commands.ts";
-export { TourGuide } from "./tour/tour-guide.ts";

@@ -24,11 +24,11 @@ export interface BookRule {
 export type EvidenceKind =
   /** All events of our own nodes. The detectors are in src/rules/checks. */
   | "trace"
-  /** The calls and saved states of somebody else's nodes. The detectors are in src/rules/observed. */
+  /** The calls and saved states of somebody else's nodes. The detectors are in src/features/message-checks/observed. */
   | "observed"
   /** What clients asked somebody else's nodes, and were told. The detector is in src/rules/linearizability. */
   | "clients"
-  /** How the processes of somebody else's nodes end. The detector is in src/sources/own-nodes/router. */
+  /** How the processes of somebody else's nodes end. The detector is in src/features/own-nodes/router. */
   | "processes"
   /** Node files, node output and the logs of other programs. The detectors are in src/sources/files. */
   | "files"

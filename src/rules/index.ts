@@ -23,6 +23,8 @@ export {
   type IndexVariable,
   type SourceLocation,
   type SupportingLine,
+  type FindingParts,
+  type PossibleCause,
 } from "./finding.ts";
 export type {
   Cause,
@@ -35,9 +37,12 @@ export type {
 export {
   uncheckedReasonText,
   unreadMessagesText,
+  classifyFinding,
+  guessesRemark,
   type Assumption,
   type AssumptionStrength,
   type UncheckedReason,
+  type FindingDecision,
 } from "./verdict.ts";
 export type { FinalNodeLog, FinalNodeLogs, Violation, ViolationKind } from "./violation.ts";
 export type { OwnNodesProgress, OwnNodesSummary, SummaryRow } from "./own-nodes-summary.ts";

@@ -1,14 +1,17 @@
 import { basename, join } from "node:path";
 import type { Preset } from "../../src/cluster/index.ts";
 import { runningCluster, type RunningCluster } from "../../src/commands/index.ts";
-import { currentClusterStatus } from "../../src/hosts/vscode/checklist/cluster-status.ts";
-import { Refresher } from "../../src/hosts/vscode/checklist/refresher.ts";
+import { currentClusterStatus } from "../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { Refresher } from "../../src/features/teaching/vscode/checklist/refresher.ts";
 import { firstDifference, lastIndex } from "../../src/raft/index.ts";
 import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { openLiveSource, type LiveCluster } from "../../src/sources/live/index.ts";
 import { ClusterHistoryStorage } from "../../src/sources/saved/index.ts";
-import { createChecklist, needsRecheck } from "../../src/teaching/checklist/index.ts";
-import { checkLabProgress, type LabWorkPaths } from "../../src/teaching/checklist/node/index.ts";
+import { createChecklist, needsRecheck } from "../../src/features/teaching/checklist/index.ts";
+import {
+  checkLabProgress,
+  type LabWorkPaths,
+} from "../../src/features/teaching/checklist/node/index.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { TestContext } from "node:test";
 import { embedFileAsHtml } from "../../src/sources/saved/index.ts";
-import type { MarkedClass } from "../../src/teaching/marking/index.ts";
-import { checksumPlaceholder } from "../../src/teaching/report/page/checksum.ts";
+import type { MarkedClass } from "../../src/features/teaching/marking/index.ts";
+import { checksumPlaceholder } from "../../src/features/teaching/report/page/checksum.ts";
 import { createZip } from "../support/create-zip.ts";
 
 export type Contents = Readonly<Record<string, string | Buffer>>;

@@ -10,8 +10,8 @@ import {
   withSolution,
   withStudentName,
   type PracticeAnswers,
-} from "../../src/teaching/answers/index.ts";
-import { generateQuestion } from "../../src/teaching/questions/index.ts";
+} from "../../src/features/teaching/answers/index.ts";
+import { generateQuestion } from "../../src/features/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A teacher's puzzle. The player may wake nodes and deliver messages, and nothing else. */

@@ -7,10 +7,13 @@ import { suite, test } from "node:test";
 import {
   executeOwnNodes,
   type FinishedOwnNodesRun,
-} from "../../src/hosts/cli/run/execute-own-nodes.ts";
-import { hasRuleViolation, ownNodesText } from "../../src/hosts/cli/run/own-nodes-report.ts";
+} from "../../src/features/own-nodes/cli/execute-own-nodes.ts";
+import {
+  hasRuleViolation,
+  ownNodesText,
+} from "../../src/features/own-nodes/cli/own-nodes-report.ts";
 import type { Run } from "../../src/run/index.ts";
-import { readSetup } from "../../src/sources/own-nodes/setup/index.ts";
+import { readSetup } from "../../src/features/own-nodes/setup/index.ts";
 import { debianPython } from "../../tools/python.mjs";
 
 interface Case {

@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite, test, type TestContext } from "node:test";
-import { StartFailure, type OwnNodesWarning } from "../../src/sources/own-nodes/index.ts";
+import { StartFailure, type OwnNodesWarning } from "../../src/features/own-nodes/index.ts";
 import { until } from "../support/until.ts";
 import { isAlive, runNodes, setupOf, type RunningNodes } from "./running-nodes.ts";
 import { misbehaviourCommand, smallRaft, testedWires, type TestedWire } from "./small-rafts.ts";

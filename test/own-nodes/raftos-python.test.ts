@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findRaftosPythons, pythonWithRaftos } from "../../src/sources/own-nodes/index.ts";
+import { findRaftosPythons, pythonWithRaftos } from "../../src/features/own-nodes/index.ts";
 
 test("a Python is offered only if it can import raftos, and the trial leaves no file", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-python-"));

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
-import { NodeProcess } from "../../src/sources/own-nodes/processes/index.ts";
-import { openRaftosWire } from "../../src/sources/own-nodes/wires/raftos/index.ts";
+import { NodeProcess } from "../../src/features/own-nodes/processes/index.ts";
+import { openRaftosWire } from "../../src/features/own-nodes/wires/raftos/index.ts";
 import { debianPython } from "../../tools/python.mjs";
 import { until } from "../support/until.ts";
 import { FakeRouter, threeNodes } from "../unit/sources/own-nodes/wires/fake-router.ts";

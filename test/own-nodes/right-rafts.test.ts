@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { suite, test } from "node:test";
 import type { Message, NodeId, Term } from "../../src/raft/index.ts";
-import { loadSetup } from "../../src/sources/own-nodes/setup/index.ts";
+import { loadSetup } from "../../src/features/own-nodes/setup/index.ts";
 import { runNodes, setupOf, type FinishedRun } from "./running-nodes.ts";
 import { grpcClient, smallRaft, testedWires } from "./small-rafts.ts";
 import { runStandardSeries } from "./standard-series.ts";

@@ -11,8 +11,8 @@ import {
   type OwnNodesResult,
   type OwnNodesSource,
   type OwnNodesWarning,
-} from "../../src/sources/own-nodes/index.ts";
-import { readSetup, type Setup } from "../../src/sources/own-nodes/setup/index.ts";
+} from "../../src/features/own-nodes/index.ts";
+import { readSetup, type Setup } from "../../src/features/own-nodes/setup/index.ts";
 import type { EventOf, TraceEvent } from "../../src/trace/index.ts";
 import { until } from "../support/until.ts";
 import { raftsFolder } from "./small-rafts.ts";

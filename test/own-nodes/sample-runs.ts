@@ -6,9 +6,9 @@ import { join } from "node:path";
 import {
   executeOwnNodes,
   type FinishedOwnNodesRun,
-} from "../../src/hosts/cli/run/execute-own-nodes.ts";
+} from "../../src/features/own-nodes/cli/execute-own-nodes.ts";
 import type { Finding } from "../../src/rules/index.ts";
-import { loadSetup, setupName } from "../../src/sources/own-nodes/index.ts";
+import { loadSetup, setupName } from "../../src/features/own-nodes/index.ts";
 
 export interface MarkedBug {
   /** The function that has the mark. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { runSeries } from "../../src/sources/own-nodes/index.ts";
-import type { Setup } from "../../src/sources/own-nodes/setup/index.ts";
+import { runSeries } from "../../src/features/own-nodes/index.ts";
+import type { Setup } from "../../src/features/own-nodes/setup/index.ts";
 import { until } from "../support/until.ts";
 import { runNodes, type FinishedRun, type RunningNodes } from "./running-nodes.ts";
 

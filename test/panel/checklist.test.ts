@@ -1,7 +1,10 @@
 /** Tests the page of the lab's list, in Chromium: everybody can read it, and it works by keys alone. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Checklist, ChecklistItem } from "../../src/views/checklist/index.ts";
+import type {
+  Checklist,
+  ChecklistItem,
+} from "../../src/features/teaching/pages/checklist/index.ts";
 import { findAxeViolations } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { waitUntilDrawn } from "./preview.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { marksColumnIds } from "../../src/views/marks/index.ts";
+import { marksColumnIds } from "../../src/features/teaching/pages/marks/index.ts";
 import { repeatedTestOptions } from "../support/case-count.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
 import { findAxeViolations } from "./axe.ts";

@@ -4,8 +4,11 @@
  */
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { builtInLevel, puzzleIds } from "../../src/teaching/puzzles/index.ts";
-import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
+import { builtInLevel, puzzleIds } from "../../src/features/teaching/puzzles/index.ts";
+import {
+  decodePracticeRequest,
+  type PracticeScreen,
+} from "../../src/features/teaching/pages/practice/index.ts";
 import { runsFewerCases } from "../support/case-count.ts";
 import { screensOfSolution } from "../support/puzzle-screens.ts";
 import {

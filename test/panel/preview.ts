@@ -8,10 +8,10 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import type { NodeOutputUpdate } from "../../src/views/node-output/index.ts";
-import type { Checklist } from "../../src/views/checklist/index.ts";
-import type { MarksUpdate } from "../../src/views/marks/index.ts";
+import type { Checklist } from "../../src/features/teaching/pages/checklist/index.ts";
+import type { MarksUpdate } from "../../src/features/teaching/pages/marks/index.ts";
 import type { PageExportRequest, PanelUpdate } from "../../src/views/panel/index.ts";
-import type { PracticeUpdate } from "../../src/views/practice/index.ts";
+import type { PracticeUpdate } from "../../src/features/teaching/pages/practice/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
 import { themeVariables, type PreviewTheme } from "./themes.ts";
@@ -21,7 +21,15 @@ const root = join(import.meta.dirname, "..", "..");
 /** The page tests run with a low priority, so beside a window they can take many times as long as alone. */
 export const pageTimeoutMillis = 120_000;
 
-export type PageName = "panel" | "node-output" | "marks" | "checklist" | "practice";
+const pageEntries = {
+  panel: "src/views/panel/main.ts",
+  "node-output": "src/views/node-output/main.ts",
+  marks: "src/features/teaching/pages/marks/main.ts",
+  checklist: "src/features/teaching/pages/checklist/main.ts",
+  practice: "src/features/teaching/pages/practice/main.ts",
+};
+
+export type PageName = keyof typeof pageEntries;
 
 export interface PreviewOptions {
   readonly theme: PreviewTheme;
@@ -200,7 +208,7 @@ async function filesOfPage(name: PageName): Promise<ReadonlyMap<string, File>> {
   const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [
-      { in: `src/views/${name}/main.ts`, out: "page" },
+      { in: pageEntries[name], out: "page" },
       { in: `media/${name}.css`, out: "page" },
     ],
     outdir: "dist",

@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { embeddedFiles, htmlOfReport } from "../../src/sources/saved/index.ts";
 import { detectReportFormat } from "../../src/sources/text/index.ts";
-import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
+import { typedIn, writeReport } from "../../src/features/teaching/report/index.ts";
 import { chromiumPath, launchChromium } from "../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { findAxeViolations } from "./axe.ts";

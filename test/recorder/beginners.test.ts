@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests } from "../../src/features/go-lab/index.ts";
 import { changedLab, raftFileChanges, type Change } from "./changed-lab.ts";
 
 async function causeIn(changes: readonly Change[], run = "TestInitialElection2A") {

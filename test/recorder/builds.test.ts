@@ -9,9 +9,9 @@ import {
   findGo,
   recordTests,
   type RecordOptions,
-} from "../../src/sources/go-tests/index.ts";
-import { runProcess } from "../../src/sources/go-tests/lab/run-process.ts";
-import { killTimeoutMillis } from "../../src/sources/go-tests/running/test-program.ts";
+} from "../../src/features/go-lab/index.ts";
+import { runProcess } from "../../src/features/go-lab/lab/run-process.ts";
+import { killTimeoutMillis } from "../../src/features/go-lab/running/test-program.ts";
 
 let go = "";
 

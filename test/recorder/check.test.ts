@@ -5,7 +5,7 @@ import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
-import { labResultOf, type LabCheckResult } from "../../src/rules/lab-check/index.ts";
+import { labResultOf, type LabCheckResult } from "../../src/features/go-lab/lab-check/index.ts";
 import {
   checkLab,
   digestOfLab,
@@ -13,7 +13,7 @@ import {
   findLab,
   loadSavedCheck,
   type CheckTask,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import { changedLab } from "./changed-lab.ts";
 
 let [go, root, lab, right] = ["", "", "", ""];

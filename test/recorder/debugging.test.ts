@@ -11,10 +11,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test, type TestContext } from "node:test";
 import { pathToFileURL } from "node:url";
-import { DebugConsoleOutput } from "../../src/sources/go-tests/debugging/debug-console-output.ts";
-import { buildForDebugger } from "../../src/sources/go-tests/debugging/debug-program.ts";
-import { StopInspector } from "../../src/sources/go-tests/debugging/stop-inspector.ts";
-import { TimeTravelNavigator } from "../../src/sources/go-tests/debugging/time-travel-navigator.ts";
+import { DebugConsoleOutput } from "../../src/features/go-lab/debugging/debug-console-output.ts";
+import { buildForDebugger } from "../../src/features/go-lab/debugging/debug-program.ts";
+import { StopInspector } from "../../src/features/go-lab/debugging/stop-inspector.ts";
+import { TimeTravelNavigator } from "../../src/features/go-lab/debugging/time-travel-navigator.ts";
 import {
   BuildCache,
   findDelve,
@@ -24,8 +24,8 @@ import {
   locationOfMoment,
   type DebugLaunch,
   type DebugLocation,
-} from "../../src/sources/go-tests/index.ts";
-import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
+} from "../../src/features/go-lab/index.ts";
+import { shortTestSeed } from "../../src/features/go-lab/request/seed.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { DebugDriver, recordedSeed, type ObservedStop } from "../support/debug-driver.ts";
 import { until } from "../support/until.ts";

@@ -4,7 +4,7 @@ import { cp, mkdtemp, readdir, readFile, realpath, rm, writeFile } from "node:fs
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests } from "../../src/features/go-lab/index.ts";
 
 /** Until 2020, the function that makes a node also reads what the node applies. */
 function withOldTester(text: string): string {

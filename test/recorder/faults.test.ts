@@ -4,7 +4,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests } from "../../src/features/go-lab/index.ts";
 
 const start = "func (rf *Raft) Start(command interface{}) (int, int, bool) {\n";
 

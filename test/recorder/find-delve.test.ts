@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { findDelve, isDelveCompatible } from "../../src/sources/go-tests/debugging/find-delve.ts";
+import { findDelve, isDelveCompatible } from "../../src/features/go-lab/debugging/find-delve.ts";
 
 test("a Delve fits the versions of Go that it accepts itself", () => {
   const minors = [19, 20, 21, 22, 23, 24, 25, 26, 27];

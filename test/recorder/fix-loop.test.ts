@@ -8,13 +8,13 @@ import {
   shortTestName,
   type LabCheck,
   type LabCheckResult,
-} from "../../src/rules/lab-check/index.ts";
+} from "../../src/features/go-lab/lab-check/index.ts";
 import {
   checkLab,
   findGo,
   updateSavedCheck,
   type CheckTask,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import { checkOf, counterexampleWith } from "../unit/rules/lab-check/checks.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
 

@@ -8,8 +8,8 @@ import { cp, mkdtemp, readFile, realpath, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { after, before, suite, test } from "node:test";
-import { buildForDebugger } from "../../src/sources/go-tests/debugging/debug-program.ts";
-import { findGo } from "../../src/sources/go-tests/index.ts";
+import { buildForDebugger } from "../../src/features/go-lab/debugging/debug-program.ts";
+import { findGo } from "../../src/features/go-lab/index.ts";
 import { serversLab } from "./servers-lab.ts";
 
 suite("go vet", () => {
@@ -67,7 +67,7 @@ suite("go vet", () => {
   test("accepts the runtime patch, the recorder, the short tests and the debugger's files", async () => {
     const root = join(folder, "lab");
     await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
-    const proof = join(import.meta.dirname, "../../src/sources/go-tests/virtual/go/proof");
+    const proof = join(import.meta.dirname, "../../src/features/go-lab/virtual/go/proof");
     await cp(proof, join(root, "proof"), { recursive: true });
     assertPassesVet(root, [...(await applyOverlay(join(root, "raft"))), "./proof"]);
   });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findGo } from "../../src/sources/go-tests/index.ts";
+import { findGo } from "../../src/features/go-lab/index.ts";
 
 test("our Go files are formatted as gofmt does it", async () => {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");

@@ -4,9 +4,9 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { Delve } from "../../src/sources/go-tests/debugging/delve.ts";
-import { withMacAdvice } from "../../src/sources/go-tests/debugging/mac-advice.ts";
-import { findDelve, findGo } from "../../src/sources/go-tests/index.ts";
+import { Delve } from "../../src/features/go-lab/debugging/delve.ts";
+import { withMacAdvice } from "../../src/features/go-lab/debugging/mac-advice.ts";
+import { findDelve, findGo } from "../../src/features/go-lab/index.ts";
 
 const skip = process.platform !== "linux" && "elsewhere, Delve may find Apple's own debugserver";
 

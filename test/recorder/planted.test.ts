@@ -1,7 +1,7 @@
 /** The trial `recorder:planted` must plant what it says, and must notice a wrong statement. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { StudentCode } from "../../src/sources/go-tests/lab/student-code.ts";
+import { StudentCode } from "../../src/features/go-lab/lab/student-code.ts";
 import { parsedFiles } from "../support/parsed-go.ts";
 import { causeIn, failing, passing } from "../unit/rules/lab-check/checks.ts";
 import { lineMistakesIn } from "./planted/line-mistakes.ts";

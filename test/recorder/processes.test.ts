@@ -10,7 +10,7 @@ import {
   findLab,
   recordTests,
   type RecordOptions,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 
 const here = import.meta.dirname;

@@ -13,7 +13,7 @@ import {
   findLab,
   recordTests,
   type RecordedTests,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { repeatedTestOptions } from "../support/case-count.ts";
 

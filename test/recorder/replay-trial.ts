@@ -18,15 +18,15 @@ import {
   labResultOf,
   shortTestName,
   type LabCheck,
-} from "../../src/rules/lab-check/index.ts";
+} from "../../src/features/go-lab/lab-check/index.ts";
 import {
   CheckWorker,
   findGo,
   updateSavedCheck,
   type GoLab,
-} from "../../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../../src/sources/go-tests/instrument/overlay.ts";
-import { readStudentCode } from "../../src/sources/go-tests/lab/student-code.ts";
+} from "../../src/features/go-lab/index.ts";
+import { writePlainOverlay } from "../../src/features/go-lab/instrument/overlay.ts";
+import { readStudentCode } from "../../src/features/go-lab/lab/student-code.ts";
 import { lineMistakesIn } from "./planted/line-mistakes.ts";
 import { withCopyOf, withMistake } from "./planted/solution-copy.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { appendFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { findGo, recordTests, type RecordedTests } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests, type RecordedTests } from "../../src/features/go-lab/index.ts";
 import { changedLab, raftFileChanges, scriptedTestChanges } from "./changed-lab.ts";
 
 const when = (bug: string, code: string): string => `if broken == "${bug}" {\n${code}\n}\n`;

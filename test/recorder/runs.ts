@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests } from "../../src/features/go-lab/index.ts";
 
 /** How many recordings run at once. Their tests spend most of the time waiting. */
 const atOnce = 6;

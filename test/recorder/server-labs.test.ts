@@ -13,7 +13,7 @@ import {
   virtualSource,
   type DebugLaunch,
   type DebugLocation,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { DebugDriver, recordedSeed } from "../support/debug-driver.ts";
 import { serversLab } from "./servers-lab.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/features/go-lab/index.ts";
 import { changedLab } from "./changed-lab.ts";
 
 const builds = new BuildCache();

@@ -3,21 +3,21 @@ import assert from "node:assert/strict";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
+import { BuildCache, findGo, recordTests } from "../../src/features/go-lab/index.ts";
+import { requireLab } from "../../src/features/go-lab/lab/lab.ts";
 import {
   parseFaultScript,
   scriptText,
   type FaultScript,
-} from "../../src/sources/go-tests/request/script.ts";
-import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
-import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
-import { createRoundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
+} from "../../src/features/go-lab/request/script.ts";
+import { shortTestSeed } from "../../src/features/go-lab/request/seed.ts";
+import type { SeedEnvironment } from "../../src/features/go-lab/search/try-seed.ts";
+import { createRoundPlayer, type Round } from "../../src/features/go-lab/short/play-rounds.ts";
 import {
   exampleScriptsIn,
   exampleScriptsToRecord,
-} from "../../src/sources/go-tests/short/example-scripts.ts";
-import { formatRoundSteps } from "../../src/sources/go-tests/short/round-trace.ts";
+} from "../../src/features/go-lab/short/example-scripts.ts";
+import { formatRoundSteps } from "../../src/features/go-lab/short/round-trace.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const builds = new BuildCache();

@@ -10,19 +10,19 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { groupBy } from "../../src/platform/index.ts";
-import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
-import { scriptText } from "../../src/sources/go-tests/request/script.ts";
-import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
-import { generateScript } from "../../src/sources/go-tests/short/generate-script.ts";
+import { findGo, recordTests } from "../../src/features/go-lab/index.ts";
+import { requireLab } from "../../src/features/go-lab/lab/lab.ts";
+import { scriptText } from "../../src/features/go-lab/request/script.ts";
+import { shortTestSeed } from "../../src/features/go-lab/request/seed.ts";
+import { generateScript } from "../../src/features/go-lab/short/generate-script.ts";
 import {
   createRoundPlayer,
   maxRoundsPerProcess,
   type PlayedRound,
-} from "../../src/sources/go-tests/short/play-rounds.ts";
-import { exampleScriptsIn } from "../../src/sources/go-tests/short/example-scripts.ts";
-import { shrinkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { formatRoundSteps } from "../../src/sources/go-tests/short/round-trace.ts";
+} from "../../src/features/go-lab/short/play-rounds.ts";
+import { exampleScriptsIn } from "../../src/features/go-lab/short/example-scripts.ts";
+import { shrinkRound } from "../../src/features/go-lab/short/shrink-round.ts";
+import { formatRoundSteps } from "../../src/features/go-lab/short/round-trace.ts";
 import { counterexampleLines, formatCounterexample } from "../../src/views/wording/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import type { PlantedResult } from "./planted/plant.ts";

@@ -9,24 +9,24 @@ import {
   labResultOf,
   shortTestName,
   type LabCheckResult,
-} from "../../src/rules/lab-check/index.ts";
-import { BuildCache, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
-import { parseFaultScript, scriptText } from "../../src/sources/go-tests/request/script.ts";
-import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
-import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
-import { withMistakeAndLogs } from "../../src/sources/go-tests/short/counterexample.ts";
+} from "../../src/features/go-lab/lab-check/index.ts";
+import { BuildCache, checkLab, findGo, recordTests } from "../../src/features/go-lab/index.ts";
+import { requireLab } from "../../src/features/go-lab/lab/lab.ts";
+import { parseFaultScript, scriptText } from "../../src/features/go-lab/request/script.ts";
+import { shortTestSeed } from "../../src/features/go-lab/request/seed.ts";
+import type { SeedEnvironment } from "../../src/features/go-lab/search/try-seed.ts";
+import { withMistakeAndLogs } from "../../src/features/go-lab/short/counterexample.ts";
 import {
   generateScript,
   generateTargetedScript,
-} from "../../src/sources/go-tests/short/generate-script.ts";
+} from "../../src/features/go-lab/short/generate-script.ts";
 import {
   createRoundPlayer,
   type PlayedRound,
   type Round,
-} from "../../src/sources/go-tests/short/play-rounds.ts";
-import { shrinkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { formatRoundSteps, readRoundTraces } from "../../src/sources/go-tests/short/round-trace.ts";
+} from "../../src/features/go-lab/short/play-rounds.ts";
+import { shrinkRound } from "../../src/features/go-lab/short/shrink-round.ts";
+import { formatRoundSteps, readRoundTraces } from "../../src/features/go-lab/short/round-trace.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const builds = new BuildCache();

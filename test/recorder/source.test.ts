@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { Run } from "../../src/run/index.ts";
-import { findGo, recordingSource, type RecordingTask } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordingSource, type RecordingTask } from "../../src/features/go-lab/index.ts";
 
 const agree = "TestBasicAgree2B";
 

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests } from "../../src/features/go-lab/index.ts";
 import { changedLab, raftFileChanges, type Change } from "./changed-lab.ts";
 
 const changes: readonly Change[] = [

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
-import { labResultOf, type EndedRun } from "../../src/rules/lab-check/index.ts";
+import { labResultOf, type EndedRun } from "../../src/features/go-lab/lab-check/index.ts";
 import { Run } from "../../src/run/index.ts";
 import {
   BuildCache,
@@ -19,8 +19,8 @@ import {
   recordingSource,
   recordTests,
   virtualSource,
-} from "../../src/sources/go-tests/index.ts";
-import { shortTestSeed } from "../../src/sources/go-tests/request/seed.ts";
+} from "../../src/features/go-lab/index.ts";
+import { shortTestSeed } from "../../src/features/go-lab/request/seed.ts";
 import { checkOf } from "../unit/rules/lab-check/checks.ts";
 
 /** For each wrong variant: its test, what the cause says, and one of its first two locations as `function: code`. */

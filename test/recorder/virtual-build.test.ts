@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { BuildCache, findGo } from "../../src/sources/go-tests/index.ts";
-import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
+import { BuildCache, findGo } from "../../src/features/go-lab/index.ts";
+import { requireLab } from "../../src/features/go-lab/lab/lab.ts";
 import { changedLab } from "./changed-lab.ts";
 
 async function copiedLab(t: TestContext) {

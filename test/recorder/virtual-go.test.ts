@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
-import { findGo } from "../../src/sources/go-tests/index.ts";
-import { virtualGoFor } from "../../src/sources/go-tests/virtual/index.ts";
+import { findGo } from "../../src/features/go-lab/index.ts";
+import { virtualGoFor } from "../../src/features/go-lab/virtual/index.ts";
 
 let [folder, realRoot, count] = ["", "", 0];
 

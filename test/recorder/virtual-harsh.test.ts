@@ -8,7 +8,7 @@ import {
   findGo,
   recordTests,
   type RecordOptions,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const changes = raftFileChanges([

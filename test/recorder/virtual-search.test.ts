@@ -9,7 +9,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { recordingText } from "../../src/hosts/cli/record/recording-report.ts";
+import { recordingText } from "../../src/features/go-lab/cli/recording-report.ts";
 import { Run } from "../../src/run/index.ts";
 import {
   BuildCache,
@@ -26,11 +26,11 @@ import {
   type VirtualOutcome,
   type VirtualRunMessage,
   type VirtualTask,
-} from "../../src/sources/go-tests/index.ts";
-import { requireLab } from "../../src/sources/go-tests/lab/lab.ts";
-import { runSeed } from "../../src/sources/go-tests/running/virtual-program.ts";
-import { RecordingBudget } from "../../src/sources/go-tests/search/recording-budget.ts";
-import { TestScheduler } from "../../src/sources/go-tests/search/test-scheduler.ts";
+} from "../../src/features/go-lab/index.ts";
+import { requireLab } from "../../src/features/go-lab/lab/lab.ts";
+import { runSeed } from "../../src/features/go-lab/running/virtual-program.ts";
+import { RecordingBudget } from "../../src/features/go-lab/search/recording-budget.ts";
+import { TestScheduler } from "../../src/features/go-lab/search/test-scheduler.ts";
 import { openRun } from "../../src/sources/saved/index.ts";
 import { caseCount } from "../support/case-count.ts";
 import { changedLab, type Change } from "./changed-lab.ts";

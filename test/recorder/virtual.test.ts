@@ -10,8 +10,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
-import { BuildCache, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
-import { virtualGoFor } from "../../src/sources/go-tests/virtual/index.ts";
+import { BuildCache, findGo, recordTests } from "../../src/features/go-lab/index.ts";
+import { virtualGoFor } from "../../src/features/go-lab/virtual/index.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
 
 const execute = promisify(execFile);

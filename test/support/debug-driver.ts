@@ -11,7 +11,7 @@ import {
   type DebugAdapter,
   type DebugLaunch,
   type DebugStop,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 
 export interface DebugFrame {
   readonly id: number;

@@ -14,7 +14,7 @@ import {
   findGo,
   locationOfDiagnosis,
   parseSeed,
-} from "../../src/sources/go-tests/index.ts";
+} from "../../src/features/go-lab/index.ts";
 import { DebugDriver, recordedSeed } from "./debug-driver.ts";
 
 const help = `Commands: next, in, out, continue, back, reverse, write FIELD, print EXPRESSION, locals,

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { getOrInsert } from "../../src/platform/index.ts";
-import type { FieldValue } from "../../src/sources/translation/index.ts";
+import type { FieldValue } from "../../src/features/message-checks/translation/index.ts";
 
 export type Body = { readonly [name: string]: FieldValue };
 export type PaperMethod = "RequestVote" | "AppendEntries" | "InstallSnapshot";

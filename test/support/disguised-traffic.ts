@@ -1,5 +1,5 @@
 /** Gives the reader of own nodes the messages of a run in a disguise, as a wire would. No process starts. */
-import { isAboutSafety } from "../../src/rules/observed/index.ts";
+import { isAboutSafety } from "../../src/features/message-checks/observed/index.ts";
 import { ScriptedMessages } from "../unit/sources/own-nodes/message-reading/scripted-messages.ts";
 import { Disguise, type Body, type DisguisedCall } from "./disguise.ts";
 import {

@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../src/platform/index.ts";
-import { isFields, type FieldValue } from "../../src/sources/translation/index.ts";
+import { isFields, type FieldValue } from "../../src/features/message-checks/translation/index.ts";
 
 const texts = new Map<string, readonly number[]>();
 

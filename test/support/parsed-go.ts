@@ -2,7 +2,7 @@ import {
   loadGoParser,
   type GoFiles,
   type GoSyntax,
-} from "../../src/sources/go-tests/lab/go-syntax.ts";
+} from "../../src/features/go-lab/lab/go-syntax.ts";
 
 const parse = await loadGoParser();
 

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
-import { builtInLevel, PuzzleAttempt, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import type { PuzzleScreen } from "../../src/views/practice/index.ts";
+import {
+  builtInLevel,
+  PuzzleAttempt,
+  type PuzzleId,
+} from "../../src/features/teaching/puzzles/index.ts";
+import type { PuzzleScreen } from "../../src/features/teaching/pages/practice/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** One of our puzzles at its start, and after each move of its solution. */

@@ -12,9 +12,9 @@ import {
   openClusterHistory,
 } from "../../src/sources/saved/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
-import type { Report } from "../../src/teaching/report/model.ts";
-import { readReportSource } from "../../src/teaching/report/node/read-report-source.ts";
-import { reportOfClusterHistory } from "../../src/teaching/report/report-of-cluster-history.ts";
+import type { Report } from "../../src/features/teaching/report/model.ts";
+import { readReportSource } from "../../src/features/teaching/report/node/read-report-source.ts";
+import { reportOfClusterHistory } from "../../src/features/teaching/report/report-of-cluster-history.ts";
 import { leaderIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { WrittenCluster } from "../logs/written-cluster.ts";

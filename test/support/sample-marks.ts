@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { answerSheetOf, markClass, readTask } from "../../src/teaching/marking/index.ts";
-import type { MarksUpdate } from "../../src/views/marks/index.ts";
+import { answerSheetOf, markClass, readTask } from "../../src/features/teaching/marking/index.ts";
+import type { MarksUpdate } from "../../src/features/teaching/pages/marks/index.ts";
 import { classOf30, taskText, writeClass } from "../marking/class-of-30.ts";
 
 /** The marks of the class of 30, as the extension hands them to the page. */

@@ -11,7 +11,7 @@ import type {
   PuzzleScreen,
   QuestionScreen,
   ShownQuestionPart,
-} from "../../src/views/practice/index.ts";
+} from "../../src/features/teaching/pages/practice/index.ts";
 
 const nameOf = (id: string) => id.replace("n", "node");
 

@@ -1,8 +1,12 @@
 /** The guided tour and the lesson in the paper's words, as samples for the page of the panel. */
 import assert from "node:assert/strict";
-import { Tour } from "../../src/commands/tour/tour.ts";
+import { Tour } from "../../src/features/teaching/commands/tour/tour.ts";
 import { Run, type RunSource } from "../../src/run/index.ts";
-import { paperTourSource, tourSources, tourTakeaways } from "../../src/teaching/tour/index.ts";
+import {
+  paperTourSource,
+  tourSources,
+  tourTakeaways,
+} from "../../src/features/teaching/tour/index.ts";
 import type { BeatPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";

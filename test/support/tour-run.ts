@@ -1,6 +1,6 @@
 import { Run } from "../../src/run/index.ts";
-import { paperTourSource } from "../../src/teaching/tour/index.ts";
-import { paperTourStops } from "../../src/teaching/tour/paper-stops.ts";
+import { paperTourSource } from "../../src/features/teaching/tour/index.ts";
+import { paperTourStops } from "../../src/features/teaching/tour/paper-stops.ts";
 import { createNameLookup, inEnglish } from "../../src/views/wording/sentences/index.ts";
 
 /** The run of the lesson in the paper's words, and its stops in English. */

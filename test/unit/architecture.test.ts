@@ -5,7 +5,7 @@ import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
 import { visibleNamesIn } from "../support/visible-names.ts";
 import { groupBy } from "../../src/platform/index.ts";
-import { layerTable } from "./layer-table.ts";
+import { featureLists, layerTable } from "./layer-table.ts";
 
 const root = join(import.meta.dirname, "../..");
 const layers = new Map(layerTable.map((layer) => [layer.folder, layer]));
@@ -13,6 +13,10 @@ const layers = new Map(layerTable.map((layer) => [layer.folder, layer]));
 /** The innermost layer that holds this path under src. */
 function layerOf(path: string): string {
   return [...layers.keys()].findLast((folder) => path.startsWith(`${folder}/`)) ?? "";
+}
+
+function featureOf(path: string): string | undefined {
+  return /^features\/([^/]+)\//.exec(path)?.[1];
 }
 
 function mayImport(folder: string, other: string): boolean {
@@ -34,7 +38,10 @@ const replayed = [
   "sources/simulator",
   "sources/scenario",
   "run/history",
-  "teaching/tour",
+  "features/go-lab/lab-check",
+  "features/go-lab/service",
+  "features/message-checks/observed",
+  "features/teaching/tour",
 ];
 
 const src = join(root, "src");
@@ -65,9 +72,19 @@ function wrongImportsIn(file: SourceFile): readonly string[] {
   return importedBy(file).flatMap((resolved) => {
     const other = layerOf(resolved);
     if (other === folder) return [];
+    const feature = featureOf(resolved);
+    if (feature !== undefined && feature !== featureOf(path)) {
+      if (featureLists.includes(path)) return [];
+      if (featureOf(path) === undefined)
+        return [`${path} imports ${feature}, but is no host's list`];
+      if (resolved !== `features/${feature}/index.ts`)
+        return [`${path} reaches into ${feature} past its index`];
+    }
     if (!mayImport(folder, other)) {
       return [`${path} imports ${resolved}: layer-table.ts does not let ${folder} import ${other}`];
     }
+    // A host has no index: it would load all of the host at activation.
+    if (other.startsWith("hosts/")) return [];
     // Parts of a folder that need Node or a page are in their own folder, with their own index.
     return resolved.endsWith("/index.ts") ? [] : [`${path} reaches into ${other} past its index`];
   });
@@ -83,6 +100,37 @@ test("a planted import of a higher layer is found, and so is one past an index",
   assert.deepEqual(planted("raft/index.ts"), []);
   assert.match(planted("run/index.ts").join(), /does not let trace import run/);
   assert.match(planted("raft/node.ts").join(), /reaches into raft past its index/);
+});
+
+/** A file that imports one other. Both paths are under src. */
+function importing(path: string, target: string): SourceFile {
+  const up = "../".repeat(foldersOf(path).length);
+  return { path, folder: layerOf(path), text: `import "${up}${target}";` };
+}
+
+test("outside the features, only a host's list may import one", () => {
+  const faults = (path: string) =>
+    wrongImportsIn(importing(path, "features/go-lab/index.ts")).join();
+  assert.equal(faults("hosts/cli/features.ts"), "");
+  assert.match(faults("hosts/cli/page.ts"), /is no host's list/);
+  assert.match(faults("views/panel/main.ts"), /is no host's list/);
+  const importers = files.filter(
+    (file) => !featureOf(file.path) && importedBy(file).some(featureOf),
+  );
+  assert.deepEqual(importers.map(({ path }) => path).toSorted(), featureLists);
+});
+
+test("a feature may use another only through the index at its top, and never in a circle", () => {
+  const faults = (target: string) =>
+    wrongImportsIn(importing("features/go-lab/planted.ts", `features/${target}`)).join();
+  assert.equal(faults("message-checks/index.ts"), "");
+  assert.match(faults("message-checks/observed/index.ts"), /past its index/);
+  assert.match(faults("teaching/index.ts"), /does not let/);
+  const back = importing("features/message-checks/planted.ts", "features/go-lab/index.ts");
+  assert.deepEqual(
+    new Set(circleOfFolders([...files, back])),
+    new Set(["features/go-lab", "features/message-checks"]),
+  );
 });
 
 /** The first circle of imports among these files, as their paths; undefined if there is none. */
@@ -136,6 +184,8 @@ function circleOfFolders(all: readonly SourceFile[]): readonly string[] | undefi
   const targets = new Map<string, string[]>();
   for (const file of all) {
     for (const target of importedBy(file)) {
+      // A feature builds on its host, and the host's list names the feature.
+      if (featureLists.includes(file.path) && featureOf(target) !== undefined) continue;
       const [own, others] = [foldersOf(file.path), foldersOf(target)];
       const depth = own.findIndex((folder, at) => folder !== others[at]);
       const [from, to] = [own[depth], others[depth]];
@@ -175,15 +225,17 @@ test("a planted circle is found that leads through a script, or through its type
   }
 });
 
-test("a feature of the VS Code host imports only window and ui, and window only ui", () => {
-  const featureOf = (path: string) => /^hosts\/vscode\/(?:([^/]+)\/)?/.exec(path)?.[1] ?? "the top";
-  const inHost = files.filter(({ folder }) => folder === "hosts/vscode");
-  assert(new Set(inHost.map(({ path }) => featureOf(path))).size > 10);
-  for (const file of inHost.filter(({ path }) => featureOf(path) !== "the top")) {
-    const feature = featureOf(file.path);
-    const allowed = feature === "ui" ? ["ui"] : ["ui", "window", feature];
+test("a part of the extension imports only window and ui of the host, and window only ui", () => {
+  const partOf = (path: string) =>
+    featureOf(path) ?? /^hosts\/vscode\/([^/]+)\//.exec(path)?.[1] ?? "the top";
+  const inExtension = files.filter(({ folder }) => folder.endsWith("/vscode"));
+  assert(new Set(inExtension.map(({ path }) => partOf(path))).size > 10);
+  for (const file of inExtension.filter(({ path }) => partOf(path) !== "the top")) {
+    const part = partOf(file.path);
+    const allowed =
+      part === "ui" ? ["ui"] : ["ui", "window", part === "program-logs" ? "logs" : part];
     for (const target of importedBy(file).filter((path) => layerOf(path) === "hosts/vscode")) {
-      assert(allowed.includes(featureOf(target)), `${file.path} imports ${target}`);
+      assert(allowed.includes(partOf(target)), `${file.path} imports ${target}`);
     }
   }
 });
@@ -255,15 +307,23 @@ function fileAccessIn(text: string): readonly string[] {
 const withFiles = [
   "platform",
   "sources/live",
-  "sources/translation",
-  "sources/go-tests",
-  "sources/own-nodes",
   "sources/files",
   "sources/saved",
-  "teaching/answers",
-  "teaching/checklist",
-  "teaching/marking",
-  "teaching/report",
+  "features/go-lab",
+  "features/go-lab/cli",
+  "features/go-lab/vscode",
+  "features/message-checks/translation",
+  "features/own-nodes",
+  "features/own-nodes/vscode",
+  "features/program-logs",
+  "features/program-logs/cli",
+  "features/program-logs/vscode",
+  "features/teaching/cli",
+  "features/teaching/vscode",
+  "features/teaching/answers",
+  "features/teaching/checklist",
+  "features/teaching/marking",
+  "features/teaching/report",
   "hosts/cli",
   "hosts/language-server",
   "hosts/vscode",

@@ -14,11 +14,11 @@ import {
   labStepsOf,
   labStepTitle,
   stepGuides,
-} from "../../src/teaching/checklist/steps.ts";
-import { labQuestions } from "../../src/teaching/report/index.ts";
+} from "../../src/features/teaching/checklist/steps.ts";
+import { labQuestions } from "../../src/features/teaching/report/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
-// The walkthrough and the numbered steps of two pages come from src/teaching/checklist/steps.ts.
+// The walkthrough and the numbered steps of two pages come from src/features/teaching/checklist/steps.ts.
 // UPDATE=1 writes them again. Only the descriptions of the pictures are written in package.nls.json itself.
 
 const root = join(import.meta.dirname, "../..");

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
+import { withFeatureFolders } from "../support/source-folders.ts";
 
 // The tables of docs/reference.md come from package.json. UPDATE=1 writes them again. Only the arguments of
 // commands are written in the page itself.
@@ -67,6 +68,7 @@ test("the fields of arguments in docs/reference.md are those that the commands r
   // VS Code, the tree and the panel pass these. A user has no need to.
   const internal = ["authority", "hasReturned", "id", "path", "scheme", "webviewSection"];
   const source = ["src/commands", "src/hosts/vscode"]
+    .flatMap(withFeatureFolders)
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
         join(folder, name),

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { visibleNamesIn } from "../support/visible-names.ts";
-import { puzzleIds } from "../../src/teaching/puzzles/puzzle-ids.ts";
+import { puzzleIds } from "../../src/features/teaching/puzzles/puzzle-ids.ts";
 
 // The bundles hold copies of scenarios/puzzles and scenarios/tour. UPDATE=1 writes these copies again.
 
@@ -31,10 +31,15 @@ test("scenarios/puzzles has one file for each puzzle, and no other", () => {
 });
 
 test("the bundles hold the puzzles as scenarios/puzzles has them", () => {
-  assertCopy("scenarios/puzzles", puzzleIds, "src/teaching/puzzles/puzzle-texts.ts", "puzzleTexts");
+  assertCopy(
+    "scenarios/puzzles",
+    puzzleIds,
+    "src/features/teaching/puzzles/puzzle-texts.ts",
+    "puzzleTexts",
+  );
 });
 
 test("the bundles hold the tour as scenarios/tour has it, in the order of the names", () => {
   const ids = idsIn("scenarios/tour").toSorted();
-  assertCopy("scenarios/tour", ids, "src/teaching/tour/tour-texts.ts", "tourTexts");
+  assertCopy("scenarios/tour", ids, "src/features/teaching/tour/tour-texts.ts", "tourTexts");
 });

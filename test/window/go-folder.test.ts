@@ -4,7 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Locator } from "playwright-core";
-import { findGo } from "../../src/sources/go-tests/index.ts";
+import { findGo } from "../../src/features/go-lab/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";

@@ -7,7 +7,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, test } from "node:test";
 import { listClusterHistoryFiles } from "../../src/sources/saved/index.ts";
-import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../src/features/teaching/marking/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
 import { until } from "../support/until.ts";

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import type { Frame, Locator } from "playwright-core";
-import { typedIn } from "../../src/teaching/report/index.ts";
+import { typedIn } from "../../src/features/teaching/report/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { onScreen } from "../support/on-screen.ts";
 import { until } from "../support/until.ts";

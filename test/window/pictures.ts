@@ -8,13 +8,13 @@ import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Frame } from "playwright-core";
-import { questionSeed } from "../../src/teaching/answers/index.ts";
-import { builtInLevel, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import { questionSeed } from "../../src/features/teaching/answers/index.ts";
+import { builtInLevel, type PuzzleId } from "../../src/features/teaching/puzzles/index.ts";
 import {
   generateQuestion,
   questionKinds,
   questionTitleOf,
-} from "../../src/teaching/questions/index.ts";
+} from "../../src/features/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 import { pressDetailTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";

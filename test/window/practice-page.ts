@@ -2,8 +2,12 @@
 import assert from "node:assert/strict";
 import type { Frame } from "playwright-core";
 import * as v from "valibot";
-import { builtInLevel, PuzzleAttempt, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import type { PartWithAnswer } from "../../src/teaching/questions/index.ts";
+import {
+  builtInLevel,
+  PuzzleAttempt,
+  type PuzzleId,
+} from "../../src/features/teaching/puzzles/index.ts";
+import type { PartWithAnswer } from "../../src/features/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A button, as a user would describe it. */

@@ -9,13 +9,17 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import type { Frame } from "playwright-core";
-import { questionSeed } from "../../src/teaching/answers/index.ts";
-import { builtInLevel, puzzleIds, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import { questionSeed } from "../../src/features/teaching/answers/index.ts";
+import {
+  builtInLevel,
+  puzzleIds,
+  type PuzzleId,
+} from "../../src/features/teaching/puzzles/index.ts";
 import {
   generateQuestion,
   questionKinds,
   questionTitleOf,
-} from "../../src/teaching/questions/index.ts";
+} from "../../src/features/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { Workbench } from "../support/workbench.ts";

@@ -7,7 +7,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Frame } from "playwright-core";
-import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
+import { typedIn, writeReport } from "../../src/features/teaching/report/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { until } from "../support/until.ts";

@@ -1,6 +1,10 @@
 import { Game, serializeMove } from "../../src/sources/scenario/index.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
-import { explainDeadEnd, PuzzleAttempt, type Level } from "../../src/teaching/puzzles/index.ts";
+import {
+  explainDeadEnd,
+  PuzzleAttempt,
+  type Level,
+} from "../../src/features/teaching/puzzles/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 const maxMoves = 60;

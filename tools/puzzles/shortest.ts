@@ -13,7 +13,7 @@ import {
   puzzleIds,
   readLevel,
   type Level,
-} from "../../src/teaching/puzzles/index.ts";
+} from "../../src/features/teaching/puzzles/index.ts";
 import { playAtRandom } from "./random-play.ts";
 import { searchShortest } from "./search.ts";
 

@@ -1,8 +1,8 @@
 import type { CliFeature } from "./cli-feature.ts";
-import { programLogsCli } from "./leaders/program-logs-cli.ts";
-import { goLabCli } from "./record/go-lab-cli.ts";
-import { ownNodesCli } from "./run/own-nodes-cli.ts";
-import { teachingCli } from "./teaching-cli.ts";
+import { programLogsCli } from "../../features/program-logs/cli/program-logs-cli.ts";
+import { goLabCli } from "../../features/go-lab/cli/go-lab-cli.ts";
+import { ownNodesCli } from "../../features/own-nodes/cli/own-nodes-cli.ts";
+import { teachingCli } from "../../features/teaching/cli/teaching-cli.ts";
 
 export const cliFeatures: readonly CliFeature[] = [
   goLabCli, // record

@@ -1,6 +1,6 @@
 /** Starts the language server. It is a separate process that VS Code talks to. */
 import { createConnection, ProposedFeatures } from "vscode-languageserver/node";
-import { findPrintCallOfLine } from "../../sources/files/node/index.ts";
+import { findPrintCallOfLine } from "../../features/program-logs/index.ts";
 import type { ServerFeatures } from "./server-features.ts";
 import { defaultLabTiming } from "./watched-lab.ts";
 import { serve } from "./serve.ts";

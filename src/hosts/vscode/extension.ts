@@ -5,13 +5,13 @@
 import { commands, EventEmitter, window, type ExtensionContext } from "vscode";
 import { Lab } from "../../commands/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { activateTeaching } from "./activate-teaching.ts";
+import { activateTeaching } from "../../features/teaching/vscode/activate-teaching.ts";
 import type { Features, Activated } from "./features.ts";
 import { LanguageClient } from "./logs/language-client.ts";
 import { LogDetection } from "./logs/log-detection.ts";
 import { NodeDecorations } from "./logs/node-decorations.ts";
 import { registerSaveRestoredFile } from "./logs/save-restored-file.ts";
-import { activateGoLab } from "./recording/activate-go-lab.ts";
+import { activateGoLab } from "../../features/go-lab/vscode/activate-go-lab.ts";
 import { registerRunEditor } from "./saved/run-editor.ts";
 import type { RaftLabApi } from "./ui/api.ts";
 import { commandIds, nodeOutputViewId, panelView } from "./ui/manifest.ts";

@@ -7,12 +7,15 @@ import { followClusterWithLogs } from "./cluster/follow-cluster-with-logs.ts";
 import { LogScrollSynchronizer } from "./cluster/log-scroll-synchronizer.ts";
 import { allCommands, runCommand } from "./commands.ts";
 import type { LogCommandServices } from "./logs/commands.ts";
-import { programLogsInWindow } from "./logs/program-logs-in-window.ts";
+import { programLogsInWindow } from "../../features/program-logs/vscode/program-logs-in-window.ts";
 import { NodeOutputView } from "./node-output/node-output-view.ts";
-import { ownNodesInWindow } from "./own-nodes/own-nodes-in-window.ts";
-import { GoLabInWindow } from "./recording/go-lab-in-window.ts";
+import { ownNodesInWindow } from "../../features/own-nodes/vscode/own-nodes-in-window.ts";
+import { GoLabInWindow } from "../../features/go-lab/vscode/go-lab-in-window.ts";
 import { FailedLineDiagnostics } from "./scenarios/failed-line-diagnostics.ts";
-import { TeachingInWindow, type ActivatedTeaching } from "./teaching-in-window.ts";
+import {
+  TeachingInWindow,
+  type ActivatedTeaching,
+} from "../../features/teaching/vscode/teaching-in-window.ts";
 import { vscodeHost } from "./ui/host.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import type { CommandHandlers } from "./window/command.ts";

@@ -1,8 +1,8 @@
 /** Entry of the bundle for all threads. A thread runs one job, and sets up only the code of that job. */
 import { serveJobs } from "../../platform/node/index.ts";
-import { ownNodesJobs } from "./own-nodes/own-nodes-jobs.ts";
-import { goLabJobs } from "./recording/go-lab-jobs.ts";
-import { teachingJobs } from "./teaching-jobs.ts";
+import { ownNodesJobs } from "../../features/own-nodes/vscode/own-nodes-jobs.ts";
+import { goLabJobs } from "../../features/go-lab/vscode/go-lab-jobs.ts";
+import { teachingJobs } from "../../features/teaching/vscode/teaching-jobs.ts";
 import type { JobsOf } from "./ui/thread.ts";
 
 const mainJobs: JobsOf<"main"> = {

@@ -3,7 +3,7 @@
 // they are decoded within `linkLimits` and `pageLimits`, their text stays text, and a damaged one gets a sentence.
 
 import { Lab, notifyOfProblems, sharedCommands } from "../../commands/index.ts";
-import { teachingInPage } from "./course/teaching-in-page.ts";
+import { teachingInPage } from "../../features/teaching/web/teaching-in-page.ts";
 import { LandingPage } from "./landing/landing-page.ts";
 import { installDeepLinks } from "./link/links.ts";
 import { installMenusAndKeys } from "./menus/menus.ts";

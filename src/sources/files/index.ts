@@ -1,7 +1,6 @@
 export type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 export type { FolderView } from "./documents/folder-view.ts";
 export { isReplicatedLog } from "./documents/is-replicated-log.ts";
-export { buildLoggedRun, type LoggedRun } from "./logged-run.ts";
 export { LabFolder, type StoredLog } from "./lab-folder.ts";
 export {
   isMembersFile,
@@ -42,4 +41,3 @@ export {
   type LineInterval,
 } from "./editor/requests.ts";
 export { runTraceChecksOnFiles, type TraceCheckResult } from "./trace-checks.ts";
-export { logsSource } from "./logs-source.ts";

@@ -6,6 +6,7 @@
 export {
   analyseLeaders,
   leadershipEndingTexts,
+  analyseLeadersInSteps,
   type LeaderAnalysis,
   type LeaderGuessDetails,
   type ReportedLeaderlessInterval,
@@ -26,7 +27,11 @@ export {
 } from "./result/leadership-endings.ts";
 export { historyGapText } from "./result/gap-text.ts";
 export { formatLogLocation, lineKey } from "./lines/log-location.ts";
-export { formatLeaderChangeClue, type LeaderChangeClue } from "./result/leader-change-clues.ts";
+export {
+  formatLeaderChangeClue,
+  LeaderChangeClueFinder,
+  type LeaderChangeClue,
+} from "./result/leader-change-clues.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export {
   findReceiveLines,
@@ -42,13 +47,11 @@ export {
 } from "./leaders/leader-history.ts";
 export type { GapEvidence, HistoryGap } from "./leaders/gaps.ts";
 export type { UnrecognisedForm } from "./lines/unrecognised-lines.ts";
-export type { Leadership, ReplacedLeaderOutcome } from "./leaders/leaderships.ts";
 export {
-  learnLineForms,
-  previewWithForms,
-  type LearnedLineForm,
-} from "./learning/learned-lines.ts";
-export { LogSample } from "./learning/log-sample.ts";
+  successionOf,
+  type Leadership,
+  type ReplacedLeaderOutcome,
+} from "./leaders/leaderships.ts";
 export { parseJsonFields } from "./lines/structured-line.ts";
 export { parseTimestampAt, reorderToleranceMillis, timeInLine } from "./lines/timestamps.ts";
 export { isAddress } from "./runs/member-names.ts";
@@ -57,7 +60,12 @@ export { maxLookBackCharacters, SilentPeriodFinder } from "./lines/silent-period
 export { StatementCollector } from "./lines/statement-collector.ts";
 export { countLine, emptyLineCounts, isNodeStatement } from "./lines/line-counts.ts";
 export { contextCharacters, maxLinesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";
-export { MatchBudget, matchTemplate, parseLineTemplate } from "./lines/line-template.ts";
+export {
+  MatchBudget,
+  matchTemplate,
+  parseLineTemplate,
+  startPlaceholder,
+} from "./lines/line-template.ts";
 export {
   elapsedText,
   formatDurationRange,
@@ -66,8 +74,8 @@ export {
   periodText,
 } from "./lines/format-time.ts";
 export { statementText } from "./lines/statement-text.ts";
-export type { Statement, StatementAtLine } from "./lines/statement.ts";
-export { withoutColours } from "./lines/unwrap-line.ts";
+export type { Statement, StatementAtLine, PrintedState } from "./lines/statement.ts";
+export { withoutColours, unwrapJsonLine } from "./lines/unwrap-line.ts";
 export {
   lineMeanings,
   readLineWithForms,
@@ -82,7 +90,7 @@ export {
 } from "./programs/read-line.ts";
 export { guessStudentLineMeaning } from "./programs/student-line-meaning.ts";
 export { checkLabLogs } from "./rules/check-lab-logs.ts";
-export { clustersIn, clustersInSteps } from "./runs/clusters.ts";
+export { clustersIn, clustersInSteps, type LoggedCluster } from "./runs/clusters.ts";
 export {
   isLogOfRaft,
   looksLikeRaftLog,
@@ -93,12 +101,24 @@ export {
 } from "./runs/lab-log.ts";
 export { findLogsOfEarlierRuns, mayBeOfEarlierRun } from "./runs/rotated-logs.ts";
 export { groupNodeFolders, hasNumberedSibling, mayHoldOneNode } from "./runs/node-folders.ts";
-export { buildTraceFromLogs, type LoggedTrace } from "./trace.ts";
 export {
   computeReadStatistics,
   emptyReadStatistics,
   mergeReadStatistics,
+  countRunsAndGroups,
   type LogReadStatistics,
   type TesterLines,
 } from "./read-statistics.ts";
 export { unnamedProcessesIn } from "./runs/unnamed-processes.ts";
+export { maxElectionMillis } from "./leaders/claims.ts";
+export { isGuessedRun } from "./leaders/guessed-leaders.ts";
+export { parsePrintedLine } from "./lines/printed-line.ts";
+export {
+  statementsPerStep,
+  termNamedIn,
+  termOf,
+  type NodeStatement,
+  type NodeStatementOf,
+} from "./runs/node-statement.ts";
+export { createAliasLookup } from "./runs/possible-aliases.ts";
+export { otherNodesNamedIn } from "./runs/rename-nodes.ts";

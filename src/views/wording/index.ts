@@ -7,9 +7,9 @@
 // - The summary of a run: `verdict-summary.ts`, from `ObservedChecker.coverage`.
 // - The result of Check My Lab: `lab-result/`.
 // - A rule, and why it matters: `rules/book.ts`, under the id `one-vote-per-term`.
-// - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/ignored-rules.ts`, under the same id.
+// - What a node does without that rule: `raft/rules.ts` and `features/teaching/puzzles/ignored-rules.ts`, under the same id.
 // - A finding is written by its detector: `rules/checks/one-vote-per-term.ts` for our own nodes,
-//   `rules/observed/elections/votes.ts` for a student's program, `sources/files/rules/node-output-rule.ts` for
+//   `features/message-checks/observed/elections/votes.ts` for a student's program, `sources/files/rules/node-output-rule.ts` for
 //   node files and node output, and `sources/logs/rules/votes.ts` for another program's log.
 // - The result about logs, and what precedes a change of leader: `sources/logs/result`.
 
@@ -43,12 +43,6 @@ export {
   symptomTexts,
   testerComplaintText,
 } from "./format-diagnosis.ts";
-export {
-  formatLabResult,
-  testResultText,
-  type FormattedLabPart,
-  type FormattedLabResult,
-} from "./lab-result/format-lab-result.ts";
 export { alignColumns } from "./align-columns.ts";
 export {
   counterexampleLines,
@@ -60,9 +54,5 @@ export {
   type FormattedStep,
 } from "./format-counterexample.ts";
 export type { FormattedLogs } from "./format-logs.ts";
-export type { FormattedBug } from "./lab-result/format-bugs.ts";
-export { ownNodesSummary } from "./own-nodes-summary.ts";
 export { rowStatusText } from "./row-status-text.ts";
 export { exportPrivacyNotice } from "./privacy-notice.ts";
-export { recordingSummary } from "./recording-summary.ts";
-export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./verdict-summary.ts";

@@ -7,9 +7,9 @@ import {
   serializeAnswers,
   withAnswer,
   withStudentName,
-} from "../../../src/teaching/answers/index.ts";
-import { typedIn } from "../../../src/teaching/report/index.ts";
-import { embedAttachments } from "../../../src/teaching/report/node/embed-attachments.ts";
+} from "../../../src/features/teaching/answers/index.ts";
+import { typedIn } from "../../../src/features/teaching/report/index.ts";
+import { embedAttachments } from "../../../src/features/teaching/report/node/embed-attachments.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
 import {
   folderWith,

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { typedIn } from "../../../src/teaching/report/index.ts";
+import { typedIn } from "../../../src/features/teaching/report/index.ts";
 import { labStudent } from "../../unit/teaching/checklist/lab-student.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures");

@@ -7,8 +7,8 @@ import { gzipSync } from "node:zlib";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { LabFolder } from "../../../src/sources/files/index.ts";
 import { embeddedFiles, embedFileAsHtml, openRun } from "../../../src/sources/saved/index.ts";
-import { defaultTask, markClass } from "../../../src/teaching/marking/index.ts";
-import { embedAttachments } from "../../../src/teaching/report/node/embed-attachments.ts";
+import { defaultTask, markClass } from "../../../src/features/teaching/marking/index.ts";
+import { embedAttachments } from "../../../src/features/teaching/report/node/embed-attachments.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
 import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-fixtures.ts";
 

@@ -16,8 +16,8 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
-import { SubmissionReadBudget } from "../../../src/teaching/marking/reading/submission-file.ts";
-import { openZip } from "../../../src/teaching/marking/reading/zip-files.ts";
+import { SubmissionReadBudget } from "../../../src/features/teaching/marking/reading/submission-file.ts";
+import { openZip } from "../../../src/features/teaching/marking/reading/zip-files.ts";
 import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
 
 // Builds the package that users install in a copy of the project, so that no other build is disturbed.

@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { listFoldersRecursively } from "../../../src/hosts/cli/folders.ts";
-import { leadersSubcommand } from "../../../src/hosts/cli/leaders/leaders.ts";
+import { leadersSubcommand } from "../../../src/features/program-logs/cli/leaders.ts";
 import { findInFolders, readNamedFiles } from "../../../src/sources/files/node/index.ts";
 import {
   analyseLeaders,

@@ -1,4 +1,4 @@
-import type { StudentCode } from "../../../src/sources/go-tests/lab/student-code.ts";
+import type { StudentCode } from "../../../src/features/go-lab/lab/student-code.ts";
 
 /** A change of one line in a finished solution. */
 export interface LineMistake {

@@ -14,7 +14,7 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { findGo } from "../../../src/sources/go-tests/index.ts";
+import { findGo } from "../../../src/features/go-lab/index.ts";
 import { hasFailure, plantAgain, plantMistakes, type PlantedResult } from "./plant.ts";
 import { locationsTable, resultsTable } from "./tally.ts";
 

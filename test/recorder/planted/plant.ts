@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { groupBy } from "../../../src/platform/index.ts";
-import type { EndedRun } from "../../../src/rules/lab-check/index.ts";
-import { readStudentCode } from "../../../src/sources/go-tests/lab/student-code.ts";
+import type { EndedRun } from "../../../src/features/go-lab/lab-check/index.ts";
+import { readStudentCode } from "../../../src/features/go-lab/lab/student-code.ts";
 import { lineMistakesIn, type LineMistake } from "./line-mistakes.ts";
 import {
   checkedRuns,

@@ -1,20 +1,20 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import type { EndedRun } from "../../../src/rules/lab-check/index.ts";
+import type { EndedRun } from "../../../src/features/go-lab/lab-check/index.ts";
 import {
   testWorkerJob,
   type CheckEnvironment,
-} from "../../../src/sources/go-tests/check/test-worker-job.ts";
-import type { TestWorkerRequest } from "../../../src/sources/go-tests/check/check-plan.ts";
-import { digestOfLab } from "../../../src/sources/go-tests/index.ts";
-import { requireLab, type GoLab } from "../../../src/sources/go-tests/lab/lab.ts";
+} from "../../../src/features/go-lab/check/test-worker-job.ts";
+import type { TestWorkerRequest } from "../../../src/features/go-lab/check/check-plan.ts";
+import { digestOfLab } from "../../../src/features/go-lab/index.ts";
+import { requireLab, type GoLab } from "../../../src/features/go-lab/lab/lab.ts";
 import {
   buildVirtual,
   runSeed,
   testsMatching,
   type VirtualProgram,
-} from "../../../src/sources/go-tests/running/virtual-program.ts";
+} from "../../../src/features/go-lab/running/virtual-program.ts";
 import type { LineMistake } from "./line-mistakes.ts";
 
 export type BuiltSolution = CheckEnvironment & { readonly program: VirtualProgram };

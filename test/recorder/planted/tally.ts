@@ -4,8 +4,8 @@ import {
   labResultOf,
   type EndedRun,
   type LabCheckResult,
-} from "../../../src/rules/lab-check/index.ts";
-import { formatLabResult } from "../../../src/views/wording/index.ts";
+} from "../../../src/features/go-lab/lab-check/index.ts";
+import { formatLabResult } from "../../../src/features/go-lab/wording/format-lab-result.ts";
 import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
 import { checkOf } from "../../unit/rules/lab-check/checks.ts";
 import type { LineMistake } from "./line-mistakes.ts";

@@ -6,7 +6,13 @@ import { build } from "esbuild";
 const root = join(import.meta.dirname, "../../..");
 
 /** What a web page needs to be a host. */
-const folders = ["commands", "views/presenter", "sources/scenario", "sources/saved/reading"];
+const folders = [
+  "commands",
+  "features/teaching/commands",
+  "views/presenter",
+  "sources/scenario",
+  "sources/saved/reading",
+];
 
 const nodeGlobals = [
   "Buffer",

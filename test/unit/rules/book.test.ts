@@ -11,7 +11,10 @@ import {
   rulesFoundIn,
   type ExportedFinding,
 } from "../../../src/rules/index.ts";
-import { messageDetectors, observedDetectors } from "../../../src/rules/observed/index.ts";
+import {
+  messageDetectors,
+  observedDetectors,
+} from "../../../src/features/message-checks/observed/index.ts";
 import { findingOf } from "../../support/findings.ts";
 
 const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { TestRecorded } from "../../../src/hosts/vscode/recording/test-recorded.ts";
+import type { TestRecorded } from "../../../src/features/go-lab/vscode/test-recorded.ts";
 import type { HandlerShown, RunExplained, RunSaved } from "../../../src/hosts/vscode/ui/api.ts";
 import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
 import { runsFewerCases } from "../../support/case-count.ts";

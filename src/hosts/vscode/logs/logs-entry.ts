@@ -3,5 +3,5 @@
  * readers would make the first command of every user wait a quarter longer.
  */
 export { isReplicatedLog } from "../../../sources/files/index.ts";
-export { programLogsCommands } from "./program-logs-commands.ts";
+export { programLogsCommands } from "../../../features/program-logs/vscode/program-logs-commands.ts";
 export { isLabLog } from "./taught-forms.ts";

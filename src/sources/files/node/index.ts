@@ -30,8 +30,6 @@ export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { LineBudget } from "./line-budget.ts";
 export { detectExportFormat, mayHoldLogs } from "./exports/export-format.ts";
 export { gunzipped } from "./gunzipped.ts";
-export { logsToPlay, maxBytesToPlay } from "./logs-to-play.ts";
-export { findGoPrintsInFolder } from "./go-files.ts";
 export {
   findLinesFile,
   isWithin,
@@ -43,9 +41,6 @@ export {
   type LinesFileProblem,
 } from "./lines-file.ts";
 export { findProjectLinesFile } from "./project-lines-file.ts";
-export { suggestLineForms, type SuggestedLineForm } from "./suggest-lines.ts";
-export { logsToLearnFrom, sampledLogs } from "./sampled-logs.ts";
-export { appendToLinesFile, newLinesFile } from "./write-lines-file.ts";
 export {
   minStatementsPerLog,
   readErrorNotice,
@@ -55,10 +50,11 @@ export {
   smallChunkBytes,
   withFile,
   type PartialReadResult,
+  type ShouldContinueReading,
 } from "./lab-log-file.ts";
 export { fileNoticeText, isLimitExceededNotice, noticeCodes, type FileNotice } from "./notice.ts";
 export { formatPaperSection, formatProblemMessage, oneLine } from "./message-text.ts";
 export { EventLoopYielder, runStepsWithPauses } from "./event-loop-yielder.ts";
-export { findPrintCallOfLine } from "./print-of-line.ts";
 export { updateWalEnds } from "./wal-end.ts";
 export { inputDoubtsIn, isHarmlessNotice, withInputDoubts } from "./input-doubts.ts";
+export { LogDecoder } from "./log-decoder.ts";

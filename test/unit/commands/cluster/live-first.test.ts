@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
 import { isInvokedByUser } from "../../../../src/commands/host/arguments.ts";
-import { tourCommands } from "../../../../src/commands/index.ts";
+import { tourCommands } from "../../../../src/features/teaching/commands/tour/commands.ts";
 import { unreachable } from "../../../../src/raft/index.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 import {

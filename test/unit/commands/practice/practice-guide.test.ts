@@ -1,8 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { PracticeGuide, type PracticeHost } from "../../../../src/commands/index.ts";
-import type { PracticeTask } from "../../../../src/teaching/answers/index.ts";
-import type { PracticeScreen } from "../../../../src/views/practice/index.ts";
+import {
+  PracticeGuide,
+  type PracticeHost,
+} from "../../../../src/features/teaching/commands/practice/practice-guide.ts";
+import type { PracticeTask } from "../../../../src/features/teaching/answers/index.ts";
+import type { PracticeScreen } from "../../../../src/features/teaching/pages/practice/index.ts";
 import { FakeAnswerBackend } from "../../teaching/practice/fake-answer-backend.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 

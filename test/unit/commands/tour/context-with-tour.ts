@@ -1,5 +1,6 @@
 import type { TestContext } from "node:test";
-import { TourGuide, tourCommands } from "../../../../src/commands/index.ts";
+import { TourGuide } from "../../../../src/features/teaching/commands/tour/tour-guide.ts";
+import { tourCommands } from "../../../../src/features/teaching/commands/tour/commands.ts";
 import { scriptedContext } from "../scripted-host.ts";
 
 /** A scripted host that also has the guided tour. */

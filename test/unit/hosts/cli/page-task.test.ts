@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
 import { findPageDataInHtml } from "../../../../src/sources/saved/packed/page-data.ts";
-import { unpackTask } from "../../../../src/teaching/practice/index.ts";
-import { isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
+import { unpackTask } from "../../../../src/features/teaching/practice/index.ts";
+import { isWonBy, readLevel } from "../../../../src/features/teaching/puzzles/index.ts";
 import { folderWith } from "../../../marking/class-fixtures.ts";
 import { customMoves, customPuzzle, practiceTask } from "../../../marking/practice-class.ts";
 

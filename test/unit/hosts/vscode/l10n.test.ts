@@ -6,7 +6,8 @@ import * as v from "valibot";
 import { Run } from "../../../../src/run/index.ts";
 import { parseScenario } from "../../../../src/sources/scenario/index.ts";
 import type { ScenarioStep } from "../../../../src/sources/scenario/scenario.ts";
-import { tourSources, tourTexts } from "../../../../src/teaching/tour/index.ts";
+import { tourSources, tourTexts } from "../../../../src/features/teaching/tour/index.ts";
+import { withFeatureFolders } from "../../../support/source-folders.ts";
 
 // Tests the files for translators: package.nls.json for package.json, and l10n/bundle.l10n.json for
 // the source. UPDATE=1 writes the second one again.
@@ -30,21 +31,24 @@ interface Speaker {
 }
 
 const speakers: readonly Speaker[] = [
-  { folder: "src/hosts/vscode", call: String.raw`\bl10n\.t` },
-  { folder: "src/commands", call: String.raw`\bt` },
+  ...withFeatureFolders("src/hosts/vscode").map((folder) => ({
+    folder,
+    call: String.raw`\bl10n\.t`,
+  })),
+  ...withFeatureFolders("src/commands").map((folder) => ({ folder, call: String.raw`\bt` })),
   { folder: "src/views/presenter", call: String.raw`\bt` },
-  { folder: "src/teaching/report", call: String.raw`\bt` },
+  { folder: "src/features/teaching/report", call: String.raw`\bt` },
   { folder: "src/views/panel", call: String.raw`(?<!function |\.)\bt` },
   { folder: "src/views/pictures", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/teaching/tour", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/teaching/board", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/teaching/puzzles", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/teaching/checklist", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/teaching/questions", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/teaching/practice", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/views/marks", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/views/practice", call: String.raw`(?<!function |\.)\bt` },
-  { folder: "src/views/report", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/tour", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/board", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/puzzles", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/checklist", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/questions", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/practice", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/pages/marks", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/pages/practice", call: String.raw`(?<!function |\.)\bt` },
+  { folder: "src/features/teaching/pages/report", call: String.raw`(?<!function |\.)\bt` },
   { folder: "src/views/node-output", call: String.raw`(?<!function |\.)\bt` },
 ];
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
-import { tourCommands } from "../../../../src/commands/index.ts";
+import { tourCommands } from "../../../../src/features/teaching/commands/tour/commands.ts";
 import { commandIds, type CommandId } from "../../../../src/hosts/vscode/ui/manifest.ts";
 import type { CommandHandlers } from "../../../../src/hosts/vscode/window/command.ts";
 import {
@@ -19,12 +19,13 @@ standInForVscode();
 const vscode = await import("vscode");
 const { allCommands, runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
 const { vscodeHost } = await import("../../../../src/hosts/vscode/ui/host.ts");
-const { recordingCommands } = await import("../../../../src/hosts/vscode/recording/commands.ts");
+const { recordingCommands } = await import("../../../../src/features/go-lab/vscode/commands.ts");
 const { ownNodesInWindow } =
-  await import("../../../../src/hosts/vscode/own-nodes/own-nodes-in-window.ts");
+  await import("../../../../src/features/own-nodes/vscode/own-nodes-in-window.ts");
 const { programLogsInWindow } =
-  await import("../../../../src/hosts/vscode/logs/program-logs-in-window.ts");
-const { teachingCommands } = await import("../../../../src/hosts/vscode/teaching-commands.ts");
+  await import("../../../../src/features/program-logs/vscode/program-logs-in-window.ts");
+const { teachingCommands } =
+  await import("../../../../src/features/teaching/vscode/teaching-commands.ts");
 
 const nothing = () => {};
 const shared: object = { ...sharedCommands, ...Reflect.apply(tourCommands, undefined, []) };

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { termColourId } from "../../../../src/commands/index.ts";
 import { themeVariables } from "../../../panel/themes.ts";
+import { withFeatureFolders } from "../../../support/source-folders.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 
@@ -22,10 +23,14 @@ test("the web page defines every variable of the theme that is used without a fa
   const inStyles = [
     ...[...shared.matchAll(variable)].map(([, name = ""]) => name),
     ...found(variable, ["media/panel", "media/practice", "media/web"]),
-    ...found(variable, ["src/views/panel", "src/views/practice", "src/hosts/web"]),
+    ...found(variable, [
+      "src/views/panel",
+      "src/features/teaching/pages/practice",
+      ...withFeatureFolders("src/hosts/web"),
+    ]),
   ];
   const ofIcons = [
-    ...found(/colour: "([\w.]+)"/g, ["src/commands"]),
+    ...found(/colour: "([\w.]+)"/g, withFeatureFolders("src/commands")),
     ...[0, 1, 6].map((term) => termColourId(term)),
   ];
   assert(inStyles.length > 20 && ofIcons.length > 3);

@@ -7,8 +7,9 @@ import {
   labPartOfTest,
   labResultOf,
   type EndedRun,
-} from "../../../../src/rules/lab-check/index.ts";
-import { createTranslator, formatLabResult } from "../../../../src/views/wording/index.ts";
+} from "../../../../src/features/go-lab/lab-check/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
+import { formatLabResult } from "../../../../src/features/go-lab/wording/format-lab-result.ts";
 import { checkOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
 

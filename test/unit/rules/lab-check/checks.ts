@@ -11,7 +11,7 @@ import {
   type LabCheck,
   type RunMode,
   type ShortTestRun,
-} from "../../../../src/rules/lab-check/index.ts";
+} from "../../../../src/features/go-lab/lab-check/index.ts";
 
 export function checkOf(
   tests: readonly string[],

@@ -8,8 +8,9 @@ import {
   labResultOf,
   type EndedRun,
   type LabCheck,
-} from "../../../../src/rules/lab-check/index.ts";
-import { createTranslator, formatLabResult } from "../../../../src/views/wording/index.ts";
+} from "../../../../src/features/go-lab/lab-check/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
+import { formatLabResult } from "../../../../src/features/go-lab/wording/format-lab-result.ts";
 import { causeIn, checkOf, failing, passing } from "./checks.ts";
 
 const [a, b, c, c2, d] = ["TestA3A", "TestB3B", "TestC3C", "TestFigure3C", "TestD3D"] as const;

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import type { EndedRun } from "../../../../src/rules/lab-check/index.ts";
+import type { EndedRun } from "../../../../src/features/go-lab/lab-check/index.ts";
 import { causeIn, failing } from "./checks.ts";
 
 export const drawnTests = ["TestA3A", "TestB3B", "TestOther3B"];

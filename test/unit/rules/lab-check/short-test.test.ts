@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { labResultText } from "../../../../src/hosts/cli/record/check-report.ts";
+import { labResultText } from "../../../../src/features/go-lab/cli/check-report.ts";
 import {
   failuresToReplay,
   isLabPassing,
@@ -13,7 +13,7 @@ import {
   type EndedRun,
   type LabCheck,
   type ShortTestRun,
-} from "../../../../src/rules/lab-check/index.ts";
+} from "../../../../src/features/go-lab/lab-check/index.ts";
 import { causeIn, checkOf, failedShortRun, failing, passing, shortRecordOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
 

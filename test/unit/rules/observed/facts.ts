@@ -6,9 +6,9 @@ import {
   type UntimedFact,
   type NodeNumber,
   type Request,
-} from "../../../../src/rules/observed/index.ts";
-import type { NodeLogLookup } from "../../../../src/rules/observed/model/observed-cluster.ts";
-import { parseTesterComplaints } from "../../../../src/sources/go-tests/output/tester-output.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
+import type { NodeLogLookup } from "../../../../src/features/message-checks/observed/model/observed-cluster.ts";
+import { parseTesterComplaints } from "../../../../src/features/go-lab/output/tester-output.ts";
 
 const noLeader = "config.go:127: expected one leader, got none";
 

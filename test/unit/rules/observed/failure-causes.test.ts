@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
-import { selectFailureCauses, type TesterComplaint } from "../../../../src/rules/observed/index.ts";
+import {
+  selectFailureCauses,
+  type TesterComplaint,
+} from "../../../../src/features/message-checks/observed/index.ts";
 
 function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
   const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withoutExcludedCauses } from "../../../../src/rules/observed/index.ts";
+import { withoutExcludedCauses } from "../../../../src/features/message-checks/observed/index.ts";
 import { findingsIn, vote } from "./facts.ts";
 
 test("only the last possible cause that is left becomes the cause", () => {

@@ -5,7 +5,7 @@ import {
   firstCause,
   groupRepeatedFindings,
   selectViolationCauses,
-} from "../../../../src/rules/observed/index.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
 
 function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
   const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;

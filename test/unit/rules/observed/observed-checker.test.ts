@@ -8,8 +8,8 @@ import {
   type Coverage,
   type FactSubject,
   type UntimedFact,
-} from "../../../../src/rules/observed/index.ts";
-import { reportedCoverage } from "../../../../src/sources/go-tests/diagnosis/seed-verdict.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
+import { reportedCoverage } from "../../../../src/features/go-lab/diagnosis/seed-verdict.ts";
 import { answeredCall, heartbeat, vote } from "./facts.ts";
 
 const began: readonly UntimedFact[] = [

@@ -1,5 +1,8 @@
 import type { BookRuleId, Finding } from "../../../../src/rules/index.ts";
-import { ObservedChecker, type ClusterFact } from "../../../../src/rules/observed/index.ts";
+import {
+  ObservedChecker,
+  type ClusterFact,
+} from "../../../../src/features/message-checks/observed/index.ts";
 
 /** The rules that rely on the rebuilt logs. */
 export const replicationRules: readonly (BookRuleId | null)[] = [

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ruleChapters } from "../../../../src/rules/index.ts";
-import { isAboutSafety, observedDetectors } from "../../../../src/rules/observed/index.ts";
+import {
+  isAboutSafety,
+  observedDetectors,
+} from "../../../../src/features/message-checks/observed/index.ts";
 
 const rules = observedDetectors.map(({ id }) => id);
 

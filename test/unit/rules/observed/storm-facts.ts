@@ -4,7 +4,7 @@ import type {
   ClusterFact,
   UntimedFact,
   Request,
-} from "../../../../src/rules/observed/index.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 
 /**

@@ -6,7 +6,7 @@ import type {
   NodeNumber,
   Reply,
   Request,
-} from "../../../../src/rules/observed/index.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 
 /** Ways in which correct solutions differ from Figure 2. */

@@ -8,8 +8,8 @@ import {
   type NodeNumber,
   type Reply,
   type Request,
-} from "../../../../src/rules/observed/index.ts";
-import { parseTesterComplaints } from "../../../../src/sources/go-tests/output/tester-output.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
+import { parseTesterComplaints } from "../../../../src/features/go-lab/output/tester-output.ts";
 
 /** Facts with their times, in any order. */
 export type Timeline = readonly ClusterFact[];

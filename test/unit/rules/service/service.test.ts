@@ -8,7 +8,7 @@ import {
   type RequestAttempt,
   type ServiceGroup,
   type ServiceRequest,
-} from "../../../../src/rules/service/index.ts";
+} from "../../../../src/features/go-lab/service/index.ts";
 
 const led = { node: 0, time: 100, term: 1, isLeader: true };
 const successor = { node: 1, time: 1500, term: 2, isLeader: true };

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { findInFolder, listOtherProgramLogs } from "../../../../src/sources/files/node/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/text/index.ts";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
 import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 import { folderFor } from "../live/folders.ts";
 

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../../src/cluster/index.ts";
-import { buildLoggedRun, LabFolder } from "../../../../src/sources/files/index.ts";
+import { buildLoggedRun } from "../../../../src/features/program-logs/playback/logged-run.ts";
+import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 import { formsOfPlayedWins } from "./log-builders.ts";
 

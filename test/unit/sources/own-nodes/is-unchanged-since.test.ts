@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { isUnchangedSince } from "../../../../src/sources/own-nodes/is-unchanged-since.ts";
+import { isUnchangedSince } from "../../../../src/features/own-nodes/is-unchanged-since.ts";
 
 test("a newer file in any folder is a change, unless a tool has written it", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-changed-"));

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { mentionsCas } from "../../../../src/sources/own-nodes/mentions-cas.ts";
+import { mentionsCas } from "../../../../src/features/own-nodes/mentions-cas.ts";
 
 test("cas counts only if the code names it", async (context) => {
   const project = await mkdtemp(join(tmpdir(), "raft-lab-cas-"));

@@ -3,8 +3,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, truncate, writeFile } from "node
 import { tmpdir } from "node:os";
 import { dirname, join, relative, sep } from "node:path";
 import { test, type TestContext } from "node:test";
-import { NodeFileStorage } from "../../../../src/sources/own-nodes/node-file-storage.ts";
-import { prepareLaunches, readSetup } from "../../../../src/sources/own-nodes/setup/index.ts";
+import { NodeFileStorage } from "../../../../src/features/own-nodes/node-file-storage.ts";
+import { prepareLaunches, readSetup } from "../../../../src/features/own-nodes/setup/index.ts";
 import { until } from "../../../support/until.ts";
 
 async function write(path: string, text = "text"): Promise<string> {

@@ -3,7 +3,7 @@ import { appendFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { OutputFileFollower } from "../../../../src/sources/own-nodes/output-file-follower.ts";
+import { OutputFileFollower } from "../../../../src/features/own-nodes/output-file-follower.ts";
 
 const note = "task2_node1.txt";
 

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { Run } from "../../../../src/run/index.ts";
-import { noCorrections } from "../../../../src/sources/translation/index.ts";
-import { openOwnNodes, StartFailure } from "../../../../src/sources/own-nodes/index.ts";
+import { noCorrections } from "../../../../src/features/message-checks/translation/index.ts";
+import { openOwnNodes, StartFailure } from "../../../../src/features/own-nodes/index.ts";
 import { until } from "../../../support/until.ts";
 import { longTest } from "../../../support/long-test.ts";
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   takenPortText,
   unknownTakenPortText,
-} from "../../../../src/sources/own-nodes/taken-port.ts";
+} from "../../../../src/features/own-nodes/taken-port.ts";
 
 test("AirPlay Receiver is named only on a Mac, and only for its ports", () => {
   assert.match(takenPortText(5000, "n1", "darwin"), /AirPlay Receiver.*give n1 another address/);

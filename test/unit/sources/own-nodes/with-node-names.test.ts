@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withNodeNames } from "../../../../src/sources/own-nodes/with-node-names.ts";
+import { withNodeNames } from "../../../../src/features/own-nodes/with-node-names.ts";
 
 /** The setup gives `ann` an address, and leaves that of `bob` to us. Each reaches the other by a port of ours. */
 function named(text: string, copy = true): string {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { observedEventKinds } from "../../../../src/rules/checks/index.ts";
 import { Run } from "../../../../src/run/index.ts";
-import { logsSource } from "../../../../src/sources/files/index.ts";
+import { logsSource } from "../../../../src/features/program-logs/playback/logs-source.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { diagnosis, undiagnosed } from "../../../support/diagnoses.ts";
 import { tourRun } from "../../../support/tour-run.ts";

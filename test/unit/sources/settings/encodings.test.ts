@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { findLinesFile } from "../../../../src/sources/files/node/index.ts";
-import { loadSetup } from "../../../../src/sources/own-nodes/setup/index.ts";
-import { findCorrections } from "../../../../src/sources/translation/index.ts";
-import { readAnswersFile } from "../../../../src/teaching/answers/node/read-answers-file.ts";
-import { findTask } from "../../../../src/teaching/marking/node/find-task.ts";
-import { readTask } from "../../../../src/teaching/marking/index.ts";
+import { loadSetup } from "../../../../src/features/own-nodes/setup/index.ts";
+import { findCorrections } from "../../../../src/features/message-checks/translation/index.ts";
+import { readAnswersFile } from "../../../../src/features/teaching/answers/node/read-answers-file.ts";
+import { findTask } from "../../../../src/features/teaching/marking/node/find-task.ts";
+import { readTask } from "../../../../src/features/teaching/marking/index.ts";
 import { encodings } from "../../../support/encodings.ts";
 
 const word = "“Zoë”";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { toPaperRequest } from "../../../../src/sources/translation/calls.ts";
-import { EntryInterner } from "../../../../src/sources/translation/entry-interner.ts";
-import type { Fields } from "../../../../src/sources/translation/field-lookup.ts";
+import { toPaperRequest } from "../../../../src/features/message-checks/translation/calls.ts";
+import { EntryInterner } from "../../../../src/features/message-checks/translation/entry-interner.ts";
+import type { Fields } from "../../../../src/features/message-checks/translation/field-lookup.ts";
 
 function read(method: string, values: Fields) {
   return toPaperRequest(method, values, { entries: new EntryInterner(), stream: "" });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Request } from "../../../../src/rules/observed/index.ts";
-import { Conventions } from "../../../../src/sources/translation/conventions.ts";
-import { readCorrections } from "../../../../src/sources/translation/corrections.ts";
-import type { Fields } from "../../../../src/sources/translation/field-lookup.ts";
-import type { FieldValue } from "../../../../src/sources/translation/field-value.ts";
+import type { Request } from "../../../../src/features/message-checks/observed/index.ts";
+import { Conventions } from "../../../../src/features/message-checks/translation/conventions.ts";
+import { readCorrections } from "../../../../src/features/message-checks/translation/corrections.ts";
+import type { Fields } from "../../../../src/features/message-checks/translation/field-lookup.ts";
+import type { FieldValue } from "../../../../src/features/message-checks/translation/field-value.ts";
 
 /** A solution whose node 0 leads term 1. Each function returns what the rules get. */
 function solution(corrections = "{}") {

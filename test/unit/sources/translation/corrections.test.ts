@@ -8,7 +8,7 @@ import {
   correctionsFileName,
   findCorrections,
   readCorrections,
-} from "../../../../src/sources/translation/corrections.ts";
+} from "../../../../src/features/message-checks/translation/corrections.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 

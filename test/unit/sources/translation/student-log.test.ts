@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { EntryInterner } from "../../../../src/sources/translation/entry-interner.ts";
-import { StudentLog } from "../../../../src/sources/translation/student-log.ts";
+import { EntryInterner } from "../../../../src/features/message-checks/translation/entry-interner.ts";
+import { StudentLog } from "../../../../src/features/message-checks/translation/student-log.ts";
 
 /** Entries as a student saves them. The student's own index counts only commands. */
 function saved(

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fieldsOfMessage } from "../../../../src/sources/own-nodes/message-reading/message-fields.ts";
-import { numberFieldOf, type Fields } from "../../../../src/sources/translation/field-lookup.ts";
+import { fieldsOfMessage } from "../../../../src/features/own-nodes/message-reading/message-fields.ts";
+import {
+  numberFieldOf,
+  type Fields,
+} from "../../../../src/features/message-checks/translation/field-lookup.ts";
 
 const append = { Term: 2, PrevLogTerm: 1, Entries: [], LeaderCommit: 3 };
 

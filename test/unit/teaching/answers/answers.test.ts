@@ -14,8 +14,8 @@ import {
   withSolution,
   withStudentName,
   type PracticeAnswers,
-} from "../../../../src/teaching/answers/index.ts";
-import { generateQuestion } from "../../../../src/teaching/questions/index.ts";
+} from "../../../../src/features/teaching/answers/index.ts";
+import { generateQuestion } from "../../../../src/features/teaching/questions/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { cpuMillis } from "../../../support/cpu-time.ts";

@@ -8,7 +8,7 @@ import {
   describeWin,
   listMoveOffers,
   playFrame,
-} from "../../../../src/teaching/board/index.ts";
+} from "../../../../src/features/teaching/board/index.ts";
 import { inEnglish as t } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {

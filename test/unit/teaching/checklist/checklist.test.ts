@@ -2,14 +2,21 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
-import { createChecklist, type LabWindowState } from "../../../../src/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
-import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
-import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
-import type { Checklist } from "../../../../src/views/checklist/index.ts";
-import { ListState } from "../../../../src/views/checklist/list-state.ts";
+import {
+  createChecklist,
+  type LabWindowState,
+} from "../../../../src/features/teaching/checklist/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/features/teaching/marking/index.ts";
+import {
+  labQuestions,
+  saveAnswers,
+  writeReport,
+} from "../../../../src/features/teaching/report/index.ts";
+import type { Checklist } from "../../../../src/features/teaching/pages/checklist/index.ts";
+import { ListState } from "../../../../src/features/teaching/pages/checklist/list-state.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { answersFileText } from "../../../marking/practice-class.ts";
 import { playedLab } from "../../../support/played-lab.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test } from "node:test";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
 import { folderOf, Lab } from "../../sources/live/lab.ts";
 
 test("of two logs that contradict each other, the list offers the edited one", async (context) => {

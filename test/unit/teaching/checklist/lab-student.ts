@@ -3,17 +3,17 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
-import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import { saveRun } from "../../../../src/sources/saved/index.ts";
 import { initialMembers } from "../../../../src/sources/scenario/index.ts";
 import {
   createChecklist,
   type LabProgress,
   type LabWindowState,
-} from "../../../../src/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
-import { defaultTask } from "../../../../src/teaching/marking/index.ts";
-import { writeReport } from "../../../../src/teaching/report/index.ts";
+} from "../../../../src/features/teaching/checklist/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
+import { defaultTask } from "../../../../src/features/teaching/marking/index.ts";
+import { writeReport } from "../../../../src/features/teaching/report/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";

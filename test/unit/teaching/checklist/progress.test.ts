@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { RunStorage } from "../../../../src/sources/saved/index.ts";
-import { needsRecheck } from "../../../../src/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
+import { needsRecheck } from "../../../../src/features/teaching/checklist/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
 import { elect, memoryNodes } from "../../sources/own-nodes/router/memory-nodes.ts";
 
 test("a finding about own nodes reaches the list while they run, without a second look", async (context) => {

@@ -3,8 +3,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { raftosViolationNotice } from "../../../../src/rules/index.ts";
 import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
-import { createChecklist, type LabWindowState } from "../../../../src/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
+import {
+  createChecklist,
+  type LabWindowState,
+} from "../../../../src/features/teaching/checklist/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 import { labStudent, withOneCrash } from "./lab-student.ts";

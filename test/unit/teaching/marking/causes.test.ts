@@ -6,7 +6,7 @@ import {
   defaultTask,
   type RequirementId,
   type Task,
-} from "../../../../src/teaching/marking/index.ts";
+} from "../../../../src/features/teaching/marking/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 

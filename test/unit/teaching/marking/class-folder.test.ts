@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { defaultTask, findTask, markClass } from "../../../../src/teaching/marking/index.ts";
+import {
+  defaultTask,
+  findTask,
+  markClass,
+} from "../../../../src/features/teaching/marking/index.ts";
 import {
   folderWith,
   fullMarks,

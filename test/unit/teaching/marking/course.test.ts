@@ -9,15 +9,15 @@ import {
   markClass,
   markSubmission,
   readTask,
-} from "../../../../src/teaching/marking/index.ts";
-import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
+} from "../../../../src/features/teaching/marking/index.ts";
+import { remarksWithReports } from "../../../../src/features/teaching/marking/results/summary.ts";
 import {
   labQuestions,
   ReportFile,
   sanitizeReportBody,
   saveAnswers,
-} from "../../../../src/teaching/report/index.ts";
-import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
+} from "../../../../src/features/teaching/report/index.ts";
+import { fieldHtml, questionHtml } from "../../../../src/features/teaching/report/page/fields.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { folderWith, fullMarks, prefixed, reportWith } from "../../../marking/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";

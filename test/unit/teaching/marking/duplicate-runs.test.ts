@@ -5,7 +5,7 @@ import {
   findDuplicateRuns,
   runFingerprint,
   type RunFingerprint,
-} from "../../../../src/teaching/marking/duplicate-runs.ts";
+} from "../../../../src/features/teaching/marking/duplicate-runs.ts";
 
 /** The logs that are alike, by the names of the students who handed them in. */
 function alike(logs: Readonly<Record<string, string>>, ...handout: readonly string[]) {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import { checkSubmission } from "../../../../src/teaching/marking/check-submission.ts";
-import { defaultTask, type Task } from "../../../../src/teaching/marking/index.ts";
+import { checkSubmission } from "../../../../src/features/teaching/marking/check-submission.ts";
+import { defaultTask, type Task } from "../../../../src/features/teaching/marking/index.ts";
 
 /**
  * The marks of a folder with these files, by requirement: `met`, `half` of the points, `no` or `?`.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { defaultTask } from "../../../../src/teaching/marking/index.ts";
-import { markInWorker } from "../../../../src/teaching/marking/node/mark-in-worker.ts";
+import { defaultTask } from "../../../../src/features/teaching/marking/index.ts";
+import { markInWorker } from "../../../../src/features/teaching/marking/node/mark-in-worker.ts";
 import { folderWith, fullMarks } from "../../../marking/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";
 

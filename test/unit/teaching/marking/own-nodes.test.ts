@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
-import { checkSubmission } from "../../../../src/teaching/marking/check-submission.ts";
+import { defaultTask, markSubmission } from "../../../../src/features/teaching/marking/index.ts";
+import { checkSubmission } from "../../../../src/features/teaching/marking/check-submission.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 
 /** The requirements that are not met, each with its verdict and its reason. */

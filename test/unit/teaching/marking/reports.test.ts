@@ -7,9 +7,9 @@ import {
   markClass,
   markSubmission,
   readSubmissionFile,
-} from "../../../../src/teaching/marking/index.ts";
-import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
-import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
+} from "../../../../src/features/teaching/marking/index.ts";
+import { remarksWithReports } from "../../../../src/features/teaching/marking/results/summary.ts";
+import { fieldHtml, questionHtml } from "../../../../src/features/teaching/report/page/fields.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { Lab, lab } from "../../../marking/class-of-30.ts";
 import {

@@ -12,8 +12,8 @@ import {
   missingForClassroom50,
   type MarkedClass,
   type MarkedSubmission,
-} from "../../../../src/teaching/marking/index.ts";
-import { requirementIds } from "../../../../src/teaching/marking/task.ts";
+} from "../../../../src/features/teaching/marking/index.ts";
+import { requirementIds } from "../../../../src/features/teaching/marking/task.ts";
 
 const bad = '=cmd|"/c calc"!A1 [x](command:a) <script>\u202e';
 

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { History } from "../../../../src/run/history/index.ts";
 import { runSeed } from "../../../../tools/fuzz/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import { defaultTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask } from "../../../../src/features/teaching/marking/index.ts";
 import {
   checkSubmission,
   type SubmissionEvidence,
-} from "../../../../src/teaching/marking/check-submission.ts";
+} from "../../../../src/features/teaching/marking/check-submission.ts";
 import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
 import { writeRun } from "../../../logs/written-runs.ts";
 import { longTest } from "../../../support/long-test.ts";

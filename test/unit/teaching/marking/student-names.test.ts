@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   extractStudentNames,
   parseGradescopeNames,
-} from "../../../../src/teaching/marking/student-names.ts";
+} from "../../../../src/features/teaching/marking/student-names.ts";
 
 function people(...names: readonly string[]): readonly string[] {
   return [...extractStudentNames(names).values()];

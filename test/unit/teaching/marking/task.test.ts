@@ -2,10 +2,14 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { defaultTask, exampleTask, readTask } from "../../../../src/teaching/marking/index.ts";
-import { requirementIds } from "../../../../src/teaching/marking/task.ts";
-import { puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
-import { questionKinds } from "../../../../src/teaching/questions/index.ts";
+import {
+  defaultTask,
+  exampleTask,
+  readTask,
+} from "../../../../src/features/teaching/marking/index.ts";
+import { requirementIds } from "../../../../src/features/teaching/marking/task.ts";
+import { puzzleIds } from "../../../../src/features/teaching/puzzles/index.ts";
+import { questionKinds } from "../../../../src/features/teaching/questions/index.ts";
 
 function problemsIn(text: string): readonly string[] {
   const read = readTask(text);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findRootCauses, LabFolder } from "../../../../src/sources/files/index.ts";
-import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/features/teaching/marking/index.ts";
 import { folderWith } from "../../../marking/class-fixtures.ts";
 
 /** A log for each value, from port 8000 on. Its only entry sets that value. */

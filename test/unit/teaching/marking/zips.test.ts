@@ -7,12 +7,12 @@ import {
   defaultTask,
   markSubmission,
   readSubmissionFile,
-} from "../../../../src/teaching/marking/index.ts";
+} from "../../../../src/features/teaching/marking/index.ts";
 import {
   submissionLimits,
   SubmissionReadBudget,
-} from "../../../../src/teaching/marking/reading/submission-file.ts";
-import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
+} from "../../../../src/features/teaching/marking/reading/submission-file.ts";
+import { openZip } from "../../../../src/features/teaching/marking/reading/zip-files.ts";
 import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
 import { createZip, type ZipEntry, type ZipOptions } from "../../../support/create-zip.ts";
 import { longTest } from "../../../support/long-test.ts";

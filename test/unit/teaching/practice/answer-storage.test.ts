@@ -7,8 +7,8 @@ import {
   withLesson,
   withSolution,
   type PracticeAnswers,
-} from "../../../../src/teaching/answers/index.ts";
-import { mergedAnswers } from "../../../../src/teaching/practice/merged-answers.ts";
+} from "../../../../src/features/teaching/answers/index.ts";
+import { mergedAnswers } from "../../../../src/features/teaching/practice/merged-answers.ts";
 import { FakeAnswerBackend } from "./fake-answer-backend.ts";
 
 const watching = (lesson: string) => (answers: PracticeAnswers) => withLesson(answers, lesson);

@@ -7,10 +7,10 @@ import {
   courseChapters,
   courseExercises,
   lessonFor,
-} from "../../../../src/teaching/practice/course.ts";
-import { lessonTitle } from "../../../../src/teaching/practice/lessons.ts";
-import { builtInLevel, puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
-import { questionKinds } from "../../../../src/teaching/questions/index.ts";
+} from "../../../../src/features/teaching/practice/course.ts";
+import { lessonTitle } from "../../../../src/features/teaching/practice/lessons.ts";
+import { builtInLevel, puzzleIds } from "../../../../src/features/teaching/puzzles/index.ts";
+import { questionKinds } from "../../../../src/features/teaching/questions/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 const items = courseChapters.flatMap((chapter) => chapter.items);

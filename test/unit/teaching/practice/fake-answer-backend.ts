@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
-import { readAnswers, type PracticeAnswers } from "../../../../src/teaching/answers/index.ts";
-import { AnswerStorage } from "../../../../src/teaching/practice/index.ts";
+import {
+  readAnswers,
+  type PracticeAnswers,
+} from "../../../../src/features/teaching/answers/index.ts";
+import { AnswerStorage } from "../../../../src/features/teaching/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 /** A file with answers in memory, and what VS Code keeps beside it. */

@@ -4,11 +4,11 @@ import {
   isAnsweredRight,
   noAnswers,
   withStudentName,
-} from "../../../../src/teaching/answers/index.ts";
+} from "../../../../src/features/teaching/answers/index.ts";
 import {
   areFromDifferentStudents,
   mergeLoadedAnswers,
-} from "../../../../src/teaching/practice/index.ts";
+} from "../../../../src/features/teaching/practice/index.ts";
 import { answersOf } from "../../../marking/practice-class.ts";
 
 test("of two answers to one question the right one stays, whichever side has it", () => {

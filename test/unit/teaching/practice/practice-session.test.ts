@@ -8,15 +8,18 @@ import {
   withSolution,
   withStudentName,
   type PracticeTask,
-} from "../../../../src/teaching/answers/index.ts";
+} from "../../../../src/features/teaching/answers/index.ts";
 import {
   courseOutlineOf,
   PracticeSession,
   type CourseExercise,
-} from "../../../../src/teaching/practice/index.ts";
-import { readLevel } from "../../../../src/teaching/puzzles/index.ts";
-import { generateQuestion } from "../../../../src/teaching/questions/index.ts";
-import type { PracticeScreen, PracticeAction } from "../../../../src/views/practice/index.ts";
+} from "../../../../src/features/teaching/practice/index.ts";
+import { readLevel } from "../../../../src/features/teaching/puzzles/index.ts";
+import { generateQuestion } from "../../../../src/features/teaching/questions/index.ts";
+import type {
+  PracticeScreen,
+  PracticeAction,
+} from "../../../../src/features/teaching/pages/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { FakeAnswerBackend } from "./fake-answer-backend.ts";
 

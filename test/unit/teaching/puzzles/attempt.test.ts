@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
-import { builtInLevel } from "../../../../src/teaching/puzzles/index.ts";
+import { builtInLevel } from "../../../../src/features/teaching/puzzles/index.ts";
 import { winningGames } from "../../sources/scenario/puzzles.ts";
 import { attemptAfter, firstFilmStop, parseLevel, solutionOf, spotsText } from "./attempts.ts";
 

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
-import { PuzzleAttempt, readLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
-import type { BoardSpot, Film } from "../../../../src/views/practice/index.ts";
+import {
+  PuzzleAttempt,
+  readLevel,
+  type Level,
+} from "../../../../src/features/teaching/puzzles/index.ts";
+import type { BoardSpot, Film } from "../../../../src/features/teaching/pages/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { linesOf, puzzleText } from "../../sources/scenario/puzzles.ts";
 

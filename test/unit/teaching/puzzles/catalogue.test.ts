@@ -7,7 +7,7 @@ import {
   isWonBy,
   puzzleIds,
   type PuzzleId,
-} from "../../../../src/teaching/puzzles/index.ts";
+} from "../../../../src/features/teaching/puzzles/index.ts";
 import { attemptAfter, firstFilmStop, solutionOf } from "./attempts.ts";
 
 /** Where the rule saves the day in our solution, and how it ends. Null for the puzzles that keep every rule. */

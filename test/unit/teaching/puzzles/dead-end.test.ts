@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { builtInLevel, type Level, type PuzzleId } from "../../../../src/teaching/puzzles/index.ts";
+import {
+  builtInLevel,
+  type Level,
+  type PuzzleId,
+} from "../../../../src/features/teaching/puzzles/index.ts";
 import {
   linesOf,
   stableLeaderSteps,

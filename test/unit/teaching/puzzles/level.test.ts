@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { builtInLevel, isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
+import {
+  builtInLevel,
+  isWonBy,
+  readLevel,
+} from "../../../../src/features/teaching/puzzles/index.ts";
 import { puzzleText, unreachableWinCondition } from "../../sources/scenario/puzzles.ts";
 import { text } from "../../sources/scenario/texts.ts";
 import { solutionOf } from "./attempts.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { builtInLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
+import { builtInLevel, type Level } from "../../../../src/features/teaching/puzzles/index.ts";
 import { stableLeaderSteps, winningGames } from "../../sources/scenario/puzzles.ts";
 import { attemptAfter, firstFilmStop, parseLevel, solutionOf } from "./attempts.ts";
 

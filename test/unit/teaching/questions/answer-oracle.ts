@@ -1,8 +1,12 @@
 // The answers to a question, found by plain-raft.ts. It sees only what a student sees: the board, the
 // options and what a part points at.
 import assert from "node:assert/strict";
-import type { QuestionKind } from "../../../../src/teaching/questions/index.ts";
-import type { Board, BoardNode, QuestionPart } from "../../../../src/views/practice/index.ts";
+import type { QuestionKind } from "../../../../src/features/teaching/questions/index.ts";
+import type {
+  Board,
+  BoardNode,
+  QuestionPart,
+} from "../../../../src/features/teaching/pages/practice/index.ts";
 import {
   appended,
   keyOf,

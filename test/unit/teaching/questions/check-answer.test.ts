@@ -5,7 +5,7 @@ import {
   isRightAnswer,
   type PartWithAnswer,
   type Question,
-} from "../../../../src/teaching/questions/index.ts";
+} from "../../../../src/features/teaching/questions/index.ts";
 
 const part: PartWithAnswer = {
   prompt: "Who?",

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   electableNodesWithoutEntry,
   findGuardEntry,
-} from "../../../../src/teaching/questions/entry-survival.ts";
+} from "../../../../src/features/teaching/questions/entry-survival.ts";
 
 /** Logs and the entry are written as in the paper's figures, one digit for each term. */
 function fateOf(entry: string, ...logs: readonly string[]): { rivals: string; guard: string } {

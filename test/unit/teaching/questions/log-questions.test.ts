@@ -1,7 +1,14 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { generateQuestion, type Question } from "../../../../src/teaching/questions/index.ts";
-import type { Board, BoardFrame, BoardSpot } from "../../../../src/views/practice/index.ts";
+import {
+  generateQuestion,
+  type Question,
+} from "../../../../src/features/teaching/questions/index.ts";
+import type {
+  Board,
+  BoardFrame,
+  BoardSpot,
+} from "../../../../src/features/teaching/pages/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { wholeProof } from "./whole-proof.ts";

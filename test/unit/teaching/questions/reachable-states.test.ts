@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
-import { reachableStates } from "../../../../src/teaching/questions/reachable-states.ts";
+import { reachableStates } from "../../../../src/features/teaching/questions/reachable-states.ts";
 import { caseCount } from "../../../support/case-count.ts";
 
 const histories = Array.from({ length: caseCount(120) }, (_, seed) => {

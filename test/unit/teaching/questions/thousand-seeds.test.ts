@@ -4,8 +4,8 @@ import {
   questionKinds,
   type PartWithAnswer,
   type Question,
-} from "../../../../src/teaching/questions/index.ts";
-import type { AnswerOption } from "../../../../src/views/practice/index.ts";
+} from "../../../../src/features/teaching/questions/index.ts";
+import type { AnswerOption } from "../../../../src/features/teaching/pages/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { answerOracles } from "./answer-oracle.ts";

@@ -5,13 +5,13 @@ import {
   generateQuestion,
   type PartWithAnswer,
   type Question,
-} from "../../../../src/teaching/questions/index.ts";
+} from "../../../../src/features/teaching/questions/index.ts";
 import type {
   AnswerOption,
   Board,
   BoardNode,
   BoardSpot,
-} from "../../../../src/views/practice/index.ts";
+} from "../../../../src/features/teaching/pages/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";

@@ -1,5 +1,5 @@
-import type { Question } from "../../../../src/teaching/questions/index.ts";
-import type { Film } from "../../../../src/views/practice/index.ts";
+import type { Question } from "../../../../src/features/teaching/questions/index.ts";
+import type { Film } from "../../../../src/features/teaching/pages/practice/index.ts";
 
 /** Plays all steps of a question's proof at once. */
 export function wholeProof({ proof }: Question): Film {

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { makeRunFolder } from "../../../../src/platform/node/index.ts";
 import { embeddedRunName, runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
-import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
-import { writeReport } from "../../../../src/teaching/report/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/features/teaching/marking/index.ts";
+import { writeReport } from "../../../../src/features/teaching/report/index.ts";
 import { savedOwnRun } from "../../../support/saved-own-run.ts";
 
 /** A project in which these tasks have run. Only task 2 shows a crash, and only task 3 has stored an entry. */

@@ -4,7 +4,7 @@ import {
   sanitizeReportBody,
   sanitizeReportPage,
   typedIn,
-} from "../../../../src/teaching/report/index.ts";
+} from "../../../../src/features/teaching/report/index.ts";
 import { hostileReport, releasedReport as released } from "../../../support/sample-reports.ts";
 
 /** The report with this HTML in the field of its first answer. */

@@ -24,13 +24,13 @@ import { citeRule } from "../../../../src/rules/index.ts";
 import { maxCommitIndex, type History } from "../../../../src/run/history/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { listClusterHistoryFiles } from "../../../../src/sources/saved/index.ts";
-import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
-import { markSubmission } from "../../../../src/teaching/marking/index.ts";
+import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
+import { markSubmission } from "../../../../src/features/teaching/marking/index.ts";
 import {
   continuesOldReport,
   embedAttachments,
-} from "../../../../src/teaching/report/node/embed-attachments.ts";
-import { toHtml } from "../../../../src/teaching/report/to-html.ts";
+} from "../../../../src/features/teaching/report/node/embed-attachments.ts";
+import { toHtml } from "../../../../src/features/teaching/report/to-html.ts";
 import { timeText } from "../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../support/case-count.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
+import { reportOfRun } from "../../../../src/features/teaching/report/report-of-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { unobservedStateNote } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import type { Report } from "../../../../src/teaching/report/model.ts";
-import type { DrawPicture } from "../../../../src/teaching/report/figure-renderer.ts";
-import { reportOfFiles } from "../../../../src/teaching/report/report-of-files.ts";
+import type { Report } from "../../../../src/features/teaching/report/model.ts";
+import type { DrawPicture } from "../../../../src/features/teaching/report/figure-renderer.ts";
+import { reportOfFiles } from "../../../../src/features/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { blocksOf, textOf } from "./reported-run.ts";
 

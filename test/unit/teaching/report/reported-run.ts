@@ -3,12 +3,12 @@ import type { Action } from "../../../../src/cluster/index.ts";
 import { commandOf } from "../../../../src/cluster/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import type { NodeId } from "../../../../src/raft/index.ts";
-import type { Block, Report } from "../../../../src/teaching/report/model.ts";
+import type { Block, Report } from "../../../../src/features/teaching/report/model.ts";
 import {
   reportOfRun,
   type ReportOptions,
   type RunToReport,
-} from "../../../../src/teaching/report/report-of-run.ts";
+} from "../../../../src/features/teaching/report/report-of-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";

@@ -1,7 +1,7 @@
 /** A student answers the lab's questions from the panel, and the teacher reads the report. Both must agree. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Report } from "../../../../src/teaching/report/model.ts";
+import type { Report } from "../../../../src/features/teaching/report/model.ts";
 import { minutesText } from "../../../../src/views/wording/index.ts";
 import { SampleRun } from "../../../support/sample-pictures.ts";
 import { blocksOf, ReportedRun } from "./reported-run.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findScoreRegression } from "../../../../src/teaching/report/score-regression.ts";
+import { findScoreRegression } from "../../../../src/features/teaching/report/score-regression.ts";
 
 /** Reads a report such as `crash:2✓ entries:1`: the points of each step, and a tick if it is done. */
 function score(report: string) {

@@ -5,7 +5,7 @@ import { nodeSummary } from "../../../../src/commands/cluster/node-summary.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { openRun, openRunFromBytes, runMetadataOf } from "../../../../src/sources/saved/index.ts";
 import { serializeRun } from "../../../../src/sources/saved/writing/serialize-run.ts";
-import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
+import { reportOfRun } from "../../../../src/features/teaching/report/report-of-run.ts";
 import { scriptEndAction, TraceEncoder } from "../../../../src/trace/index.ts";
 import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
 import { NodeOutputLines } from "../../../../src/views/presenter/index.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withoutPaths } from "../../../../src/teaching/report/without-paths.ts";
+import { withoutPaths } from "../../../../src/features/teaching/report/without-paths.ts";
 
 test("of a path in an error only the name of the file is left", () => {
   const cases = {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Report } from "../../../../src/teaching/report/model.ts";
-import { toHtml } from "../../../../src/teaching/report/to-html.ts";
-import { toMarkdown } from "../../../../src/teaching/report/to-markdown.ts";
+import type { Report } from "../../../../src/features/teaching/report/model.ts";
+import { toHtml } from "../../../../src/features/teaching/report/to-html.ts";
+import { toMarkdown } from "../../../../src/features/teaching/report/to-markdown.ts";
 import { defaultLab } from "./reported-run.ts";
 
 /**

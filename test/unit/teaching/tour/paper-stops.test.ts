@@ -3,14 +3,17 @@ import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import { ballotsOf, History, type Moment } from "../../../../src/run/history/index.ts";
 import { slice, termAt } from "../../../../src/raft/index.ts";
-import { paperTourBeats } from "../../../../src/teaching/tour/paper-beats.ts";
-import { paperTourStops, type TourStop } from "../../../../src/teaching/tour/paper-stops.ts";
+import { paperTourBeats } from "../../../../src/features/teaching/tour/paper-beats.ts";
+import {
+  paperTourStops,
+  type TourStop,
+} from "../../../../src/features/teaching/tour/paper-stops.ts";
 import {
   recordTour,
   tourStopIds,
   type RecordedTour,
   type TourStopId,
-} from "../../../../src/teaching/tour/record-paper-tour.ts";
+} from "../../../../src/features/teaching/tour/record-paper-tour.ts";
 import type { Translate } from "../../../../src/views/wording/index.ts";
 
 function recorded(): RecordedTour {

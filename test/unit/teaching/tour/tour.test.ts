@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
-import { tourSources, tourTakeaways, tourTexts } from "../../../../src/teaching/tour/index.ts";
+import {
+  tourSources,
+  tourTakeaways,
+  tourTexts,
+} from "../../../../src/features/teaching/tour/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { beatFacts, type BeatFacts } from "../../../support/beat-facts.ts";
 

@@ -4,8 +4,8 @@ import {
   defaultTask,
   hasAllPoints,
   markSubmission,
-} from "../../../../src/teaching/marking/index.ts";
-import { matchesMarksFilter } from "../../../../src/views/marks/filter.ts";
+} from "../../../../src/features/teaching/marking/index.ts";
+import { matchesMarksFilter } from "../../../../src/features/teaching/pages/marks/filter.ts";
 import { folderWith, fullMarks } from "../../../marking/class-fixtures.ts";
 
 test("the page and the marking agree on who is below full marks, also with 0 points", async (t) => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodePracticeRequest } from "../../../../src/views/practice/index.ts";
+import { decodePracticeRequest } from "../../../../src/features/teaching/pages/practice/index.ts";
 
 test("a request is read only if it is whole, and an action only with its turn", () => {
   const move = { kind: "move", line: "wake n1", turn: 3 };

@@ -1,11 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PuzzleScreen, PracticeScreen } from "../../../../src/views/practice/index.ts";
+import type {
+  PuzzleScreen,
+  PracticeScreen,
+} from "../../../../src/features/teaching/pages/practice/index.ts";
 import {
   initialPageState,
   pageStateAfter,
   type PageState,
-} from "../../../../src/views/practice/page-state.ts";
+} from "../../../../src/features/teaching/pages/practice/page-state.ts";
 import {
   sampleBoard,
   samplePuzzle,

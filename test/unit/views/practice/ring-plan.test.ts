@@ -1,14 +1,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
-import type { Board } from "../../../../src/views/practice/index.ts";
+import { puzzleIds } from "../../../../src/features/teaching/puzzles/index.ts";
+import type { Board } from "../../../../src/features/teaching/pages/practice/index.ts";
 import {
   distanceBetween,
   distanceToBox,
   distanceToLine,
-} from "../../../../src/views/practice/geometry.ts";
-import { ringPlan, type RingSpace } from "../../../../src/views/practice/ring-plan.ts";
-import { tokenLength, tokenRadius } from "../../../../src/views/practice/token-positions.ts";
+} from "../../../../src/features/teaching/pages/practice/geometry.ts";
+import {
+  ringPlan,
+  type RingSpace,
+} from "../../../../src/features/teaching/pages/practice/ring-plan.ts";
+import {
+  tokenLength,
+  tokenRadius,
+} from "../../../../src/features/teaching/pages/practice/token-positions.ts";
 import { screensOfSolution } from "../../../support/puzzle-screens.ts";
 import { sampleBoard } from "../../../support/sample-practice.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CauseParts } from "../../../../src/rules/index.ts";
-import { formatCauseParts } from "../../../../src/rules/observed/index.ts";
+import { formatCauseParts } from "../../../../src/features/message-checks/observed/index.ts";
 import { parseDiagnosis } from "../../../../src/trace/index.ts";
 import {
   createTranslator,

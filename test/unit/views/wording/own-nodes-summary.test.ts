@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { noCoverage } from "../../../../src/rules/observed/index.ts";
-import { createTranslator, ownNodesSummary } from "../../../../src/views/wording/index.ts";
-import type { OwnNodesSummaryInput } from "../../../../src/views/wording/own-nodes-summary-input.ts";
+import { noCoverage } from "../../../../src/features/message-checks/observed/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
+import { ownNodesSummary } from "../../../../src/features/own-nodes/wording/own-nodes-summary.ts";
+import type { OwnNodesSummaryInput } from "../../../../src/features/own-nodes/wording/own-nodes-summary-input.ts";
 
 const t = createTranslator({});
 const exercised = { ...noCoverage.exercised, elections: 2, entries: 9, commits: 8 };

@@ -4,12 +4,13 @@ import {
   harshFaultsUncheckedReason,
   noCoverage,
   type Coverage,
-} from "../../../../src/rules/observed/index.ts";
-import { recordingSummary, verdictLines } from "../../../../src/views/wording/index.ts";
-import type {
-  SearchSummaryInput,
-  TestsSummaryInput,
-} from "../../../../src/views/wording/recording-summary.ts";
+} from "../../../../src/features/message-checks/observed/index.ts";
+import {
+  recordingSummary,
+  type SearchSummaryInput,
+  type TestsSummaryInput,
+} from "../../../../src/features/go-lab/wording/recording-summary.ts";
+import { verdictLines } from "../../../../src/features/message-checks/wording/verdict-summary.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 

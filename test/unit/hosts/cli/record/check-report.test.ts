@@ -4,16 +4,16 @@ import { parseArgs } from "node:util";
 import {
   readCheckArguments,
   recordOptions,
-} from "../../../../../src/hosts/cli/record/record-arguments.ts";
+} from "../../../../../src/features/go-lab/cli/record-arguments.ts";
 import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
 import {
   formatCheckProgress,
   isCheckPassed,
   labResultJson,
   labResultText,
-} from "../../../../../src/hosts/cli/record/check-report.ts";
-import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
-import { labResultOf, shortTestName } from "../../../../../src/rules/lab-check/index.ts";
+} from "../../../../../src/features/go-lab/cli/check-report.ts";
+import { ProgressLine } from "../../../../../src/features/go-lab/cli/progress-line.ts";
+import { labResultOf, shortTestName } from "../../../../../src/features/go-lab/lab-check/index.ts";
 import {
   causeIn,
   checkOf,

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { noCoverage } from "../../../../../src/rules/observed/index.ts";
+import { noCoverage } from "../../../../../src/features/message-checks/observed/index.ts";
 import {
   recordingJson,
   recordingText,
-} from "../../../../../src/hosts/cli/record/recording-report.ts";
+} from "../../../../../src/features/go-lab/cli/recording-report.ts";
 import type { Diagnosis } from "../../../../../src/rules/index.ts";
 import { diagnosis, undiagnosed } from "../../../../support/diagnoses.ts";
 

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { noCoverage } from "../../../../../src/rules/observed/index.ts";
-import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
+import { noCoverage } from "../../../../../src/features/message-checks/observed/index.ts";
+import { ProgressLine } from "../../../../../src/features/go-lab/cli/progress-line.ts";
 import {
   formatVirtualReport,
   seedResultLine,
-} from "../../../../../src/hosts/cli/record/virtual-report.ts";
-import type { CompleteSeed } from "../../../../../src/sources/go-tests/index.ts";
+} from "../../../../../src/features/go-lab/cli/virtual-report.ts";
+import type { CompleteSeed } from "../../../../../src/features/go-lab/index.ts";
 
 const seed: CompleteSeed = {
   number: 7,

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readRunArguments, runOptions } from "../../../../../src/hosts/cli/run/run-arguments.ts";
+import {
+  readRunArguments,
+  runOptions,
+} from "../../../../../src/features/own-nodes/cli/run-arguments.ts";
 import { subcommand } from "../../../../../src/hosts/cli/subcommand.ts";
 
 /** What the line asks for, or else the exit code and all that is printed. */

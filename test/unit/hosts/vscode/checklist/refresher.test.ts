@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { Refresher } from "../../../../../src/hosts/vscode/checklist/refresher.ts";
+import { Refresher } from "../../../../../src/features/teaching/vscode/checklist/refresher.ts";
 
 /** A refresher whose work takes `millis` of a clock that the test moves. */
 function working({ mock }: TestContext, millis: number) {

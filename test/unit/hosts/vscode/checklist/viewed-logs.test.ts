@@ -5,7 +5,8 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { ViewedLogs } = await import("../../../../../src/hosts/vscode/checklist/viewed-logs.ts");
+const { ViewedLogs } =
+  await import("../../../../../src/features/teaching/vscode/checklist/viewed-logs.ts");
 
 const logs = ["127.0.0.1_8000.log", "127.0.0.1_8001.log"] as const;
 

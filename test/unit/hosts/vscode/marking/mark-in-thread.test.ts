@@ -3,7 +3,7 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { markInThread } from "../../../../../src/hosts/vscode/marking/mark-in-thread.ts";
+import { markInThread } from "../../../../../src/features/teaching/vscode/marking/mark-in-thread.ts";
 import { folderWith, fullMarks, zipWith } from "../../../../marking/class-fixtures.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { sourceThread } from "../thread.ts";

@@ -246,7 +246,7 @@ test("without Python the sample gets a sentence, and no file is written", async 
 
 test("the sample goes into a new folder, and names the Python that was found", async (context) => {
   const { copySample } =
-    await import("../../../../../src/hosts/vscode/own-nodes/node/new-files.ts");
+    await import("../../../../../src/features/own-nodes/vscode/node/new-files.ts");
   const { root } = await editorWith(context, { "raft-sample/raft.py": "mine" });
   const from = join(import.meta.dirname, "../../../../../media/sample");
   const { setup } = await copySample(from, root, "py");

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { hasRaftosScripts } from "../../../../../src/sources/own-nodes/index.ts";
+import { hasRaftosScripts } from "../../../../../src/features/own-nodes/index.ts";
 import { editorWith } from "./editor-with.ts";
 
 const { findRaftosOutputFolder } =
-  await import("../../../../../src/hosts/vscode/window/raftos-output-folder.ts");
+  await import("../../../../../src/features/teaching/vscode/raftos-output-folder.ts");
 
 test("the files of raftos count as finished, but not those of our cluster or a web server", async (context) => {
   const { root, write } = await editorWith(context, {

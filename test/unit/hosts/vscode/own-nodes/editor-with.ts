@@ -13,7 +13,7 @@ const { Lab } = await import("../../../../../src/commands/lab/lab.ts");
 const { vscodeHost } = await import("../../../../../src/hosts/vscode/ui/host.ts");
 const { allCommands } = await import("../../../../../src/hosts/vscode/commands.ts");
 const { ownNodesInWindow } =
-  await import("../../../../../src/hosts/vscode/own-nodes/own-nodes-in-window.ts");
+  await import("../../../../../src/features/own-nodes/vscode/own-nodes-in-window.ts");
 
 const repository = join(import.meta.dirname, "../../../../..");
 

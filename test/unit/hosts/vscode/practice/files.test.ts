@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withLesson } from "../../../../../src/teaching/answers/index.ts";
-import { fieldHtml } from "../../../../../src/teaching/report/page/fields.ts";
+import { withLesson } from "../../../../../src/features/teaching/answers/index.ts";
+import { fieldHtml } from "../../../../../src/features/teaching/report/page/fields.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 // Tests the files of practice in a virtual workspace, which only VS Code can read and write.
@@ -9,10 +9,11 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const { FileType, Uri, workspace } = await import("vscode");
 const { createFolderAnswerStorage } =
-  await import("../../../../../src/hosts/vscode/practice/answer-storages.ts");
-const { nameInReport } = await import("../../../../../src/hosts/vscode/practice/student-name.ts");
+  await import("../../../../../src/features/teaching/vscode/practice/answer-storages.ts");
+const { nameInReport } =
+  await import("../../../../../src/features/teaching/vscode/practice/student-name.ts");
 const { readFolderTask } =
-  await import("../../../../../src/hosts/vscode/practice/task-in-folder.ts");
+  await import("../../../../../src/features/teaching/vscode/practice/task-in-folder.ts");
 
 interface Named {
   readonly path: string;

@@ -3,13 +3,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findLab, updateSavedCheck } from "../../../../../src/sources/go-tests/index.ts";
+import { findLab, updateSavedCheck } from "../../../../../src/features/go-lab/index.ts";
 import { checkOf, failing } from "../../../rules/lab-check/checks.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const { CheckedLabs } =
-  await import("../../../../../src/hosts/vscode/recording/check/checked-labs.ts");
+  await import("../../../../../src/features/go-lab/vscode/check/checked-labs.ts");
 
 test("a save runs no code for a stored failure, until the user has started a check in this window", async (context) => {
   const [folder, cache] = [

@@ -9,7 +9,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { DebugCommands } =
-  await import("../../../../../src/hosts/vscode/recording/debug-commands.ts");
+  await import("../../../../../src/features/go-lab/vscode/debug-commands.ts");
 
 const history = historyOf(virtualRun());
 const ofSeed: RunOrigin = { kind: "recording", test: "TestB", seed: "7-k3f9-B" };

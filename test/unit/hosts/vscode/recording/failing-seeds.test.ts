@@ -5,7 +5,7 @@ import { seed } from "./virtual-runs.ts";
 
 standInForVscode();
 const { FailingSeeds, labSeed } =
-  await import("../../../../../src/hosts/vscode/recording/failing-seeds.ts");
+  await import("../../../../../src/features/go-lab/vscode/failing-seeds.ts");
 
 const folder = "file:///lab/raft";
 const seedWith = (change: Partial<typeof seed>) => labSeed(folder, { ...seed, ...change }, "101");

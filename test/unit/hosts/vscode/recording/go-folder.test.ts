@@ -9,7 +9,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { chooseGoFolder, findConfiguredGo } =
-  await import("../../../../../src/hosts/vscode/recording/go-folder.ts");
+  await import("../../../../../src/features/go-lab/vscode/go-folder.ts");
 
 const skip = process.platform === "win32" && "the stand-in for Go is a script of a shell";
 

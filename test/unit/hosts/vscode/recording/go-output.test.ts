@@ -4,7 +4,7 @@ import {
   extractFailureText,
   LineBuffer,
   parseFailureLocation,
-} from "../../../../../src/hosts/vscode/recording/go-output.ts";
+} from "../../../../../src/features/go-lab/vscode/go-output.ts";
 
 const output = `Test (3B): basic agreement ...
 --- FAIL: TestBasicAgree3B (2.10s)

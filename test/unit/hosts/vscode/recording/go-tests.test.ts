@@ -4,7 +4,7 @@ import {
   findGoMethod,
   runPattern,
   testsOfFile,
-} from "../../../../../src/hosts/vscode/recording/go-tests.ts";
+} from "../../../../../src/features/go-lab/vscode/go-tests.ts";
 
 const source = `package raft
 

@@ -4,9 +4,9 @@ import { checkOf, passing } from "../../../rules/lab-check/checks.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { lensesIn } = await import("../../../../../src/hosts/vscode/recording/lenses.ts");
+const { lensesIn } = await import("../../../../../src/features/go-lab/vscode/lenses.ts");
 const { createDisplayedResult } =
-  await import("../../../../../src/hosts/vscode/recording/check/checked-lab.ts");
+  await import("../../../../../src/features/go-lab/vscode/check/checked-lab.ts");
 
 const folder = "file:///lab/raft";
 const failing = { folder, test: "TestB", seed: "7-k3f9-B" };

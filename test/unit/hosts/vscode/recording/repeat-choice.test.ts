@@ -4,7 +4,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const { parseRepeatInput, parseRepeatOptions } =
-  await import("../../../../../src/hosts/vscode/recording/repeat-choice.ts");
+  await import("../../../../../src/features/go-lab/vscode/repeat-choice.ts");
 
 test("a test is repeated for a number of runs, or for a number of minutes", () => {
   assert.equal(parseRepeatInput("200").repeat?.times, 200);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TestRecorded } from "../../../../../src/hosts/vscode/recording/test-recorded.ts";
-import { noCoverage } from "../../../../../src/rules/observed/index.ts";
+import type { TestRecorded } from "../../../../../src/features/go-lab/vscode/test-recorded.ts";
+import { noCoverage } from "../../../../../src/features/message-checks/observed/index.ts";
 import { diagnosis, undiagnosed } from "../../../../support/diagnoses.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -9,7 +9,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { showRecordingResult } =
-  await import("../../../../../src/hosts/vscode/recording/result-text.ts");
+  await import("../../../../../src/features/go-lab/vscode/result-text.ts");
 
 const passed = { name: "TestRejoin3B", outcome: "passed", millis: 900 } as const;
 const finding = {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { KnownFailureLookup } from "../../../../../src/hosts/vscode/recording/test-explorer-reporter.ts";
-import type { TestsResult } from "../../../../../src/sources/go-tests/index.ts";
+import type { KnownFailureLookup } from "../../../../../src/features/go-lab/vscode/test-explorer-reporter.ts";
+import type { TestsResult } from "../../../../../src/features/go-lab/index.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./virtual-runs.ts";
@@ -9,7 +9,7 @@ import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./
 standInForVscode();
 const vscode = await import("vscode");
 const { TestExplorerReporter } =
-  await import("../../../../../src/hosts/vscode/recording/test-explorer-reporter.ts");
+  await import("../../../../../src/features/go-lab/vscode/test-explorer-reporter.ts");
 
 /** What the Test Explorer shows for the seed's test, and for another one. */
 async function marksAfter(

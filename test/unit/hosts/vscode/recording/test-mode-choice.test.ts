@@ -6,9 +6,9 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { parseSeedArgument } =
-  await import("../../../../../src/hosts/vscode/recording/search-choice.ts");
+  await import("../../../../../src/features/go-lab/vscode/search-choice.ts");
 const { parseSearchMode, parseTestMode } =
-  await import("../../../../../src/hosts/vscode/recording/test-mode-choice.ts");
+  await import("../../../../../src/features/go-lab/vscode/test-mode-choice.ts");
 
 test("More… offers the modes that have no command above the test", async () => {
   const calls = recordVscodeCalls(vscode);

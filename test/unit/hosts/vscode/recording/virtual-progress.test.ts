@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { VirtualRunMessage } from "../../../../../src/sources/go-tests/index.ts";
+import type { VirtualRunMessage } from "../../../../../src/features/go-lab/index.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { countOf, noticesOf, seed } from "./virtual-runs.ts";
@@ -8,7 +8,7 @@ import { countOf, noticesOf, seed } from "./virtual-runs.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { VirtualProgress } =
-  await import("../../../../../src/hosts/vscode/recording/virtual-progress.ts");
+  await import("../../../../../src/features/go-lab/vscode/virtual-progress.ts");
 
 function heard(...updates: readonly VirtualRunMessage[]) {
   const calls = recordVscodeCalls(vscode);

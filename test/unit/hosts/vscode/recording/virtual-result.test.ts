@@ -7,9 +7,9 @@ import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./
 
 standInForVscode();
 const vscode = await import("vscode");
-const { labSeed } = await import("../../../../../src/hosts/vscode/recording/failing-seeds.ts");
+const { labSeed } = await import("../../../../../src/features/go-lab/vscode/failing-seeds.ts");
 const { isVirtual, showStoppedSearch, showVirtualResult } =
-  await import("../../../../../src/hosts/vscode/recording/virtual-result.ts");
+  await import("../../../../../src/features/go-lab/vscode/virtual-result.ts");
 
 const same = { folder: "file:///lab/raft" };
 const again = labSeed(same.folder, seed, undefined);

@@ -1,11 +1,11 @@
-import { noCoverage } from "../../../../../src/rules/observed/index.ts";
+import { noCoverage } from "../../../../../src/features/message-checks/observed/index.ts";
 import type {
   CompleteSeed,
   SearchCount,
   TestsResult,
   VirtualNotice,
   VirtualOutcome,
-} from "../../../../../src/sources/go-tests/index.ts";
+} from "../../../../../src/features/go-lab/index.ts";
 import { diagnosis } from "../../../../support/diagnoses.ts";
 
 export const seed: CompleteSeed = {

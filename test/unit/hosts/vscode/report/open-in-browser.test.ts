@@ -8,7 +8,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { openInBrowser } =
-  await import("../../../../../src/hosts/vscode/report/node/open-in-browser.ts");
+  await import("../../../../../src/features/teaching/vscode/report/node/open-in-browser.ts");
 
 /** Each program that is asked to open the file, with the words that it gets. */
 async function openersOf(context: TestContext, platform: NodeJS.Platform, path: string) {

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { PrintCopies } from "../../../../../src/hosts/vscode/report/node/print-copies.ts";
-import { defaultTask, markSubmission } from "../../../../../src/teaching/marking/index.ts";
-import { sanitizeReportPage } from "../../../../../src/teaching/report/index.ts";
+import { PrintCopies } from "../../../../../src/features/teaching/vscode/report/node/print-copies.ts";
+import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { sanitizeReportPage } from "../../../../../src/features/teaching/report/index.ts";
 import { folderWith, fullMarks, reportWith } from "../../../../marking/class-fixtures.ts";
 import { until } from "../../../../support/until.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { reportInThread } from "../../../../../src/hosts/vscode/report/report-in-thread.ts";
+import { reportInThread } from "../../../../../src/features/teaching/vscode/report/report-in-thread.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { sourceThread } from "../thread.ts";
 

@@ -3,8 +3,11 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { reportJob, type ReportTask } from "../../../../../src/hosts/vscode/report/report-job.ts";
-import { typedIn } from "../../../../../src/teaching/report/index.ts";
+import {
+  reportJob,
+  type ReportTask,
+} from "../../../../../src/features/teaching/vscode/report/report-job.ts";
+import { typedIn } from "../../../../../src/features/teaching/report/index.ts";
 import { folderWith } from "../../../../marking/class-fixtures.ts";
 import { answersFileText, practiceTask } from "../../../../marking/practice-class.ts";
 import { longTest } from "../../../../support/long-test.ts";

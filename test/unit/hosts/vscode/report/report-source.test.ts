@@ -8,9 +8,10 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/report-source.ts");
+const { chooseSubject } =
+  await import("../../../../../src/features/teaching/vscode/report/report-source.ts");
 const { findLabReportSubject } =
-  await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
+  await import("../../../../../src/features/teaching/vscode/report/lab-subject.ts");
 
 const nothing = () => Promise.resolve();
 const lastRun = { settled: nothing, saveForgotten: nothing, saveClusterHistory: nothing };

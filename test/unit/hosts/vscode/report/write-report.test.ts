@@ -10,7 +10,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { writeReportCommand } =
-  await import("../../../../../src/hosts/vscode/report/write-report.ts");
+  await import("../../../../../src/features/teaching/vscode/report/write-report.ts");
 
 const file = (fsPath: string) => ({ scheme: "file", fsPath, path: fsPath.replaceAll("\\", "/") });
 type File = ReturnType<typeof file>;

@@ -5,7 +5,7 @@ import {
   isRaftosLogName,
   sampleLogs,
   type NamedFileText,
-} from "../../../../../src/hosts/vscode/tour/exercise.ts";
+} from "../../../../../src/features/teaching/vscode/tour/exercise.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 
 const line = (term: number, command: string) => `{"term": ${term}, "command": ${command}}`;

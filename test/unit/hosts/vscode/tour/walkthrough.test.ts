@@ -13,7 +13,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { WalkthroughContexts } =
-  await import("../../../../../src/hosts/vscode/tour/walkthrough-contexts.ts");
+  await import("../../../../../src/features/teaching/vscode/tour/walkthrough-contexts.ts");
 
 const root = join(import.meta.dirname, "../../../../..");
 

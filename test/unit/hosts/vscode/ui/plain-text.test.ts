@@ -7,6 +7,7 @@ import { paperTiming } from "../../../../../src/raft/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../../../src/trace/index.ts";
+import { withFeatureFolders } from "../../../../support/source-folders.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -114,15 +115,20 @@ const callers: Readonly<Record<string, string>> = {
 };
 
 test("no other file shows such a text by itself", () => {
-  const folder = join(import.meta.dirname, "../../../../../src/hosts/vscode");
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  const root = join(import.meta.dirname, "../../../../..");
+  const host = "src/hosts/vscode";
+  const files = withFeatureFolders(host).flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
+      join(folder, name),
+    ),
+  );
   const found = new Set<string>();
   for (const file of files.filter((name) => name.endsWith(".ts"))) {
-    const source = readFileSync(join(folder, file), "utf8");
+    const source = readFileSync(join(root, file), "utf8");
     for (const [call, caller] of Object.entries(callers)) {
       if (!source.includes(`${call}(`) && !source.includes(`${call}<`)) continue;
       found.add(call);
-      assert.equal(file, join(caller), `${file} calls ${call}: ${caller} does that`);
+      assert.equal(file, join(host, caller), `${file} calls ${call}: ${caller} does that`);
     }
   }
   assert(found.has("showWarningMessage") && found.has("createQuickPick"));

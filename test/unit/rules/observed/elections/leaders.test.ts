@@ -7,7 +7,7 @@ import {
   type UntimedFact,
   type Reply,
   type Request,
-} from "../../../../../src/rules/observed/index.ts";
+} from "../../../../../src/features/message-checks/observed/index.ts";
 import { findingsIn, heartbeat, vote } from "../facts.ts";
 import { requestVote } from "../timeline.ts";
 

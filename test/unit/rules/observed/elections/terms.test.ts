@@ -4,7 +4,7 @@ import {
   messageDetectors,
   observedDetectors,
   type UntimedFact,
-} from "../../../../../src/rules/observed/index.ts";
+} from "../../../../../src/features/message-checks/observed/index.ts";
 import { answeredCall, findingsIn, heartbeat, vote } from "../facts.ts";
 
 const [forgotten, accepted] = ["terms-never-go-back", "old-terms-are-refused"] as const;

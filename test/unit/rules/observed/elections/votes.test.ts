@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Entry } from "../../../../../src/raft/index.ts";
-import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
+import type { UntimedFact } from "../../../../../src/features/message-checks/observed/index.ts";
 import { answeredCall, findingsIn, heartbeat, vote } from "../facts.ts";
 
 function found(...facts: readonly (readonly UntimedFact[])[]): readonly string[] {

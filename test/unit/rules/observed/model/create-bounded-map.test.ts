@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxRememberedEntries } from "../../../../../src/rules/observed/model/create-bounded-map.ts";
+import { maxRememberedEntries } from "../../../../../src/features/message-checks/observed/model/create-bounded-map.ts";
 import { findingsIn } from "../facts.ts";
 
 function applied(node: number, index: number, command: string) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RebuiltLogs } from "../../../../../src/rules/observed/model/rebuilt-logs.ts";
+import { RebuiltLogs } from "../../../../../src/features/message-checks/observed/model/rebuilt-logs.ts";
 import { habits, StudentCluster, type Trait } from "../student-cluster.ts";
 
 /**

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ObservedChecker, type ClusterFact } from "../../../../../src/rules/observed/index.ts";
-import { lostCallsAreNotAwaited } from "../../../../../src/rules/observed/program/awaited-calls.ts";
+import {
+  ObservedChecker,
+  type ClusterFact,
+} from "../../../../../src/features/message-checks/observed/index.ts";
+import { lostCallsAreNotAwaited } from "../../../../../src/features/message-checks/observed/program/awaited-calls.ts";
 import {
   append,
   at,

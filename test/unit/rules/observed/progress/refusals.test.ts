@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UntimedFact, NodeNumber } from "../../../../../src/rules/observed/index.ts";
+import type {
+  UntimedFact,
+  NodeNumber,
+} from "../../../../../src/features/message-checks/observed/index.ts";
 import { answeredCall, findingsIn, heartbeat, vote } from "../facts.ts";
 import { append, applied, install } from "../timeline.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Reply, Request } from "../../../../../src/rules/observed/index.ts";
+import type { Reply, Request } from "../../../../../src/features/message-checks/observed/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import {
   append,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
-import { firstCause } from "../../../../../src/rules/observed/index.ts";
+import { firstCause } from "../../../../../src/features/message-checks/observed/index.ts";
 import { findingsOf, replicationRules } from "../replication-rules.ts";
 import { habits, mistakes, StudentCluster, type Mistake, type Trait } from "../student-cluster.ts";
 

@@ -1,8 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Entry } from "../../../../../src/raft/index.ts";
-import type { Call, UntimedFact, Reply, Request } from "../../../../../src/rules/observed/index.ts";
-import type { Panic } from "../../../../../src/rules/observed/model/program-faults.ts";
+import type {
+  Call,
+  UntimedFact,
+  Reply,
+  Request,
+} from "../../../../../src/features/message-checks/observed/index.ts";
+import type { Panic } from "../../../../../src/features/message-checks/observed/model/program-faults.ts";
 import { findingsIn } from "../facts.ts";
 import { findingsOf, replicationRules } from "../replication-rules.ts";
 

@@ -7,7 +7,7 @@ import {
   type Call,
   type UntimedFact,
   type Panic,
-} from "../../../../../src/rules/observed/index.ts";
+} from "../../../../../src/features/message-checks/observed/index.ts";
 import { append, digest, exchange, requestVote } from "../timeline.ts";
 
 type Steps = readonly UntimedFact[];

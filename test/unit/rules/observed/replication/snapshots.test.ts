@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
+import type { UntimedFact } from "../../../../../src/features/message-checks/observed/index.ts";
 import {
   applied,
   at,

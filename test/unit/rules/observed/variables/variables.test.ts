@@ -8,7 +8,7 @@ import {
   type Panic,
   type Request,
   type UntimedFact,
-} from "../../../../../src/rules/observed/index.ts";
+} from "../../../../../src/features/message-checks/observed/index.ts";
 import { answeredCall, vote } from "../facts.ts";
 import { append, applied, install, restored, snapshotted } from "../timeline.ts";
 

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkSubmission, defaultTask } from "../../../../../src/teaching/marking/index.ts";
-import { reportOfFiles } from "../../../../../src/teaching/report/report-of-files.ts";
+import {
+  checkSubmission,
+  defaultTask,
+} from "../../../../../src/features/teaching/marking/index.ts";
+import { reportOfFiles } from "../../../../../src/features/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { checkTextOf, firstLocationsIn } from "../../../../logs/first-locations.ts";
 import { blocksOf } from "../../../teaching/report/reported-run.ts";

@@ -3,14 +3,11 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { defaultQueryLimits } from "../../../../../src/sources/files/node/exports/export-query.ts";
-import {
-  maxBytesToPlay,
-  maxLabFileBytes,
-  maxLabFiles,
-} from "../../../../../src/sources/files/node/index.ts";
+import { maxBytesToPlay } from "../../../../../src/features/program-logs/node/logs-to-play.ts";
+import { maxLabFileBytes, maxLabFiles } from "../../../../../src/sources/files/node/index.ts";
 import { byteLimitText, inputLimits } from "../../../../../src/sources/files/node/input-limits.ts";
 import { linesThatFit } from "../../../../../src/sources/files/node/line-budget.ts";
-import { maxLogsToLearnFrom } from "../../../../../src/sources/files/node/sampled-logs.ts";
+import { maxLogsToLearnFrom } from "../../../../../src/features/program-logs/node/sampled-logs.ts";
 
 const manual = await readFile(join(import.meta.dirname, "../../../../../docs/logs.md"), "utf8");
 const count = (limit: number) => limit.toLocaleString("en-US");

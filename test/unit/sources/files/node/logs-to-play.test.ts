@@ -4,8 +4,9 @@ import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import { Run } from "../../../../../src/run/index.ts";
-import { logsSource } from "../../../../../src/sources/files/index.ts";
-import { logsToPlay, readLineForms } from "../../../../../src/sources/files/node/index.ts";
+import { logsSource } from "../../../../../src/features/program-logs/playback/logs-source.ts";
+import { logsToPlay } from "../../../../../src/features/program-logs/node/logs-to-play.ts";
+import { readLineForms } from "../../../../../src/sources/files/node/index.ts";
 import { createZip } from "../../../../support/create-zip.ts";
 import { folderFor } from "../../live/folders.ts";
 

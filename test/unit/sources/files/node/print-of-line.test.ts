@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findPrintCallOfLine } from "../../../../../src/sources/files/node/index.ts";
+import { findPrintCallOfLine } from "../../../../../src/features/program-logs/node/print-of-line.ts";
 import { folderFor } from "../../live/folders.ts";
 import { TestEditor, uriOf } from "../../../hosts/language-server/test-editor.ts";
 

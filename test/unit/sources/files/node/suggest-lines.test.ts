@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bestMatchingPrintCall } from "../../../../../src/sources/files/node/print-of-line.ts";
+import { bestMatchingPrintCall } from "../../../../../src/features/program-logs/node/print-of-line.ts";
 import {
   parseGoPrintCalls,
   printCallTemplate,
-} from "../../../../../src/sources/files/node/go-prints.ts";
+} from "../../../../../src/features/program-logs/node/go-prints.ts";
 import { readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
-import { suggestLineForms } from "../../../../../src/sources/files/node/suggest-lines.ts";
+import { suggestLineForms } from "../../../../../src/features/program-logs/node/suggest-lines.ts";
 import {
   appendToLinesFile,
   newLinesFile,
-} from "../../../../../src/sources/files/node/write-lines-file.ts";
+} from "../../../../../src/features/program-logs/node/write-lines-file.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 const source = `package raft

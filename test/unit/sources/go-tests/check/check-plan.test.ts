@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { failuresToReplay, type LabCheck } from "../../../../../src/rules/lab-check/index.ts";
-import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
+import {
+  failuresToReplay,
+  type LabCheck,
+} from "../../../../../src/features/go-lab/lab-check/index.ts";
+import { CheckPlan } from "../../../../../src/features/go-lab/check/check-plan.ts";
 import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
 
 const [a, b, c] = ["TestA3A", "TestB3B", "TestUnreliable3C"] as const;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { emptyCheck } from "../../../../../src/rules/lab-check/index.ts";
-import { decodeCheck } from "../../../../../src/sources/go-tests/check/check-schema.ts";
+import { emptyCheck } from "../../../../../src/features/go-lab/lab-check/index.ts";
+import { decodeCheck } from "../../../../../src/features/go-lab/check/check-schema.ts";
 
 void test("the subjects of a version 2 check's notes are recovered, and survive the next save", () => {
   const notes = [

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { labResultOf, type EndedRun } from "../../../../../src/rules/lab-check/index.ts";
-import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
-import { Dispatcher } from "../../../../../src/sources/go-tests/check/dispatcher.ts";
-import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
+import { labResultOf, type EndedRun } from "../../../../../src/features/go-lab/lab-check/index.ts";
+import { CheckPlan } from "../../../../../src/features/go-lab/check/check-plan.ts";
+import { Dispatcher } from "../../../../../src/features/go-lab/check/dispatcher.ts";
+import { SharedCheck } from "../../../../../src/features/go-lab/check/shared-check.ts";
 import { checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
 
 const name = "TestB3B";

@@ -1,8 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withRun } from "../../../../../src/rules/lab-check/index.ts";
-import { noCoverage, type Coverage } from "../../../../../src/rules/observed/index.ts";
-import { endedRunIn } from "../../../../../src/sources/go-tests/index.ts";
+import { withRun } from "../../../../../src/features/go-lab/lab-check/index.ts";
+import {
+  noCoverage,
+  type Coverage,
+} from "../../../../../src/features/message-checks/observed/index.ts";
+import { endedRunIn } from "../../../../../src/features/go-lab/index.ts";
 import { causeIn, checkOf } from "../../../rules/lab-check/checks.ts";
 
 const name = "TestAllCrash3D";

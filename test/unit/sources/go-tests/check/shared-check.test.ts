@@ -9,9 +9,9 @@ import {
   labResultOf,
   withRun,
   type EndedRun,
-} from "../../../../../src/rules/lab-check/index.ts";
-import { loadSavedCheck } from "../../../../../src/sources/go-tests/check/saved-check.ts";
-import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
+} from "../../../../../src/features/go-lab/lab-check/index.ts";
+import { loadSavedCheck } from "../../../../../src/features/go-lab/check/saved-check.ts";
+import { SharedCheck } from "../../../../../src/features/go-lab/check/shared-check.ts";
 import { checkOf, passing } from "../../../rules/lab-check/checks.ts";
 import { drawnTests, randomRuns } from "../../../rules/lab-check/random-runs.ts";
 

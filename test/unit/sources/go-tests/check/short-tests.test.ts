@@ -6,16 +6,16 @@ import {
   labResultOf,
   type LabCheck,
   type LabCheckResult,
-} from "../../../../../src/rules/lab-check/index.ts";
-import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
-import { findFeatureMismatch } from "../../../../../src/sources/go-tests/check/short-test-compatibility.ts";
-import type { ShortTestRunner } from "../../../../../src/sources/go-tests/check/short-test-runner.ts";
-import { ShortTests } from "../../../../../src/sources/go-tests/check/short-tests.ts";
-import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
+} from "../../../../../src/features/go-lab/lab-check/index.ts";
+import { SharedCheck } from "../../../../../src/features/go-lab/check/shared-check.ts";
+import { findFeatureMismatch } from "../../../../../src/features/go-lab/check/short-test-compatibility.ts";
+import type { ShortTestRunner } from "../../../../../src/features/go-lab/check/short-test-runner.ts";
+import { ShortTests } from "../../../../../src/features/go-lab/check/short-tests.ts";
+import type { PlayedRound, Round } from "../../../../../src/features/go-lab/short/play-rounds.ts";
 import {
   exampleScriptsIn,
   exampleScriptsToRecord,
-} from "../../../../../src/sources/go-tests/short/example-scripts.ts";
+} from "../../../../../src/features/go-lab/short/example-scripts.ts";
 import {
   causeIn,
   checkOf,

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import {
   unwrittenParts,
   unwrittenServiceParts,
-} from "../../../../../src/sources/go-tests/check/unwritten-parts.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+} from "../../../../../src/features/go-lab/check/unwritten-parts.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 const written = {

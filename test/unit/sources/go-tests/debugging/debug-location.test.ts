@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { SourceLocation } from "../../../../../src/rules/index.ts";
-import { locationOfDiagnosis } from "../../../../../src/sources/go-tests/index.ts";
+import { locationOfDiagnosis } from "../../../../../src/features/go-lab/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { diagnosis } from "../../../../support/diagnoses.ts";
 

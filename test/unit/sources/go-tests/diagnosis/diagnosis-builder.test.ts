@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, type RuleFoundIn } from "../../../../../src/rules/index.ts";
-import { DiagnosisBuilder } from "../../../../../src/sources/go-tests/diagnosis/diagnosis-builder.ts";
-import { ExecutedLines } from "../../../../../src/sources/go-tests/diagnosis/executed-lines.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { DiagnosisBuilder } from "../../../../../src/features/go-lab/diagnosis/diagnosis-builder.ts";
+import { ExecutedLines } from "../../../../../src/features/go-lab/diagnosis/executed-lines.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import type {
   ClusterHappening,
   NodeHappening,

@@ -1,4 +1,4 @@
-import { goTokensIn } from "../../../../../src/sources/go-tests/lab/go-syntax.ts";
+import { goTokensIn } from "../../../../../src/features/go-lab/lab/go-syntax.ts";
 import { parsedGo } from "../../../../support/parsed-go.ts";
 
 /** Ways to write the same Go program. */

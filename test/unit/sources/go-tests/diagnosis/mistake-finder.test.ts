@@ -3,9 +3,9 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { book } from "../../../../../src/rules/index.ts";
-import type { Symptom } from "../../../../../src/sources/go-tests/diagnosis/mistake-pattern.ts";
-import { MistakeFinder } from "../../../../../src/sources/go-tests/diagnosis/mistake-finder.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import type { Symptom } from "../../../../../src/features/go-lab/diagnosis/mistake-pattern.ts";
+import { MistakeFinder } from "../../../../../src/features/go-lab/diagnosis/mistake-finder.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { parsedFiles, parsedGo } from "../../../../support/parsed-go.ts";
 import { layouts } from "./layouts.ts";
 

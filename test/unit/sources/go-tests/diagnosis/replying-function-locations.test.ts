@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, type Finding } from "../../../../../src/rules/index.ts";
-import { replyingFunctionLocations } from "../../../../../src/sources/go-tests/diagnosis/replying-function-locations.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { replyingFunctionLocations } from "../../../../../src/features/go-lab/diagnosis/replying-function-locations.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { formatSourceLocation } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, type Clue, type Finding } from "../../../../../src/rules/index.ts";
-import { sourceLocationsOf } from "../../../../../src/sources/go-tests/diagnosis/source-locations.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { sourceLocationsOf } from "../../../../../src/features/go-lab/diagnosis/source-locations.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 const files = {

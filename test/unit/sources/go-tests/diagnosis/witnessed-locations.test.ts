@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { citeRule, type Finding, type RuleFoundIn } from "../../../../../src/rules/index.ts";
-import { ExecutedLines } from "../../../../../src/sources/go-tests/diagnosis/executed-lines.ts";
-import { clueLocations } from "../../../../../src/sources/go-tests/diagnosis/witnessed-locations.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
-import type { ProbedStatement } from "../../../../../src/sources/go-tests/lines/probed-statement.ts";
-import { withProbes } from "../../../../../src/sources/go-tests/lines/probes.ts";
-import type { RawSideEffect } from "../../../../../src/sources/go-tests/records/insight-records.ts";
+import { ExecutedLines } from "../../../../../src/features/go-lab/diagnosis/executed-lines.ts";
+import { clueLocations } from "../../../../../src/features/go-lab/diagnosis/witnessed-locations.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
+import type { ProbedStatement } from "../../../../../src/features/go-lab/lines/probed-statement.ts";
+import { withProbes } from "../../../../../src/features/go-lab/lines/probes.ts";
+import type { RawSideEffect } from "../../../../../src/features/go-lab/records/insight-records.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
 import {
   formatSourceLocation,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
-import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
+import { FaultFinder } from "../../../../../src/features/go-lab/faults/fault-finder.ts";
+import { StackSource } from "../../../../../src/features/go-lab/faults/stack-source.ts";
 import { findingsOf } from "../../../rules/observed/replication-rules.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 

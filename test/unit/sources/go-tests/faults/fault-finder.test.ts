@@ -1,12 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
-import { ObservedChecker, type ClusterFact } from "../../../../../src/rules/observed/index.ts";
-import type { ObservedCall } from "../../../../../src/sources/translation/calls.ts";
-import { EntryInterner } from "../../../../../src/sources/translation/entry-interner.ts";
-import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
-import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
-import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
+import {
+  ObservedChecker,
+  type ClusterFact,
+} from "../../../../../src/features/message-checks/observed/index.ts";
+import type { ObservedCall } from "../../../../../src/features/message-checks/translation/calls.ts";
+import { EntryInterner } from "../../../../../src/features/message-checks/translation/entry-interner.ts";
+import type { ObservedFact } from "../../../../../src/features/message-checks/translation/facts.ts";
+import { FaultFinder } from "../../../../../src/features/go-lab/faults/fault-finder.ts";
+import { StackSource } from "../../../../../src/features/go-lab/faults/stack-source.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 

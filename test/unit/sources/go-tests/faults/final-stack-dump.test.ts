@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { FinalStackDump } from "../../../../../src/sources/go-tests/faults/final-stack-dump.ts";
-import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
+import { FinalStackDump } from "../../../../../src/features/go-lab/faults/final-stack-dump.ts";
+import { StackSource } from "../../../../../src/features/go-lab/faults/stack-source.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** A comment at the end of a line is the name by which the stacks below refer to it. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { restartFlawIn } from "../../../../../src/sources/go-tests/faults/restart-flaws.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { restartFlawIn } from "../../../../../src/features/go-lab/faults/restart-flaws.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 function flawWith({ save = "", read = "", before = "", after = "" }): string | undefined {

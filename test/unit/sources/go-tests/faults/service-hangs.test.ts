@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
-import { HangDetector } from "../../../../../src/sources/go-tests/faults/hang-detector.ts";
-import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
+import type { ObservedFact } from "../../../../../src/features/message-checks/translation/facts.ts";
+import { HangDetector } from "../../../../../src/features/go-lab/faults/hang-detector.ts";
+import { StackSource } from "../../../../../src/features/go-lab/faults/stack-source.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** A comment at the end of a line is the name by which the stacks below refer to it. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withFailureRecorder } from "../../../../../src/sources/go-tests/instrument/failure-recorder-calls.ts";
+import { withFailureRecorder } from "../../../../../src/features/go-lab/instrument/failure-recorder-calls.ts";
 
 /** The line with the calls in it, without the names of our package; undefined if it gets none. */
 function patched(line: string, isOfRaft = true): string | undefined {

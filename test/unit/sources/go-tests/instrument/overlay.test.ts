@@ -3,8 +3,8 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findLab } from "../../../../../src/sources/go-tests/index.ts";
-import { writeOverlay } from "../../../../../src/sources/go-tests/instrument/overlay.ts";
+import { findLab } from "../../../../../src/features/go-lab/index.ts";
+import { writeOverlay } from "../../../../../src/features/go-lab/instrument/overlay.ts";
 
 /** What the recording of the stand-in lab lacks after a piece of raft.go is replaced. */
 async function missingWith(t: TestContext, piece: string, changed: string): Promise<string> {

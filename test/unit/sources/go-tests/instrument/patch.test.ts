@@ -5,12 +5,12 @@ import { test } from "node:test";
 import {
   blankCommentsAndStrings,
   goFunctionsIn,
-} from "../../../../../src/sources/go-tests/lab/go-source.ts";
+} from "../../../../../src/features/go-lab/lab/go-source.ts";
 import {
   patchHarness,
   patchNetwork,
   patchPersister,
-} from "../../../../../src/sources/go-tests/instrument/patch.ts";
+} from "../../../../../src/features/go-lab/instrument/patch.ts";
 
 const lab = join(import.meta.dirname, "../../../../recorder/lab");
 const network = await readFile(join(lab, "labrpc/labrpc.go"), "utf8");

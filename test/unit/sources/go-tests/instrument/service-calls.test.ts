@@ -3,11 +3,11 @@ import { test } from "node:test";
 import {
   blankCommentsAndStrings,
   Insertions,
-} from "../../../../../src/sources/go-tests/lab/go-source.ts";
+} from "../../../../../src/features/go-lab/lab/go-source.ts";
 import {
   addServiceCalls,
   persisterFieldIn,
-} from "../../../../../src/sources/go-tests/instrument/service-calls.ts";
+} from "../../../../../src/features/go-lab/instrument/service-calls.ts";
 
 function patched(header: string): string {
   const text = `package raft\n${header} {}`;

@@ -4,7 +4,7 @@ import {
   childByField,
   nodesWithin,
   parseGo,
-} from "../../../../../src/sources/go-tests/lab/go-syntax.ts";
+} from "../../../../../src/features/go-lab/lab/go-syntax.ts";
 
 /** Each function as `name first-last`. It also checks that the offsets of the name fit the text. */
 async function functionsIn(text: string) {

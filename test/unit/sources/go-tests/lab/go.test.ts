@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { goTooOldNotices } from "../../../../../src/sources/go-tests/running/go-environment.ts";
-import { acceptsGoModVersion } from "../../../../../src/sources/go-tests/lab/go.ts";
-import { TesterOutput } from "../../../../../src/sources/go-tests/output/tester-output.ts";
+import { goTooOldNotices } from "../../../../../src/features/go-lab/running/go-environment.ts";
+import { acceptsGoModVersion } from "../../../../../src/features/go-lab/lab/go.ts";
+import { TesterOutput } from "../../../../../src/features/go-lab/output/tester-output.ts";
 
 test("a Go before 1.21 tries a lab that asks for up to 1.21, and a later Go tries no newer lab", () => {
   const asked = ["1.16", "1.20", "1.21", "1.21.5", "1.22", "1.99"];

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findLab, findRecordingObstacle } from "../../../../../src/sources/go-tests/index.ts";
+import { findLab, findRecordingObstacle } from "../../../../../src/features/go-lab/index.ts";
 
 type Files = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 function codeWith(functions: string, tests = ""): StudentCode {

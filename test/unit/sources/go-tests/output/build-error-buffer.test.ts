@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BuildErrorBuffer } from "../../../../../src/sources/go-tests/output/build-error-buffer.ts";
+import { BuildErrorBuffer } from "../../../../../src/features/go-lab/output/build-error-buffer.ts";
 
 function take(...texts: readonly string[]) {
   let told = "";

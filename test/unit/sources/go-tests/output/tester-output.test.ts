@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   isSafetyViolationVerdict,
   TesterOutput,
-} from "../../../../../src/sources/go-tests/output/tester-output.ts";
+} from "../../../../../src/features/go-lab/output/tester-output.ts";
 
 function outputOf(...texts: readonly string[]): TesterOutput {
   const output = new TesterOutput();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { FloodDetector } from "../../../../../src/sources/go-tests/recording/flood-detector.ts";
+import { FloodDetector } from "../../../../../src/features/go-lab/recording/flood-detector.ts";
 
 /** The first text about 50,000 requests that are `pause` microseconds apart. */
 function floodIn(pause: number, applyEvery = Infinity): string | undefined {

@@ -3,7 +3,7 @@ import { appendFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { followFile } from "../../../../../src/sources/go-tests/recording/follow-file.ts";
+import { followFile } from "../../../../../src/features/go-lab/recording/follow-file.ts";
 
 test("the reader learns that it has caught up, although the file grows before each read", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-follow-"));

@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
-import { RecordingReader } from "../../../../../src/sources/go-tests/recording/recording-reader.ts";
-import { RecordDecoder } from "../../../../../src/sources/go-tests/records/records.ts";
+import { RecordingReader } from "../../../../../src/features/go-lab/recording/recording-reader.ts";
+import { RecordDecoder } from "../../../../../src/features/go-lab/records/records.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 
 /**

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ConstantNames } from "../../../../../src/sources/go-tests/records/constant-names.ts";
+import { ConstantNames } from "../../../../../src/features/go-lab/records/constant-names.ts";
 import { parsedGo } from "../../../../support/parsed-go.ts";
 
 /** The texts for the values -1 to 3 of a variable. */

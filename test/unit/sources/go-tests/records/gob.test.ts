@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GobDecoder, maxGobDepth } from "../../../../../src/sources/go-tests/records/gob.ts";
+import { GobDecoder, maxGobDepth } from "../../../../../src/features/go-lab/records/gob.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 /** Written by Go 1.19: a struct with entries, a number, a list, a text and bytes. */

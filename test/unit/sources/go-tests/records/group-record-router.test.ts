@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GroupRecordRouter } from "../../../../../src/sources/go-tests/records/group-record-router.ts";
-import type { RawHappening } from "../../../../../src/sources/go-tests/records/records.ts";
+import { GroupRecordRouter } from "../../../../../src/features/go-lab/records/group-record-router.ts";
+import type { RawHappening } from "../../../../../src/features/go-lab/records/records.ts";
 
 const data = { stream: "", number: 0, bytes: Buffer.from("state"), runs: [0, 5] };
 

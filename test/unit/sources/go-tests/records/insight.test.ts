@@ -3,18 +3,18 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Finding, IndexVariable } from "../../../../../src/rules/index.ts";
-import { DiagnosisBuilder } from "../../../../../src/sources/go-tests/diagnosis/diagnosis-builder.ts";
-import { GroupRecordRouter } from "../../../../../src/sources/go-tests/records/group-record-router.ts";
-import { IndexNormalizer } from "../../../../../src/sources/translation/index-normalizer.ts";
-import type { RawInsight } from "../../../../../src/sources/go-tests/records/insight-records.ts";
-import { QuotedVariables } from "../../../../../src/sources/go-tests/diagnosis/quoted-variables.ts";
-import { RecordingReader } from "../../../../../src/sources/go-tests/recording/recording-reader.ts";
+import { DiagnosisBuilder } from "../../../../../src/features/go-lab/diagnosis/diagnosis-builder.ts";
+import { GroupRecordRouter } from "../../../../../src/features/go-lab/records/group-record-router.ts";
+import { IndexNormalizer } from "../../../../../src/features/message-checks/translation/index-normalizer.ts";
+import type { RawInsight } from "../../../../../src/features/go-lab/records/insight-records.ts";
+import { QuotedVariables } from "../../../../../src/features/go-lab/diagnosis/quoted-variables.ts";
+import { RecordingReader } from "../../../../../src/features/go-lab/recording/recording-reader.ts";
 import {
   RecordDecoder,
   type RawRecord,
-} from "../../../../../src/sources/go-tests/records/records.ts";
-import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
-import { TraceWriter } from "../../../../../src/sources/translation/trace-writer.ts";
+} from "../../../../../src/features/go-lab/records/records.ts";
+import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
+import { TraceWriter } from "../../../../../src/features/message-checks/translation/trace-writer.ts";
 import type { EventOf, TraceEvent } from "../../../../../src/trace/index.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RecordDecoder } from "../../../../../src/sources/go-tests/records/records.ts";
+import { RecordDecoder } from "../../../../../src/features/go-lab/records/records.ts";
 
 /** A record of the watchdog. Its text must be shorter than 64 bytes, so that its length takes one byte. */
 function look(process: number, ...stacks: readonly string[]): Buffer {

@@ -4,7 +4,7 @@ import {
   goIdentityHash,
   parseSeed,
   seedText,
-} from "../../../../../src/sources/go-tests/request/seed.ts";
+} from "../../../../../src/features/go-lab/request/seed.ts";
 
 const plain = { faults: "own", isRace: false, identity: null, test: null };
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RecordingBudget } from "../../../../../src/sources/go-tests/search/recording-budget.ts";
+import { RecordingBudget } from "../../../../../src/features/go-lab/search/recording-budget.ts";
 
 const costly = { messages: 3000, running: 100, reading: 400 };
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { replayNotice } from "../../../../../src/sources/go-tests/search/replay-notice.ts";
+import { replayNotice } from "../../../../../src/features/go-lab/search/replay-notice.ts";
 
 /** A run with checkpoints such as `0:a 104:b`: the milliseconds, and one digit for the fingerprint. */
 function run(checkpoints: string, hasFailed = true) {

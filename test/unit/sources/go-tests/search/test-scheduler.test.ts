@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   scheduleNextSearchRun,
   TestScheduler,
-} from "../../../../../src/sources/go-tests/search/test-scheduler.ts";
+} from "../../../../../src/features/go-lab/search/test-scheduler.ts";
 
 /** The first turns of a worker, if a seed of each test takes this many milliseconds. */
 function turnsOf(costs: Readonly<Record<string, number>>, count: number, worker = 0, workers = 1) {

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { SearchCount } from "../../../../../src/sources/go-tests/index.ts";
+import type { SearchCount } from "../../../../../src/features/go-lab/index.ts";
 import {
   messageCountNotice,
   nothingFoundNotice,
   seedPassedNotice,
-} from "../../../../../src/sources/go-tests/search/virtual-notices.ts";
+} from "../../../../../src/features/go-lab/search/virtual-notices.ts";
 
 function afterSearch(count: Partial<SearchCount>, tests = ["TestA"]): string {
   const defaults = {

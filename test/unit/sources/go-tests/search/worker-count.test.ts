@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   defaultWorkerCount,
   realTimeWorkerCount,
-} from "../../../../../src/sources/go-tests/search/worker-count.ts";
+} from "../../../../../src/features/go-lab/search/worker-count.ts";
 
 const large = { cpus: 16, memoryMegabytes: 32_768, isElectron: false };
 

@@ -6,16 +6,16 @@ import type {
   FinalNodeLog,
   FinalNodeLogs,
 } from "../../../../../src/rules/index.ts";
-import { withMistakeAndLogs } from "../../../../../src/sources/go-tests/short/counterexample.ts";
+import { withMistakeAndLogs } from "../../../../../src/features/go-lab/short/counterexample.ts";
 import {
   summarizeSteps,
   type RoutineEvent,
-} from "../../../../../src/sources/go-tests/short/summarize-steps.ts";
+} from "../../../../../src/features/go-lab/short/summarize-steps.ts";
 import {
   findViolation,
   type RoundTrace,
   type RoundTraceLine,
-} from "../../../../../src/sources/go-tests/short/round-trace.ts";
+} from "../../../../../src/features/go-lab/short/round-trace.ts";
 import { parseDiagnosis } from "../../../../../src/trace/index.ts";
 import {
   counterexampleLines,

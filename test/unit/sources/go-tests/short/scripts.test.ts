@@ -1,13 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  parseFaultScript,
-  scriptText,
-} from "../../../../../src/sources/go-tests/request/script.ts";
-import { parseSeed, seedText } from "../../../../../src/sources/go-tests/request/seed.ts";
-import { generateScript } from "../../../../../src/sources/go-tests/short/generate-script.ts";
-import { sharesLocks } from "../../../../../src/sources/go-tests/short/shared-locks.ts";
-import { parseTesterContract } from "../../../../../src/sources/go-tests/short/tester-contract.ts";
+import { parseFaultScript, scriptText } from "../../../../../src/features/go-lab/request/script.ts";
+import { parseSeed, seedText } from "../../../../../src/features/go-lab/request/seed.ts";
+import { generateScript } from "../../../../../src/features/go-lab/short/generate-script.ts";
+import { sharesLocks } from "../../../../../src/features/go-lab/short/shared-locks.ts";
+import { parseTesterContract } from "../../../../../src/features/go-lab/short/tester-contract.ts";
 
 function scriptsWith(hasCrashes: boolean, hasSnapshots: boolean) {
   return Array.from({ length: 500 }, (_, number) =>

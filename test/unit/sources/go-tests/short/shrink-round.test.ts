@@ -1,11 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  parseFaultScript,
-  scriptText,
-} from "../../../../../src/sources/go-tests/request/script.ts";
-import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
-import { shrinkRound } from "../../../../../src/sources/go-tests/short/shrink-round.ts";
+import { parseFaultScript, scriptText } from "../../../../../src/features/go-lab/request/script.ts";
+import type { PlayedRound, Round } from "../../../../../src/features/go-lab/short/play-rounds.ts";
+import { shrinkRound } from "../../../../../src/features/go-lab/short/shrink-round.ts";
 
 /** This Raft fails at a restart after a commit. With the seed 1, any restart is enough. */
 function played({ number, script }: Round): PlayedRound {

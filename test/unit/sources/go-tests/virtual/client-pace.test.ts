@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   clientPaceOverlayFor,
   withClientPace,
-} from "../../../../../src/sources/go-tests/virtual/client-pace.ts";
+} from "../../../../../src/features/go-lab/virtual/client-pace.ts";
 
 /** The calls that a test function with this body gets. */
 function callsIn(body: string): readonly string[] {

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { patchNetwork } from "../../../../../src/sources/go-tests/instrument/patch.ts";
+import { patchNetwork } from "../../../../../src/features/go-lab/instrument/patch.ts";
 import {
   harshNetworkFor,
   withHarshFaults,
-} from "../../../../../src/sources/go-tests/virtual/harsh-network.ts";
+} from "../../../../../src/features/go-lab/virtual/harsh-network.ts";
 
 const root = join(import.meta.dirname, "../../../../recorder/lab");
 const network = await readFile(join(root, "labrpc", "labrpc.go"), "utf8");

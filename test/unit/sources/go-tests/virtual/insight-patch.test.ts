@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { patchForInsight } from "../../../../../src/sources/go-tests/virtual/insight-patch.ts";
+import { patchForInsight } from "../../../../../src/features/go-lab/virtual/insight-patch.ts";
 
 /** The patched code after the line with the package and the import. */
 function patched(code: string): string | undefined {

@@ -9,7 +9,7 @@ import {
   MissingAnchor,
   patchIdentityText,
   patchLibrary,
-} from "../../../../../src/sources/go-tests/virtual/library-patch.ts";
+} from "../../../../../src/features/go-lab/virtual/library-patch.ts";
 
 type Files = Readonly<Record<string, string>>;
 

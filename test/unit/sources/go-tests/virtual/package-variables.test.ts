@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { changedVariablesIn } from "../../../../../src/sources/go-tests/virtual/package-variables.ts";
+import { changedVariablesIn } from "../../../../../src/features/go-lab/virtual/package-variables.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** The names found in a file with these declarations, and a method of Raft with this body. */

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findLab } from "../../../../../src/sources/go-tests/index.ts";
-import { virtualEditionFor } from "../../../../../src/sources/go-tests/virtual/index.ts";
+import { findLab } from "../../../../../src/features/go-lab/index.ts";
+import { virtualEditionFor } from "../../../../../src/features/go-lab/virtual/index.ts";
 import { serversLab } from "../../../../recorder/servers-lab.ts";
 
 /** What our lab of 2026 needs after these changes. A change gets "" for a new file, and gives null to delete it. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-history-text.ts";
+import { leaderHistoryText } from "../../../../../src/features/program-logs/cli/leader-history-text.ts";
 import type { LabLog } from "../../../../../src/sources/logs/runs/lab-log.ts";
 import type { NodeStatement } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";

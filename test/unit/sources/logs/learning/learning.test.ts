@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { suggestMeaning } from "../../../../../src/sources/logs/learning/keyword-hints.ts";
-import { lineShapeOf } from "../../../../../src/sources/logs/learning/line-shape.ts";
-import { LogSample } from "../../../../../src/sources/logs/learning/log-sample.ts";
+import { suggestMeaning } from "../../../../../src/features/program-logs/learning/keyword-hints.ts";
+import { lineShapeOf } from "../../../../../src/features/program-logs/learning/line-shape.ts";
+import { LogSample } from "../../../../../src/features/program-logs/learning/log-sample.ts";
 import { readLineWithForms } from "../../../../../src/sources/logs/programs/line-form.ts";
-import { learnLineForms } from "../../../../../src/sources/logs/index.ts";
+import { learnLineForms } from "../../../../../src/features/program-logs/learning/learned-lines.ts";
 import { readLineForms, runStepsWithPauses } from "../../../../../src/sources/files/node/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-history-text.ts";
+import { leaderHistoryText } from "../../../../../src/features/program-logs/cli/leader-history-text.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";

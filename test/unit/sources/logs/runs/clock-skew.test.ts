@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../../../src/cluster/index.ts";
-import { buildLoggedRun, LabFolder } from "../../../../../src/sources/files/index.ts";
+import { buildLoggedRun } from "../../../../../src/features/program-logs/playback/logged-run.ts";
+import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { clustersIn, leaderHistoryOf } from "../../../../../src/sources/logs/index.ts";
 import { a, b, c, consul, etcd, foundIn, logsOf } from "../log-builders.ts";
 

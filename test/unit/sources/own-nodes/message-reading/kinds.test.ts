@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readSetup } from "../../../../../src/sources/own-nodes/setup/index.ts";
-import { withoutWrappers } from "../../../../../src/sources/own-nodes/message-reading/payload.ts";
+import { readSetup } from "../../../../../src/features/own-nodes/setup/index.ts";
+import { withoutWrappers } from "../../../../../src/features/own-nodes/message-reading/payload.ts";
 import { appendOf, ScriptedMessages } from "./scripted-messages.ts";
 
 type Said = readonly [name: string, values: unknown];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { verdictGapsIn } from "../../../../../src/views/wording/verdict-summary.ts";
+import { verdictGapsIn } from "../../../../../src/features/message-checks/wording/verdict-summary.ts";
 import { citeRule } from "../../../../../src/rules/finding.ts";
 import { appendOf, ScriptedMessages } from "./scripted-messages.ts";
 

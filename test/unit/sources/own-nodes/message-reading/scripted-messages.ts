@@ -1,6 +1,6 @@
 import type { Finding } from "../../../../../src/rules/index.ts";
-import { noCorrections } from "../../../../../src/sources/translation/index.ts";
-import { MessageReader } from "../../../../../src/sources/own-nodes/message-reading/index.ts";
+import { noCorrections } from "../../../../../src/features/message-checks/translation/index.ts";
+import { MessageReader } from "../../../../../src/features/own-nodes/message-reading/index.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
 
 type Values = Readonly<Record<string, unknown>>;

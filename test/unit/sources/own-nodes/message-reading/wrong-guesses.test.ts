@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readSetup } from "../../../../../src/sources/own-nodes/setup/index.ts";
+import { readSetup } from "../../../../../src/features/own-nodes/setup/index.ts";
 import { appendOf, ScriptedMessages } from "./scripted-messages.ts";
 
 function corrected(messages: object): ScriptedMessages {

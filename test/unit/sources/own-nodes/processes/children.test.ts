@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { NodeProcess } from "../../../../../src/sources/own-nodes/processes/index.ts";
+import { NodeProcess } from "../../../../../src/features/own-nodes/processes/index.ts";
 import { killEditor, watchProcessTree } from "./process-tree.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

@@ -9,7 +9,7 @@ import {
   NodeProcess,
   type ProcessLaunchConfig,
   type ProcessListener,
-} from "../../../../../src/sources/own-nodes/processes/index.ts";
+} from "../../../../../src/features/own-nodes/processes/index.ts";
 import { until } from "../../../../support/until.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import type { TestContext } from "node:test";
-import type { ProcessLaunchConfig } from "../../../../../src/sources/own-nodes/processes/index.ts";
+import type { ProcessLaunchConfig } from "../../../../../src/features/own-nodes/processes/index.ts";
 import { until } from "../../../../support/until.ts";
 
 /**
@@ -53,7 +53,7 @@ export async function watchProcessTree(
 
 /** A program that starts a node, as the editor does. */
 export function editorWith(launch: ProcessLaunchConfig): string {
-  const module = import.meta.resolve("../../../../../src/sources/own-nodes/processes/index.ts");
+  const module = import.meta.resolve("../../../../../src/features/own-nodes/processes/index.ts");
   return `import(${JSON.stringify(module)}).then(({ NodeProcess }) =>
     new NodeProcess(${JSON.stringify(launch)}, { printed() {} }))`;
 }

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { findOwnCodeInStack } from "../../../../../src/sources/own-nodes/processes/stack-location.ts";
+import { findOwnCodeInStack } from "../../../../../src/features/own-nodes/processes/stack-location.ts";
 
 test("a stack leads to the innermost line of the student's own code", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-stack-"));

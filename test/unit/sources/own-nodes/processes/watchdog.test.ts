@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Worker } from "node:worker_threads";
-import { NodeProcess } from "../../../../../src/sources/own-nodes/processes/index.ts";
+import { NodeProcess } from "../../../../../src/features/own-nodes/processes/index.ts";
 import { editorWith, killEditor, watchProcessTree } from "./process-tree.ts";
 
 test("a node ends when the program that started it is killed", (t) => killEditor(t, 0));

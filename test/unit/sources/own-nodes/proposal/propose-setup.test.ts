@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { parse } from "jsonc-parser";
-import { proposeSetup } from "../../../../../src/sources/own-nodes/proposal/index.ts";
-import { readSetup } from "../../../../../src/sources/own-nodes/setup/index.ts";
+import { proposeSetup } from "../../../../../src/features/own-nodes/proposal/index.ts";
+import { readSetup } from "../../../../../src/features/own-nodes/setup/index.ts";
 
 type Files = Readonly<Record<string, string>>;
 

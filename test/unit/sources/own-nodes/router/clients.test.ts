@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { ClientSessions } from "../../../../../src/cluster/index.ts";
 import { submit, untilAborted } from "../../../../../src/run/index.ts";
-import type { ClientOperation, ClientOutcome } from "../../../../../src/sources/own-nodes/index.ts";
+import type {
+  ClientOperation,
+  ClientOutcome,
+} from "../../../../../src/features/own-nodes/index.ts";
 import { elect, memoryNodes, type MemoryNodes, type MemoryOptions } from "./memory-nodes.ts";
 
 const forever = new AbortController().signal;

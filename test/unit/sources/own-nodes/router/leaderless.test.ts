@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LeaderlessTimer } from "../../../../../src/sources/own-nodes/router/leaderless.ts";
+import { LeaderlessTimer } from "../../../../../src/features/own-nodes/router/leaderless.ts";
 
 /** Each moment has its second, the leader, and the nodes that can talk to each other. */
 function secondsOf(...moments: readonly (readonly [number, string | null, string])[]) {

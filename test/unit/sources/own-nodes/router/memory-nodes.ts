@@ -3,25 +3,25 @@ import type { TestContext } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Action } from "../../../../../src/cluster/index.ts";
 import { Run } from "../../../../../src/run/index.ts";
-import { noCorrections } from "../../../../../src/sources/translation/index.ts";
-import type { OwnNodesWarning } from "../../../../../src/sources/own-nodes/index.ts";
+import { noCorrections } from "../../../../../src/features/message-checks/translation/index.ts";
+import type { OwnNodesWarning } from "../../../../../src/features/own-nodes/index.ts";
 import type {
   ProcessEnd,
   ProcessListener,
-} from "../../../../../src/sources/own-nodes/processes/index.ts";
-import { MessageReader } from "../../../../../src/sources/own-nodes/message-reading/index.ts";
+} from "../../../../../src/features/own-nodes/processes/index.ts";
+import { MessageReader } from "../../../../../src/features/own-nodes/message-reading/index.ts";
 import {
   openRoutedSource,
   routerLimits,
   type RouterLimits,
   type RunningNode,
-} from "../../../../../src/sources/own-nodes/router/index.ts";
+} from "../../../../../src/features/own-nodes/router/index.ts";
 import type {
   WireClient,
   WireMessage,
   WireRouter,
-} from "../../../../../src/sources/own-nodes/wire.ts";
-import { explainRaftosError } from "../../../../../src/sources/own-nodes/wires/raftos/python-version.ts";
+} from "../../../../../src/features/own-nodes/wire.ts";
+import { explainRaftosError } from "../../../../../src/features/own-nodes/wires/raftos/python-version.ts";
 import type { EventOf, TraceEvent } from "../../../../../src/trace/index.ts";
 
 /** A process that does only what a test tells it. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { otherProtocolTopic } from "../../../../../src/sources/own-nodes/wire.ts";
+import { otherProtocolTopic } from "../../../../../src/features/own-nodes/wire.ts";
 import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
 
 /** a leads, and confirms a write of 1001. `meanwhile` runs before its reply. */

@@ -2,13 +2,16 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Action } from "../../../../../src/cluster/index.ts";
 import type { Message } from "../../../../../src/raft/index.ts";
-import type { ClientOperation, ClientOutcome } from "../../../../../src/sources/own-nodes/index.ts";
+import type {
+  ClientOperation,
+  ClientOutcome,
+} from "../../../../../src/features/own-nodes/index.ts";
 import {
   runSeries,
   seriesStepText,
   type SeriesControl,
   type SeriesOptions,
-} from "../../../../../src/sources/own-nodes/series/index.ts";
+} from "../../../../../src/features/own-nodes/series/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 
 interface Program {

@@ -8,7 +8,7 @@ import {
   commandLinesOf,
   prepareLaunches,
   readSetup,
-} from "../../../../../src/sources/own-nodes/setup/index.ts";
+} from "../../../../../src/features/own-nodes/setup/index.ts";
 
 /** Node `n` listens on port 700n, and the others reach it at 900n. */
 const wired = [0, 1, 2].map((index) => ({

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { test } from "node:test";
-import { portForNode } from "../../../../../src/sources/own-nodes/setup/index.ts";
+import { portForNode } from "../../../../../src/features/own-nodes/setup/index.ts";
 import { listenAsOnMac } from "../listen-as-on-mac.ts";
 
 test("nodes get different ports, and none that an outgoing connection could take", async () => {

@@ -14,12 +14,12 @@ import {
   wireNames,
   type Setup,
   type SetupParseResult,
-} from "../../../../../src/sources/own-nodes/setup/index.ts";
-import { placeholderNames } from "../../../../../src/sources/own-nodes/setup/placeholders.ts";
-import { nodeKeys } from "../../../../../src/sources/own-nodes/setup/read-nodes.ts";
-import { taskKeys } from "../../../../../src/sources/own-nodes/setup/read-tasks.ts";
-import { replaceProgramInSetup } from "../../../../../src/sources/own-nodes/setup/replace-program.ts";
-import { setupKeys } from "../../../../../src/sources/own-nodes/setup/read-setup.ts";
+} from "../../../../../src/features/own-nodes/setup/index.ts";
+import { placeholderNames } from "../../../../../src/features/own-nodes/setup/placeholders.ts";
+import { nodeKeys } from "../../../../../src/features/own-nodes/setup/read-nodes.ts";
+import { taskKeys } from "../../../../../src/features/own-nodes/setup/read-tasks.ts";
+import { replaceProgramInSetup } from "../../../../../src/features/own-nodes/setup/replace-program.ts";
+import { setupKeys } from "../../../../../src/features/own-nodes/setup/read-setup.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
 const project = resolve("project");

@@ -1,5 +1,5 @@
-import type { Setup } from "../../../../../src/sources/own-nodes/setup/index.ts";
-import type { WireMessage, WireRouter } from "../../../../../src/sources/own-nodes/wire.ts";
+import type { Setup } from "../../../../../src/features/own-nodes/setup/index.ts";
+import type { WireMessage, WireRouter } from "../../../../../src/features/own-nodes/wire.ts";
 
 /** Keeps what a wire tells the router. A message waits until the test delivers it; its id is its position. */
 export class FakeRouter implements WireRouter {

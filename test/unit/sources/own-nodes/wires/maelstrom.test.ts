@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ClientOperation, ClientOutcome } from "../../../../../src/sources/own-nodes/wire.ts";
-import { openMaelstromWire } from "../../../../../src/sources/own-nodes/wires/maelstrom/index.ts";
+import type { ClientOperation, ClientOutcome } from "../../../../../src/features/own-nodes/wire.ts";
+import { openMaelstromWire } from "../../../../../src/features/own-nodes/wires/maelstrom/index.ts";
 import { FakeRouter, threeNodes } from "./fake-router.ts";
 
 const line = (src: string, dest: string, body: object) => JSON.stringify({ src, dest, body });

@@ -4,7 +4,7 @@ import { readdir } from "node:fs/promises";
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { test, type TestContext } from "node:test";
-import { openRaftosWire } from "../../../../../src/sources/own-nodes/wires/raftos/index.ts";
+import { openRaftosWire } from "../../../../../src/features/own-nodes/wires/raftos/index.ts";
 import { until } from "../../../../support/until.ts";
 import { FakeRouter, threeNodes } from "./fake-router.ts";
 

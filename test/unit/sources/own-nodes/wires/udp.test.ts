@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { test, type TestContext } from "node:test";
-import type { ClientOperation } from "../../../../../src/sources/own-nodes/wire.ts";
-import { openUdpWire } from "../../../../../src/sources/own-nodes/wires/udp/index.ts";
+import type { ClientOperation } from "../../../../../src/features/own-nodes/wire.ts";
+import { openUdpWire } from "../../../../../src/features/own-nodes/wires/udp/index.ts";
 import { until } from "../../../../support/until.ts";
 import { FakeRouter, threeNodes } from "./fake-router.ts";
 

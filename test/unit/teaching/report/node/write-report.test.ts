@@ -9,17 +9,15 @@ import {
   ReportFile,
   typedIn,
   writeReport,
-  type ReportRequest,
-} from "../../../../../src/teaching/report/index.ts";
-import { embedAttachments } from "../../../../../src/teaching/report/node/embed-attachments.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { releasedReport } from "../../../../support/sample-reports.ts";
-import { longTest } from "../../../../support/long-test.ts";
-import {
   isDraftReport,
   labQuestions,
   saveAnswers,
-} from "../../../../../src/teaching/report/index.ts";
+  type ReportRequest,
+} from "../../../../../src/features/teaching/report/index.ts";
+import { embedAttachments } from "../../../../../src/features/teaching/report/node/embed-attachments.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import { releasedReport } from "../../../../support/sample-reports.ts";
+import { longTest } from "../../../../support/long-test.ts";
 import { ReportedRun } from "../reported-run.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "report-"));

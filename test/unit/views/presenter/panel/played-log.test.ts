@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Run } from "../../../../../src/run/index.ts";
-import { logsSource } from "../../../../../src/sources/files/index.ts";
+import { logsSource } from "../../../../../src/features/program-logs/playback/logs-source.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { nodeLabel } from "../../../../../src/views/panel/cluster/node-status.ts";
 import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expressionAt } from "../../../../../../src/hosts/vscode/recording/debugging/expression-at.ts";
+import { expressionAt } from "../../../../../../src/features/go-lab/vscode/debugging/expression-at.ts";
 
 /** `|` is the cursor. */
 const at = (line: string) => expressionAt(line.replace("|", ""), line.indexOf("|"));

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { trialLimits } from "../../../../../../src/sources/own-nodes/wires/calls/client-trials.ts";
+import { trialLimits } from "../../../../../../src/features/own-nodes/wires/calls/client-trials.ts";
 import { longTest } from "../../../../../support/long-test.ts";
 import { wiredNodes } from "./wired-nodes.ts";
 

@@ -14,11 +14,11 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import protobuf from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor.js";
-import type { WireMessage } from "../../../../../../src/sources/own-nodes/wire.ts";
+import type { WireMessage } from "../../../../../../src/features/own-nodes/wire.ts";
 import {
   grpcFrameOf,
   GrpcFrameSplitter,
-} from "../../../../../../src/sources/own-nodes/wires/calls/grpc-frames.ts";
+} from "../../../../../../src/features/own-nodes/wires/calls/grpc-frames.ts";
 import { wiredNodes, type WiredOptions } from "./wired-nodes.ts";
 
 const proto = `syntax = "proto3";

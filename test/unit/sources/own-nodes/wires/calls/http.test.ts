@@ -18,11 +18,11 @@ import { gzipSync } from "node:zlib";
 import {
   messageBytesLimit,
   type ClientOutcome,
-} from "../../../../../../src/sources/own-nodes/wire.ts";
+} from "../../../../../../src/features/own-nodes/wire.ts";
 import {
   readHttpReply,
   readHttpRequest,
-} from "../../../../../../src/sources/own-nodes/wires/calls/http-values.ts";
+} from "../../../../../../src/features/own-nodes/wires/calls/http-values.ts";
 import { until } from "../../../../../support/until.ts";
 import { listenAsOnMac } from "../../listen-as-on-mac.ts";
 import { serve, wiredNodes } from "./wired-nodes.ts";

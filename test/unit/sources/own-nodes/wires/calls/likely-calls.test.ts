@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { purposeOf } from "../../../../../../src/sources/own-nodes/wires/calls/likely-calls/call-names.ts";
-import { likelyCallsOf } from "../../../../../../src/sources/own-nodes/wires/calls/likely-calls/index.ts";
+import { purposeOf } from "../../../../../../src/features/own-nodes/wires/calls/likely-calls/call-names.ts";
+import { likelyCallsOf } from "../../../../../../src/features/own-nodes/wires/calls/likely-calls/index.ts";
 
 function callsIn(text: string, kind = "py") {
   const { write, read } = likelyCallsOf({ methods: [], texts: [{ kind, text }], httpPorts: [""] });

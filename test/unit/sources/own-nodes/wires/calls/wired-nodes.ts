@@ -6,9 +6,12 @@ import type { Server, Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { TestContext } from "node:test";
-import type { ClientOperation, WireMessage } from "../../../../../../src/sources/own-nodes/wire.ts";
-import type { RpcWireSetup } from "../../../../../../src/sources/own-nodes/wires/calls/calls-wire.ts";
-import { openRpcWire } from "../../../../../../src/sources/own-nodes/wires/calls/index.ts";
+import type {
+  ClientOperation,
+  WireMessage,
+} from "../../../../../../src/features/own-nodes/wire.ts";
+import type { RpcWireSetup } from "../../../../../../src/features/own-nodes/wires/calls/calls-wire.ts";
+import { openRpcWire } from "../../../../../../src/features/own-nodes/wires/calls/index.ts";
 
 export interface WiredOptions extends Partial<RpcWireSetup> {
   /** The files of the project. */

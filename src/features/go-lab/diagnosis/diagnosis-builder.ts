@@ -1,0 +1,289 @@
+import {
+  book,
+  exportedFinding,
+  type Cause,
+  type Diagnosis,
+  type Finding,
+  type SourceLocation,
+  type Violation,
+} from "../../../rules/index.ts";
+import {
+  firstCause,
+  formatCauseParts,
+  groupRepeatedFindings,
+  isOnlySymptom,
+  isPanicOnIndex,
+  leadsToPanic,
+  selectFailureCauses,
+  selectViolationCauses,
+  withoutExcludedCauses,
+  withParts,
+  withRemark,
+} from "../../message-checks/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { replyingFunctionLocations } from "./replying-function-locations.ts";
+import { LastEvents, nodeNumberOf } from "./last-events.ts";
+import { ExecutedLines } from "./executed-lines.ts";
+import { clueLocations, witnessedLocations } from "./witnessed-locations.ts";
+import { witnessContextOf } from "./witnesses.ts";
+import { QuotedVariables } from "./quoted-variables.ts";
+import type { Symptom } from "./mistake-pattern.ts";
+import { MistakeFinder, type FoundMistake, type MetPreconditions } from "./mistake-finder.ts";
+import { distinctLocations, functionLocation, sourceLocationsOf } from "./source-locations.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import { normalizeNames } from "../lab/student-function.ts";
+import { goStatementsIn } from "../lab/statements.ts";
+import { parseTesterComplaints, withoutLoggedLines } from "../output/tester-output.ts";
+
+interface FollowedTest {
+  readonly began: Extract<TraceEvent, { readonly kind: "testBegan" }>;
+  readonly events: LastEvents;
+  readonly findings: Finding[];
+  /** What the variables were at each finding, if the recording has them. */
+  readonly quotes: Map<Finding, string>;
+  /** The variables of the leaders at the end. */
+  lastQuotes: readonly string[];
+  ended: Extract<TraceEvent, { readonly kind: "testEnded" }> | undefined;
+  /** The moment after the last message of the test, as a number of events. */
+  lastMoment: number;
+  /** Whether a follower has accepted an AppendEntries. */
+  hasSuccess: boolean;
+}
+
+/** Follows the events and findings of a recording, and makes one diagnosis for each failed test. */
+export class DiagnosisBuilder {
+  readonly #code: StudentCode;
+  readonly #mistakes: MistakeFinder;
+  readonly #withService: StudentCode | undefined;
+  readonly #lines: ExecutedLines;
+  readonly #tests: FollowedTest[] = [];
+  readonly #variables = new QuotedVariables((name) => !isOnlyInMake(name, this.#code));
+
+  /** `code` is the student's Raft. In a lab on top of Raft, `withService` also has the service. */
+  constructor(code: StudentCode, withService?: StudentCode, lines = new ExecutedLines([])) {
+    this.#lines = lines;
+    this.#code = code;
+    this.#mistakes = new MistakeFinder(code, ({ owner, line }) => {
+      return lines.isSkipped({ file: owner.file, line: line.number });
+    });
+    this.#withService = withService;
+  }
+
+  take(event: TraceEvent): void {
+    if (event.kind === "testBegan") {
+      const events = new LastEvents(event.time);
+      const lastMoment = event.seq + 1;
+      const fresh = { findings: [], ended: undefined, hasSuccess: false };
+      const quotes = { quotes: new Map(), lastQuotes: [] };
+      this.#tests.push({ began: event, events, lastMoment, ...fresh, ...quotes });
+    }
+    const test = this.#tests.at(-1);
+    if (test === undefined || test.ended !== undefined) return;
+    test.events.take(event);
+    this.#variables.take(event);
+    this.#lines.take(event);
+    if (event.kind === "sent" || event.kind === "received") test.lastMoment = event.seq + 1;
+    if (event.kind === "sent" && event.message.kind === "AppendEntriesReply") {
+      test.hasSuccess ||= event.message.outcome.success;
+    }
+    if (event.kind !== "testEnded") return;
+    test.ended = event;
+    test.lastQuotes = this.#variables.ofLeaders(test.lastMoment);
+  }
+
+  /** Keeps a finding for the diagnosis of its test. Returns it with its locations in the student's source. */
+  note(reported: Finding): Finding {
+    const found = withoutExcludedCauses(this.#variables.narrowed(reported), ({ variable }) => {
+      return (
+        variable === "log" &&
+        witnessContextOf(reported, this.#lines, this.#code)?.isLogUntouched === true
+      );
+    });
+    const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
+    const seen = witnessedLocations(found, this.#lines, this.#code);
+    const placed = { ...found, places: seen.length > 0 ? seen : this.#locationsByClues(found) };
+    // A guess from the source must not stand beside a cause or a write that the run itself has shown.
+    const isShown =
+      found.parts?.cause !== reported.parts?.cause ||
+      (found.clues?.[0]?.kind === "write" && seen.length > 0);
+    const hasGuess = found.parts?.guess !== undefined;
+    const isOpen = test !== undefined && !isShown && !hasGuess && !isExplained(found, test);
+    const mistake = isOpen
+      ? this.#mistakes.behind(symptomsOf(found), preconditionsOf(test))
+      : undefined;
+    const finding = mistake ? withMistake(placed, mistake) : placed;
+    test?.findings.push(finding);
+    const quote = this.#variables.about(reported);
+    if (quote !== undefined) test?.quotes.set(finding, quote);
+    return finding;
+  }
+
+  /**
+   * `failed` has the tests that have failed according to Go. The recording may lack some of them, and Go may
+   * fail a test after its end. `verdictOf` has the tester's words about these.
+   */
+  list(
+    failed: ReadonlySet<string>,
+    verdictOf: (test: string) => string | undefined,
+  ): readonly Diagnosis[] {
+    const diagnoses = new Map<string, Diagnosis>();
+    for (const test of this.#tests) {
+      const { began, ended } = test;
+      if (ended?.outcome !== "failed" && !failed.has(began.name)) continue;
+      const complaint = ended?.outcome === "failed" ? ended.text : verdictOf(began.name);
+      // A test may make several clusters, one after the other. The last one ends it.
+      const diagnosis = diagnosisOf(test, withoutLoggedLines(complaint ?? ""));
+      diagnoses.set(
+        began.name,
+        diagnosis.cause === null ? this.#guessed(diagnosis, test) : diagnosis,
+      );
+    }
+    for (const test of failed) {
+      if (diagnoses.has(test)) continue;
+      const complaint = withoutLoggedLines(verdictOf(test) ?? "");
+      diagnoses.set(test, { test, cause: null, seq: 0, complaint, lastEvents: [] });
+    }
+    return [...diagnoses.values()];
+  }
+
+  findingsOf(test: string): readonly Finding[] {
+    return this.#tests.findLast(({ began }) => began.name === test)?.findings ?? [];
+  }
+
+  /** The diagnosis of our own short test. Its steps replace the last events. */
+  ofViolation(violation: Violation): readonly Diagnosis[] {
+    return this.#tests.map((test) => {
+      const chosen = selectViolationCauses(violation.kind, test.findings, test.events.restarts);
+      return {
+        ...diagnosisOf(test, violation.steps.at(-1) ?? "", chosen),
+        lastEvents: [],
+        harm: violation,
+      };
+    });
+  }
+
+  /** A diagnosis for each test that has broken a rule, if the tester has had no complaint that counts. */
+  ofBrokenRules(): readonly Diagnosis[] {
+    return this.#tests.flatMap((test) => {
+      const proved = test.findings.filter(({ certainty }) => certainty === "proved");
+      // A hint is the cause only if it explains a panic. Nothing else has failed that it could explain.
+      const suspects = proved.some(isPanicOnIndex) ? test.findings : proved;
+      const cause = firstCause(suspects, test.events.restarts) ?? proved[0];
+      // Nothing has stopped the test, so there is only one cause.
+      return cause === undefined ? [] : [diagnosisOf(test, "", { cause, earlier: undefined })];
+    });
+  }
+
+  /** The lines of a stack come first, then other lines that ran, and then whole functions. */
+  #locationsByClues(finding: Finding): readonly SourceLocation[] {
+    const named = sourceLocationsOf(finding, this.#code, this.#withService);
+    const known = named.length > 0 ? named : replyingFunctionLocations(finding, this.#code);
+    const isOfStack = known.some(({ precision }) => precision === "exact");
+    const seen = clueLocations(finding, this.#lines, this.#code);
+    return distinctLocations(isOfStack ? [...known, ...seen] : [...seen, ...known]);
+  }
+
+  /** No finding explains the failure. A mistake in the source may, if it fits the tester's complaint. */
+  #guessed(unknown: Diagnosis, test: FollowedTest): Diagnosis {
+    // The test of a service may as well fail because of the service.
+    const complaints =
+      this.#withService === undefined ? parseTesterComplaints(unknown.complaint) : [];
+    const symptoms = complaints.map(({ kind }) => kind);
+    const mistake = this.#mistakes.behind(symptoms, preconditionsOf(test));
+    if (mistake === undefined) return unknown;
+    const cause = {
+      check: mistake.rule,
+      text: `the recording does not show the cause, so this is a guess from the source: ${mistake.text}`,
+      parts: { fact: null, guess: mistake.text },
+      isHint: true,
+      section: book[mistake.rule].section,
+      method: null,
+      node: null,
+      seconds: ((test.ended ?? test.began).time - test.began.time) / 1000,
+      repeats: 0,
+      places: locationsOf(mistake),
+    };
+    return { ...unknown, cause, lastEvents: [] };
+  }
+}
+
+/** Some programs declare a variable of Figure 2, and then count in another way. */
+function isOnlyInMake(name: string, code: StudentCode): boolean {
+  const word = normalizeNames(name.slice(name.lastIndexOf(".") + 1));
+  const uses = goStatementsIn(code).filter(({ words }) => words.includes(word));
+  return uses.length > 0 && uses.every(({ owner }) => owner === code.make);
+}
+
+/** Many mistakes could lead to an effect. None is worth a guess if the recording shows a cause. */
+function isExplained(finding: Finding, { findings, events }: FollowedTest): boolean {
+  const cause = isOnlySymptom(finding) ? firstCause(findings, events.restarts) : undefined;
+  return cause?.certainty === "proved" && !isOnlySymptom(cause);
+}
+
+function symptomsOf(finding: Finding): readonly Symptom[] {
+  const isOfVote = /vote/i.test(finding.method ?? "");
+  if (finding.rule === "request-describes-own-log" && isOfVote) return ["wrongCandidacy"];
+  if (!isPanicOnIndex(finding)) return finding.rule === null ? [] : [finding.rule];
+  const { panic = "" } = finding;
+  if (/[[: =]-\d/.test(panic)) return ["badIndex", "lowIndex"];
+  // A panic of the student's own may not say which way the index is wrong.
+  const isHigh = /with (?:length|capacity)/.test(panic);
+  return isHigh ? ["badIndex", "highIndex"] : ["badIndex", "lowIndex", "highIndex"];
+}
+
+function preconditionsOf({ events, hasSuccess }: FollowedTest): MetPreconditions {
+  return new Set([
+    ...(events.restarts.size > 0 ? (["restart"] as const) : []),
+    ...(events.hasSnapshot ? (["snapshot"] as const) : []),
+    ...(hasSuccess ? (["success"] as const) : []),
+  ]);
+}
+
+function withMistake(finding: Finding, mistake: FoundMistake): Finding {
+  const locations = distinctLocations([...(finding.places ?? []), ...locationsOf(mistake)]);
+  return { ...withParts(finding, { guess: mistake.text }), places: locations };
+}
+
+function locationsOf({ owner }: FoundMistake) {
+  return owner === undefined ? [] : [functionLocation(owner)];
+}
+
+function diagnosisOf(
+  test: FollowedTest,
+  complaint: string,
+  { cause, earlier } = selectFailureCauses(
+    test.findings,
+    test.events.restarts,
+    parseTesterComplaints(complaint),
+  ),
+): Diagnosis {
+  const { began, events, lastMoment } = test;
+  const origin = earlier && cause && leadsToPanic(earlier, cause) && { isOrigin: true };
+  const second = earlier && {
+    earlier: { ...causeOf(earlier, test), seq: earlier.at.seq + 1, ...origin },
+  };
+  const known = { test: began.name, ...second, complaint };
+  if (cause !== undefined) {
+    return { ...known, cause: causeOf(cause, test), seq: cause.at.seq + 1, lastEvents: [] };
+  }
+  const lastEvents = [...events.sentences, ...test.lastQuotes];
+  const effect = test.findings.find((each) => each.certainty === "proved" && isOnlySymptom(each));
+  const seq = effect === undefined ? lastMoment : effect.at.seq + 1;
+  return { ...known, cause: null, seq, lastEvents };
+}
+
+function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): Cause {
+  const { at, code, places = [] } = finding;
+  const alike = findings.filter((each) => each.code === code && each !== finding);
+  const quote = quotes.get(finding);
+  const { text, parts = { fact: text } } =
+    quote === undefined ? finding : withRemark(finding, quote);
+  return {
+    ...exportedFinding(finding),
+    ...formatCauseParts(parts),
+    node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
+    seconds: (at.time - began.time) / 1000,
+    repeats: groupRepeatedFindings([finding, ...alike])[0]?.repeats ?? 0,
+    places,
+  };
+}

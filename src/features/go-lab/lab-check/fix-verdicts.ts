@@ -1,0 +1,178 @@
+import type { Diagnosis } from "../../../rules/index.ts";
+import { bugsIn, type LabBug } from "./bugs.ts";
+import { causeVaguenessRank, firstCauseOf, isSameCause, isSameFailure } from "./causes.ts";
+import {
+  confirmedFailures,
+  countFailedRuns,
+  type BugExample,
+  type LabCheck,
+  type PastBug,
+} from "./lab-check.ts";
+import type { CounterexampleReplay, FailureRate } from "./short-test-record.ts";
+
+/** What has become of a failure after an edit. */
+export interface FixVerdict extends BugExample {
+  /** `unsure`: it has not failed again, but too few runs have passed. */
+  readonly kind: "stillFails" | "noLongerFails" | "failsInAnotherWay" | "unsure";
+  /** The runs of the present code that could have shown it, and did not. */
+  readonly passed: number;
+  readonly before: FailureRate;
+}
+
+export function fixVerdictsIn(check: LabCheck): readonly FixVerdict[] {
+  return [
+    ...check.replays.map((replay) => replayVerdict(replay, check)),
+    ...(check.before ?? []).map((past) => courseVerdict(past, check)),
+  ];
+}
+
+/** An edit may make a failure much rarer without fixing it. So the old code must have failed this often in the runs. */
+const expectedFailures = 12;
+
+/** Runs that the rules need not read are cheap, so even a counterexample that always failed gets this many. */
+const minUnreadRuns = 48;
+
+/** How many runs of a replay must pass before it no longer fails. */
+export function requiredPasses({ counterexample }: CounterexampleReplay): number {
+  const { baseline, diagnosis } = counterexample;
+  const runs = Math.ceil((expectedFailures * baseline.runs) / Math.max(baseline.failed, 1));
+  return diagnosis.harm === undefined ? runs : Math.max(runs, minUnreadRuns);
+}
+
+function replayVerdict(replay: CounterexampleReplay, check: LabCheck): FixVerdict {
+  const { counterexample: failure, passed } = replay;
+  const cause = firstCauseOf(failure.diagnosis);
+  const known = {
+    failure,
+    isEarlier: cause !== failure.diagnosis.cause,
+    passed,
+    before: failure.baseline,
+  };
+  // Another script, or a test of the course, may show the mistake that this script no longer reaches.
+  const isFoundElsewhere =
+    causeVaguenessRank(cause) === 0 &&
+    diagnosesIn(check).some((each) => isSameFailure(failure.diagnosis, each));
+  if (replay.failure === "same" || isFoundElsewhere) return { ...known, kind: "stillFails" };
+  if (replay.failure === "other") return { ...known, kind: "failsInAnotherWay" };
+  return { ...known, kind: passed >= requiredPasses(replay) ? "noLongerFails" : "unsure" };
+}
+
+function diagnosesIn(check: LabCheck): readonly Diagnosis[] {
+  const ofShort = check.short?.failures.flatMap(({ counterexamples }) => counterexamples) ?? [];
+  return [...ofShort, ...confirmedFailures(check)].map(({ diagnosis }) => diagnosis);
+}
+
+/** A run of the course's test is costly. A bug is gone if so many runs would hardly have missed it. */
+const maxMissProbability = 0.05;
+
+function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
+  const { failure, isEarlier, tests, shown, runs } = past;
+  const passed = passedRunsFor(past, check);
+  const known = { failure, isEarlier, passed, before: { failed: shown, runs } };
+  const cause = (isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause) ?? null;
+  const ofTests = confirmedFailures(check).filter(({ test }) => tests.includes(test));
+  const isSame =
+    cause === null
+      ? ofTests.some(
+          ({ diagnosis, symptom }) => diagnosis.cause === null && symptom === failure.symptom,
+        )
+      : diagnosesIn(check).some(
+          (each) => isSameCause(cause, each.cause) || isSameCause(cause, each.earlier ?? null),
+        );
+  if (isSame) return { ...known, kind: "stillFails" };
+  const breaksSameRule = ofTests.some(({ diagnosis }) => diagnosis.cause?.check === cause?.check);
+  const isGone =
+    !breaksSameRule && (1 - probabilityOf(known.before)) ** passed < maxMissProbability;
+  if (isGone) return { ...known, kind: "noLongerFails" };
+  const fails = breaksSameRule || ofTests.some(({ isRefused }) => isRefused);
+  return { ...known, kind: fails ? "failsInAnotherWay" : "unsure" };
+}
+
+/** The runs in which the bug could have shown. Another failure may end a run first, or hide a broken rule. */
+function passedRunsFor({ tests, failure, isEarlier }: PastBug, check: LabCheck): number {
+  const isHidden = isEarlier || !failure.isRefused;
+  const passed = check.tests
+    .filter(({ name }) => tests.includes(name))
+    .map(({ name, runs, judged }) => {
+      const hiding = check.failures.filter(({ test, way, isRefused }) => {
+        return test === name && way === failure.way && (isRefused || isHidden);
+      });
+      return (isHidden ? judged : runs)[failure.way] - countFailedRuns(hiding);
+    });
+  return passed.reduce((sum, each) => sum + each, 0);
+}
+
+/** The earlier bugs of the course's tests that more runs may still show, or rule out. */
+export function unresolvedPastBugs(check: LabCheck): readonly PastBug[] {
+  return (check.before ?? []).filter((past) => {
+    const { kind } = courseVerdict(past, check);
+    return kind === "unsure" || kind === "failsInAnotherWay";
+  });
+}
+
+/** Each save may add a counterexample. The newest ones are replayed. */
+const maxReplays = 10;
+
+/**
+ * What a check of changed code must replay: the failures of this check, and the older ones that may be left. A fixed
+ * one stays until a whole check has run, because the next save may undo its fix.
+ */
+export function failuresToReplay(check: LabCheck): Pick<LabCheck, "before" | "replays"> {
+  const bugs = bugsIn(check);
+  const stays = (verdict: FixVerdict) =>
+    verdict.kind === "noLongerFails"
+      ? check.isReplayOnly
+      : !bugs.some((bug) => isStillFailing(bug, verdict));
+  const before: PastBug[] = [];
+  const counterexamples: CounterexampleReplay["counterexample"][] = [];
+  for (const bug of bugs) {
+    const { key, isEarlier, tests } = bug;
+    const rate = lowestRateOf(bug, check);
+    if (bug.kind === "short")
+      counterexamples.push({ ...bug.failure, baseline: bug.failure.baseline ?? rate });
+    else
+      before.push({
+        key,
+        failure: bug.failure,
+        isEarlier,
+        tests,
+        shown: rate.failed,
+        runs: rate.runs,
+      });
+  }
+  before.push(...(check.before ?? []).filter((past) => stays(courseVerdict(past, check))));
+  for (const replay of check.replays) {
+    if (stays(replayVerdict(replay, check))) counterexamples.push(replay.counterexample);
+  }
+  const replays = counterexamples
+    .slice(0, maxReplays)
+    .map((counterexample) => ({ counterexample, passed: 0, failure: null }));
+  return { before, replays };
+}
+
+/** After a small edit, the old seed of a rare bug fails at once. "1 of 1" would make the next edit look like a fix. */
+function lowestRateOf(bug: LabBug, check: LabCheck): FailureRate {
+  return fixVerdictsIn(check)
+    .filter((verdict) => isStillFailing(bug, verdict))
+    .reduce(
+      (lowest, { before }) => (probabilityOf(before) < probabilityOf(lowest) ? before : lowest),
+      {
+        failed: bug.shown,
+        runs: bug.runs,
+      },
+    );
+}
+
+/** A bug that has shown in 3 of 3 runs need not show in every run. */
+function probabilityOf({ failed, runs }: FailureRate): number {
+  return failed / (runs + 1);
+}
+
+/** Whether this bug is the earlier failure of this verdict. */
+export function isStillFailing(bug: LabBug, { kind, failure, isEarlier }: FixVerdict): boolean {
+  const before = isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause;
+  if (kind !== "stillFails") return false;
+  return before
+    ? isSameCause(bug.cause, before)
+    : isSameFailure(failure.diagnosis, bug.failure.diagnosis);
+}

@@ -1,0 +1,39 @@
+import {
+  Diagnostic,
+  DiagnosticRelatedInformation,
+  DiagnosticSeverity,
+  l10n,
+  Location,
+} from "vscode";
+import type { FormattedBug } from "../../wording/index.ts";
+import { toEditorLocation, toEditorLocationAfterEdit } from "../editor-location.ts";
+import type { BugProblem } from "../problems.ts";
+import type { LabTest } from "../test-tree.ts";
+
+/** One problem for each bug. A bug of an old result stays as long as its line does. */
+export async function bugProblems(
+  tests: readonly LabTest[],
+  bugs: readonly FormattedBug[],
+  isOld: boolean,
+): Promise<readonly BugProblem[]> {
+  const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
+    const { causeKey, heading, reach, violation, location, doubt } = bug;
+    const fact = violation === null ? bug.fact : `${violation.title} ${bug.fact}`;
+    const own = tests.filter(({ name }) => bug.tests.includes(name));
+    const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
+      uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],
+    );
+    const find = isOld ? toEditorLocationAfterEdit : toEditorLocation;
+    const editorLocation =
+      location && tests[0] ? await find(location, tests[0].lab) : ofTests[0]?.location;
+    if (editorLocation === undefined) return [];
+    const text = [isOld ? l10n.t("Before your edit: {0}", fact) : fact, doubt].join("\n").trim();
+    const { Error: ofFailure, Warning: ofHidden, Information: ofOld } = DiagnosticSeverity;
+    const severity = isOld ? ofOld : reach === "fails" ? ofFailure : ofHidden;
+    const diagnostic = new Diagnostic(editorLocation.range, text, severity);
+    diagnostic.source = l10n.t("Raft Lab: {0}", heading);
+    diagnostic.relatedInformation = ofTests;
+    return [{ bug: causeKey, uri: editorLocation.uri, diagnostic }];
+  });
+  return (await Promise.all(problems)).flat();
+}

@@ -1,0 +1,96 @@
+import { l10n, type Command } from "vscode";
+import { defaultCheckMinutes } from "../index.ts";
+import type { CommandId } from "../../../hosts/vscode/ui/manifest.ts";
+import type { CheckedLab } from "./check/checked-lab.ts";
+import type { FailingSeeds, LabSeed } from "./failing-seeds.ts";
+import { packageLineIn, testsOfFile } from "./go-tests.ts";
+import { defaultSearchMinutes } from "./search-choice.ts";
+
+/** A command above a line, which counts from 0. */
+export interface Lens {
+  readonly line: number;
+  readonly command: OurCommand;
+}
+
+type OurCommand = Command & { readonly command: CommandId };
+
+/** The commands in a file of tests: the check of the whole lab and its result at the top, and a few above each test. */
+export function lensesIn(
+  text: string,
+  folder: string,
+  seeds: Pick<FailingSeeds, "of">,
+  checked?: Pick<CheckedLab, "isOld" | "result">,
+): readonly Lens[] {
+  const ofTests = testsOfFile(text).flatMap(({ name: test, line }) =>
+    commandsFor({ folder, test }, seeds.of(folder, test)).map((command) => ({ line, command })),
+  );
+  if (ofTests.length === 0) return [];
+  const line = packageLineIn(text);
+  return [...commandsForLab(folder, checked).map((command) => ({ line, command })), ...ofTests];
+}
+
+function commandsForLab(
+  folder: string,
+  checked: Pick<CheckedLab, "isOld" | "result"> | undefined,
+): readonly OurCommand[] {
+  const check: OurCommand = {
+    command: "raftLab.checkLab",
+    title: l10n.t("Check My Lab"),
+    tooltip: l10n.t(
+      "Runs all tests in virtual time, seed after seed, for up to {0} minutes, and shows which parts pass and which bugs remain",
+      defaultCheckMinutes,
+    ),
+    arguments: [{ folder }],
+  };
+  const sentence = checked?.result?.formatted.sentence;
+  if (sentence === undefined) return [check];
+  const title = checked?.isOld === true ? l10n.t("Before your edit: {0}", sentence) : sentence;
+  const tooltip = l10n.t("Shows the full result");
+  return [check, { ...check, title, tooltip, arguments: [{ folder, isShown: true }] }];
+}
+
+function commandsFor(test: object, failing: LabSeed | undefined): readonly OurCommand[] {
+  return [
+    {
+      command: "raftLab.recordTest",
+      title: l10n.t("Run and Record"),
+      tooltip: l10n.t("Runs this test and shows on the cluster panel what your nodes do"),
+      arguments: [test],
+    },
+    {
+      command: "raftLab.findFailure",
+      title: l10n.t("Find a Failure"),
+      tooltip: l10n.t(
+        "Runs this test in virtual time, seed after seed, for up to {0} minutes, and shows the run that fails",
+        defaultSearchMinutes,
+      ),
+      arguments: [test],
+    },
+    ...(failing === undefined ? [] : commandsForSeed(failing)),
+    {
+      command: "raftLab.recordTest",
+      title: l10n.t("More…"),
+      tooltip: l10n.t(
+        "Debugs this test, runs it with -race, or repeats it in real time until it fails",
+      ),
+      arguments: [{ ...test, way: "ask" }],
+    },
+  ];
+}
+
+function commandsForSeed(failing: LabSeed): readonly OurCommand[] {
+  return [
+    {
+      command: "raftLab.runSeedAgain",
+      title: l10n.t("Run This Seed Again"),
+      tooltip: l10n.t("Reproduces the failed run, with your new prints: seed {0}", failing.seed),
+      arguments: [failing],
+    },
+    {
+      command: "raftLab.debugSeed",
+      title: l10n.t("Debug"),
+      tooltip: l10n.t("Debugs the failed run from its start: seed {0}", failing.seed),
+      arguments: [failing],
+    },
+  ];
+}

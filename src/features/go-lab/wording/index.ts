@@ -1,0 +1,8 @@
+export type { FormattedBug } from "./format-bugs.ts";
+export {
+  formatLabResult,
+  testResultText,
+  type FormattedLabPart,
+  type FormattedLabResult,
+} from "./format-lab-result.ts";
+export { recordingSummary } from "./recording-summary.ts";

@@ -1,0 +1,105 @@
+import { groupBy } from "../../../platform/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import type { LabCheckResult, LabPartResult } from "../lab-check/index.ts";
+import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { verdictsSentence } from "./fix-verdict-texts.ts";
+
+type Verdict = LabPartResult["state"] | "failsSometimes" | "breaksRuleSoFar" | "undecided";
+
+/** Such as "A bug was found. 3A and 3B pass. 3C fails. 3D is not written yet." */
+export function labResultSentence(result: LabCheckResult, t: Translate): string {
+  const { parts, short, bugs, unread } = result;
+  if (result.isReplayOnly) return verdictsSentence(result.verdicts, t);
+  if (parts.length === 0 && short === null) return t("The lab has no tests.");
+  const byVerdict = (some: readonly LabPartResult[]) =>
+    groupBy(some, (part) => verdictOn(part, unread));
+  const verdicts = byVerdict(parts);
+  const named = byVerdict(parts.filter(({ name }) => name !== ""));
+  const rest = byVerdict(parts.filter(({ name }) => name === ""));
+  const ofParts = [...named, ...rest].map(([verdict, same]) => {
+    const names = joinWithAnd(
+      same.map((part) => partName(part, parts, t)),
+      t,
+    );
+    return same.length === 1 ? ofOnePart(verdict, names, t) : ofSeveralParts(verdict, names, t);
+  });
+  if (bugs.length > 0) return [t("A bug was found."), ...ofParts].join(" ");
+  if (unread.length > 0)
+    return [t("A run has failed, and is not diagnosed yet."), ...ofParts].join(" ");
+  if (parts.length === 0)
+    return short?.runs ? t("The short tests found no bug.") : t("The short tests have no result.");
+  const isClear = verdicts.has("holds") && !verdicts.has("undecided");
+  return [...ofParts, ...(isClear ? [t("No bug was found.")] : [])].join(" ");
+}
+
+export function partName(
+  { name }: LabPartResult,
+  all: readonly LabPartResult[],
+  t: Translate,
+): string {
+  if (name !== "") return name;
+  return all.length === 1 ? t("The lab") : t("The rest");
+}
+
+function verdictOn({ state, tests }: LabPartResult, unread: LabCheckResult["unread"]): Verdict {
+  const open = tests.filter(({ hasResult }) => !hasResult);
+  if (state === "breaksRule" && open.length > 0) return "breaksRuleSoFar";
+  const hasOpenFailure = open.some(({ name, own, race }) => {
+    return own.doubtful + race.doubtful > 0 || unread.some(({ test }) => test === name);
+  });
+  if (state === "notTried" && hasOpenFailure) return "undecided";
+  const failsMostly = tests.some(({ own, race, real }) =>
+    [own, race, real].some(({ runs, failed }) => 2 * failed > runs),
+  );
+  return state === "fails" && !failsMostly ? "failsSometimes" : state;
+}
+
+function ofOnePart(verdict: Verdict, name: string, t: Translate): string {
+  switch (verdict) {
+    case "holds":
+      return t("{0} passes.", name);
+    case "fails":
+      return t("{0} fails.", name);
+    case "failsSometimes":
+      return t("{0} fails sometimes.", name);
+    case "breaksRule":
+      return t("{0} passes, but breaks a rule.", name);
+    case "breaksRuleSoFar":
+      return t("{0} breaks a rule.", name);
+    case "undecided":
+      return t("{0} is not decided yet.", name);
+    case "unwritten":
+      return t("{0} is not written yet.", name);
+    case "waits":
+      return t("{0} needs an earlier part first.", name);
+    case "notTried":
+      return t("{0} is not checked yet.", name);
+    default:
+      return unreachable(verdict);
+  }
+}
+
+function ofSeveralParts(verdict: Verdict, names: string, t: Translate): string {
+  switch (verdict) {
+    case "holds":
+      return t("{0} pass.", names);
+    case "fails":
+      return t("{0} fail.", names);
+    case "failsSometimes":
+      return t("{0} fail sometimes.", names);
+    case "breaksRule":
+      return t("{0} pass, but break a rule.", names);
+    case "breaksRuleSoFar":
+      return t("{0} break a rule.", names);
+    case "undecided":
+      return t("{0} are not decided yet.", names);
+    case "unwritten":
+      return t("{0} are not written yet.", names);
+    case "waits":
+      return t("{0} need an earlier part first.", names);
+    case "notTried":
+      return t("{0} are not checked yet.", names);
+    default:
+      return unreachable(verdict);
+  }
+}

@@ -1,0 +1,30 @@
+import type { Clue, IndexVariable, PossibleCause } from "../../../../rules/index.ts";
+import type { Call } from "./facts.ts";
+
+type Variables = readonly IndexVariable[];
+
+/** A cause that the evidence leaves open, and where to look for it. */
+export function possibleCause(text: string, ...clues: readonly Clue[]): PossibleCause {
+  return { text, clues };
+}
+
+/** Points at the code that handles the call. */
+export function handlerClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
+  return { kind: "handler", method, variables };
+}
+
+/** Points at the code that makes the call. */
+export function callerClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
+  return { kind: "caller", method, variables };
+}
+
+/** Points at the code that gets the reply to the call. */
+export function replyClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
+  return { kind: "reply", method, variables };
+}
+
+/** Where a node that has lost state at a restart may be wrong, if we do not see what it saves. */
+export const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
+
+export const persistenceAdvice =
+  "A node must save its term, its vote and its log, and read them when it starts";

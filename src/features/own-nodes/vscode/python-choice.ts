@@ -1,0 +1,124 @@
+import { commands, env, l10n, Uri, workspace, type Memento } from "vscode";
+import { textOfUserFile } from "../../../cluster/index.ts";
+import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
+import {
+  findRaftosPythons,
+  pythonWithRaftos,
+  replaceProgramInSetup,
+  setupName,
+  type RaftosPython,
+  type Setup,
+} from "../index.ts";
+import { askText, pickOne } from "../../../hosts/vscode/ui/ask.ts";
+import { notifyWithButtons } from "../../../hosts/vscode/ui/notifications.ts";
+import { withProgressIfLong } from "../../../hosts/vscode/ui/progress.ts";
+
+/** VS Code keeps the Python that the student chose last under this key, for all workspaces. */
+const rememberedPython = "raftLab.raftosPython";
+
+/** The Python that the student chose last, if raftos still starts in it; otherwise those that a search finds. */
+export async function findUsablePythons(
+  memento: Memento,
+  folder?: string,
+): Promise<readonly RaftosPython[]> {
+  const program = memento.get<unknown>(rememberedPython);
+  const last = typeof program === "string" ? await pythonWithRaftos(program, folder) : undefined;
+  return last === undefined ? await findRaftosPythons(folder) : [last];
+}
+
+/** Whether the Python can be tried before the student agrees. A path or a copy of raftos may be the project's code. */
+export async function canTryPythonUnasked({ nodes, project }: Setup): Promise<boolean> {
+  const [program = ""] = nodes[0]?.command ?? [];
+  const isPlainName = pythonName.exec(program)?.index === 0;
+  return isPlainName && !(await pathExists(Uri.joinPath(Uri.file(project), "raftos").fsPath));
+}
+
+const pythonName = /python[\d.]{0,5}(?:\.exe)?$/i;
+
+/**
+ * If raftos cannot start in the setup's Python, lets the student choose another, and puts that into the file.
+ * Without `hasConsent`, no Python runs in the project. Undefined: the nodes must not start.
+ */
+export async function ensureUsablePython(
+  { wire, project, nodes }: Setup,
+  file: Uri,
+  { memento, hasConsent }: { readonly memento: Memento; readonly hasConsent: boolean },
+): Promise<"kept" | "changed" | undefined> {
+  const [old = ""] = nodes[0]?.command ?? [];
+  if (wire !== "raftos" || !pythonName.test(old)) return "kept";
+  const folder = hasConsent ? project : undefined;
+  let program = old;
+  while ((await pythonWithRaftos(program, folder)) === undefined) {
+    const chosen = await chosenPython(program, () => findUsablePythons(memento, folder));
+    if (chosen === undefined) return undefined;
+    if (chosen === program) break;
+    program = chosen;
+  }
+  if (program === old) return "kept";
+  await memento.update(rememberedPython, program);
+  const text = textOfUserFile(await workspace.fs.readFile(file));
+  await writeAtomically(file.fsPath, replaceProgramInSetup(text, old, program));
+  return "changed";
+}
+
+async function chosenPython(
+  old: string,
+  find: () => Promise<readonly RaftosPython[]>,
+): Promise<string | undefined> {
+  const title = l10n.t("Choose a Python for raftos");
+  const found = await withProgressIfLong(l10n.t("Looking for a Python with raftos"), find);
+  const pythons = found.map(({ program, version }) => {
+    return { label: l10n.t("Python {0} with raftos", version), description: program, program };
+  });
+  const help = { label: l10n.t("Show how to get a Python for raftos"), program: undefined };
+  const builtIn = {
+    label: l10n.t("Use Raft Lab's own cluster"),
+    detail: l10n.t(
+      "It needs no Python and writes the same node files, but does not run your scripts.",
+    ),
+    program: undefined,
+  };
+  const other = {
+    label: l10n.t("Enter the path of a Python…"),
+    detail: l10n.t("It must be Python 3.9 or older, with raftos installed."),
+    program: undefined,
+  };
+  const chosen = await pickOne({
+    title,
+    placeholder: l10n.t("raftos does not seem to start in {0}", old),
+    items: [
+      ...pythons,
+      help,
+      builtIn,
+      other,
+      { label: l10n.t("Try {0} anyway", old), program: old },
+    ],
+    active: undefined,
+  });
+  if (chosen === help) await showHelp();
+  if (chosen === builtIn) await commands.executeCommand("raftLab.startCluster");
+  if (chosen !== other) return chosen?.program;
+  const typed = await askText({
+    title,
+    prompt: l10n.t("The full path of the program. It is saved in {0}.", setupName),
+    placeholder: "/home/me/raftos-env/bin/python",
+    value: "",
+    validate: (text) => ({ isAcceptable: text.trim() !== "", message: undefined }),
+    button: null,
+  });
+  return typed?.text.trim();
+}
+
+async function showHelp(): Promise<void> {
+  const command = "conda create -n raftos -c conda-forge python=3.7";
+  const detail = [
+    l10n.t("1. Install Miniforge or another conda, and run: {0}", command),
+    l10n.t("If conda has no Python 3.7 for your computer, use 3.8."),
+    l10n.t("2. Run “conda activate raftos”, and install raftos as your course describes."),
+    l10n.t("3. Start your scripts here again. Raft Lab finds the new Python."),
+  ].join("\n\n");
+  const buttons = [{ label: l10n.t("Copy the Command") }];
+  const text = l10n.t("raftos needs Python 3.9 or older.");
+  const chosen = await notifyWithButtons("information", text, buttons, { modal: true, detail });
+  if (chosen !== undefined) await env.clipboard.writeText(command);
+}

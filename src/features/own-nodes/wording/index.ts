@@ -1,0 +1,1 @@
+export { ownNodesSummary } from "./own-nodes-summary.ts";

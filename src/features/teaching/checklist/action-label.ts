@@ -1,0 +1,66 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
+import type { ChecklistAction } from "./next-action.ts";
+
+export function checklistActionLabel(action: ChecklistAction, t: Translate): string {
+  switch (action.kind) {
+    case "takeTour":
+      return t("Take the Guided Tour");
+    case "startSimulation":
+      return t("Start Simulation");
+    case "manageTrust":
+      return t("Manage Workspace Trust");
+    case "practise":
+      return t("Practise");
+    case "openFolder":
+      return t("Open a Folder");
+    case "openLogs":
+      return t("Open Replicated Log");
+    case "start":
+      return t("Start Raft Cluster");
+    case "startOwnNodes":
+      return t("Start My Own Nodes");
+    case "startTask":
+      return t("Start Task {0}", action.task);
+    case "showOutput":
+      return t("Show Node Output");
+    case "showFiles":
+      return t("Show Their Files");
+    case "reportFiles":
+      return t("Write a Report of These Files");
+    case "testWithFaults":
+      return t("Test with Faults");
+    case "checkLab":
+      return t("Check My Lab");
+    case "recordTest":
+      return t("Record a Test");
+    case "resume":
+      return t("Resume the Cluster");
+    case "closeSimulation":
+      return t("Close the Simulation");
+    case "submit":
+      return t("Submit Entry");
+    case "heal":
+      return t("Heal Everything");
+    case "addNode":
+      return t("Add Node");
+    case "crash":
+      return t("Crash {0}", action.node);
+    case "restart":
+      return t("Restart {0}", action.node);
+    case "isolate":
+      return t("Isolate {0}", action.node);
+    case "writeReport":
+      return t("Write Lab Report");
+    case "updateReport":
+      return t("Update the Report");
+    case "openReport":
+      return t("Open the Report");
+    case "openTask":
+      return t("Open the Task");
+    case "showFault":
+      return t("Open {0}", action.file);
+    default:
+      return unreachable(action);
+  }
+}

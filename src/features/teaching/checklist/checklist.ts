@@ -1,0 +1,256 @@
+import { invariant } from "../../../raft/index.ts";
+import type {
+  Checklist,
+  ChecklistButton,
+  ChecklistItem,
+  ChecklistNote,
+  ChecklistProject,
+} from "../pages/checklist/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
+import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
+import { labQuestions } from "../report/index.ts";
+import { catchUpStepStatus } from "./catch-up-step-status.ts";
+import { filesStepStatus, isFindingInFiles } from "./files-step-status.ts";
+import { missingText } from "./missing-text.ts";
+import { nextChecklistAction, type ChecklistAction } from "./next-action.ts";
+import type { LabProgress, LabWindowState } from "./progress.ts";
+import { createProjectOffer } from "./project-offer.ts";
+import type { StepStatus } from "./step-status.ts";
+import { labStepHint, labStepsOf, labStepTitle, raftosStepHint, type LabStepId } from "./steps.ts";
+import { checklistActionLabel } from "./action-label.ts";
+import { needsTrust, workspaceTrustOffer } from "./trust-offer.ts";
+
+export interface LabChecklist {
+  readonly checklist: Checklist;
+  /** The action of each button, by its key. */
+  readonly actions: ReadonlyMap<string, ChecklistAction>;
+}
+
+/** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
+export function createChecklist(
+  progress: LabProgress,
+  now: LabWindowState,
+  t: Translate,
+): LabChecklist {
+  const { task, taskFile, hasBegun } = progress;
+  const { projects: kinds = [] } = now;
+  // A student who has nodes of their own does the lab with them, unless they have started ours.
+  const isUnstarted = !hasBegun && (now.cluster === "none" || now.cluster === "busy");
+  const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
+  const scripts = isOwnProgram ? now.scripts : undefined;
+  const windowState = { ...now, isOwnProgram, scripts };
+  const steps = labStepsOf(task, needsStepForRules(progress)).map((id) => ({
+    id,
+    ...statusOf(id, progress, windowState, t),
+  }));
+  // Python may need some seconds to start the scripts.
+  const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
+  const isUnderWay = hasBegun || areScriptsStarting || sumOf(progress.requirements, "points") > 0;
+  // The tour earns no points, so it does not hold up a student who has begun without it.
+  const isToDo = ({ id, state }: (typeof steps)[number]) =>
+    state === "open" && !(id === "tour" && isUnderWay);
+  // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
+  const isToUndo = ({ state }: StepStatus) => state === "broken" && !isOwnProgram;
+  const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
+  const offers = kinds.map((kind) => createProjectOffer(kind, progress, windowState, t));
+  // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
+  const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
+  const nextOffered = isLabMeant ? undefined : offers.flatMap(({ actions }) => actions)[0];
+  const wanted = [
+    nextOffered,
+    nextStep?.action,
+    ...steps.map(({ action }) => action),
+    ...offers.flatMap(({ actions }) => actions),
+  ].flatMap((action) => action ?? []);
+  const trust = now.isUntrusted === true ? workspaceTrustOffer(wanted, t) : undefined;
+  const next = trust?.actions[0] ?? nextOffered ?? nextStep?.action;
+  const actions = new Map<string, ChecklistAction>();
+  const buttonOf = (action: ChecklistAction | null): ChecklistButton | null => {
+    const key = JSON.stringify(action);
+    if (action !== null && trust !== undefined && needsTrust(action)) return null;
+    // Two steps often wait for the same action. Only the first offers it.
+    if (action === null || actions.has(key)) return null;
+    actions.set(key, action);
+    return { key, label: checklistActionLabel(action, t), isPrimary: key === JSON.stringify(next) };
+  };
+  const projects = [...(trust === undefined ? [] : [trust]), ...offers].map(
+    ({ title, text, actions: offered }): ChecklistProject => {
+      return { title, text, buttons: offered.flatMap((action) => buttonOf(action) ?? []) };
+    },
+  );
+  const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
+  const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
+  const items = steps.map(({ id, state, text, action }): ChecklistItem => {
+    const title = labStepTitle(id, task, t);
+    const hint = (scripts && raftosStepHint(id, t)) ?? labStepHint(id, hasLogFiles, t);
+    const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, t) };
+    return {
+      id,
+      title,
+      state,
+      stateText: stateTexts[state],
+      text,
+      button: buttonOf(action),
+      ...guide,
+    };
+  });
+  const heading = isOwnProgram ? t("The lab, with your nodes") : t("Learn Raft with a cluster");
+  const note =
+    now.lacksFolder === true ? storageNote(hasBegun, buttonOf, t) : noteOf(progress, buttonOf, t);
+  const lead = projects.length > 0 && { lead: { projects, heading } };
+  const labels = { next: t("Next"), answer: t("Your answer, for the report") };
+  return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, actions };
+}
+
+/** One changed line can break several requirements, but it fails only the step with the files. */
+function needsStepForRules({ requirements }: LabProgress): boolean {
+  const rules = requirements.find(({ id }) => id === "rules");
+  if (rules === undefined || !showsRuleViolation(rules)) return false;
+  return !isFindingInFiles(rules) || requirements.every(({ id }) => id !== "agree");
+}
+
+/** A folder that is opened later has a lab of its own, so it is offered only before the start. */
+function storageNote(
+  hasBegun: boolean,
+  buttonOf: (action: ChecklistAction) => ChecklistButton | null,
+  t: Translate,
+): ChecklistNote {
+  const text = t("No folder is open, so your files and report go to VS Code's storage.");
+  return { text, isProblem: false, button: hasBegun ? null : buttonOf({ kind: "openFolder" }) };
+}
+
+/** A teacher's questions replace ours. They belong to no step, so only the report asks them. */
+function questionOf(
+  id: LabStepId,
+  { task, answers }: LabProgress,
+  t: Translate,
+): ChecklistItem["question"] {
+  const text = labQuestions(t)[id];
+  if (text === undefined || task.questions.length > 0) return null;
+  return { text, answer: answers.find(({ question }) => question === text)?.answer ?? "" };
+}
+
+function noteOf(
+  { taskFile, requirements }: LabProgress,
+  buttonOf: (action: ChecklistAction) => ChecklistButton | null,
+  t: Translate,
+): ChecklistNote | null {
+  if (taskFile === null) return null;
+  const { path, name, problem } = taskFile;
+  if (problem === null) {
+    const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
+    const text = t("{0} of {1} points for the task in {2}", points, maxPoints, name);
+    return { text, isProblem: false, button: null };
+  }
+  const text = t("{0} This list shows the default lab instead.", problem);
+  return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
+}
+
+const done: StepStatus = { state: "done", text: "", action: null };
+
+function statusOf(
+  id: LabStepId,
+  progress: LabProgress,
+  windowState: LabWindowState,
+  t: Translate,
+): StepStatus {
+  if (id === "report") return reportStatus(progress, t);
+  if (id === "tour") {
+    return windowState.isTourTaken
+      ? done
+      : { state: "open", text: "", action: { kind: "takeTour" } };
+  }
+  const requirement = progress.requirements.find((each) => each.id === id);
+  invariant(requirement !== undefined, "each requirement of the task is checked");
+  const ofFiles = id === "agree" ? filesStepStatus(progress, windowState, t) : undefined;
+  const ofCatchUp =
+    id === "entries" ? catchUpStepStatus(requirement, progress, windowState, t) : undefined;
+  return ofFiles ?? ofCatchUp ?? requirementStatus(requirement, progress, windowState, t);
+}
+
+function requirementStatus(
+  requirement: MarkedRequirement,
+  { task, requirements, hasBegun }: LabProgress,
+  windowState: LabWindowState,
+  t: Translate,
+): StepStatus {
+  if (requirement.verdict === "met") return done;
+  const action = nextChecklistAction(requirement, task, windowState);
+  if (requirement.id === "practice") {
+    return { state: "open", text: practiceText(requirement, t), action };
+  }
+  if (showsRuleViolation(requirement)) {
+    const { reason } = requirement;
+    const text =
+      windowState.isOwnProgram === true
+        ? reason
+        : t("{0} If you edited a file, undo your change.", reason);
+    return { state: "broken", text, action };
+  }
+  // Until a leader is elected, every later step would only say that there is none.
+  const waiting = requirements.find(({ id, verdict }) => id === "leader" && verdict !== "met");
+  if (waiting !== undefined && requirement !== waiting)
+    return { state: "open", text: "", action: null };
+  if (requirement === waiting && action === null) {
+    return { state: "open", text: t("Waiting for the first election…"), action };
+  }
+  const text = hasBegun ? missingText(requirement, task, windowState, t) : "";
+  return { state: "open", text, action };
+}
+
+function practiceText({ practice, place, reason }: MarkedRequirement, t: Translate): string {
+  // Without `place`, the file with the answers cannot be read, and the reason says why.
+  if (practice === undefined || place === null) return reason;
+  const puzzles = practice.items.filter(({ kind }) => kind === "puzzle");
+  const solved = puzzles.filter(({ verdict }) => verdict === "met").length;
+  const questions = practice.items.filter(({ kind }) => kind === "questions");
+  const [right, asked] = [sumOf(questions, "points"), sumOf(questions, "most")];
+  return [
+    ...(puzzles.length === 0 ? [] : [t("Puzzles solved: {0} of {1}.", solved, puzzles.length)]),
+    ...(asked === 0 ? [] : [t("Right answers: {0} of {1}.", right, asked)]),
+  ].join(" ");
+}
+
+function reportStatus({ task, report, requirements }: LabProgress, t: Translate): StepStatus {
+  const step = { state: "open" } as const;
+  const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
+  if (report === null)
+    return { ...step, text: "", action: points > 0 ? { kind: "writeReport" } : null };
+  if (report.points < points) {
+    const text = t(
+      "The report is out of date: it earns {0} of {1} points.",
+      report.points,
+      maxPoints,
+    );
+    return { ...step, text, action: { kind: "updateReport" } };
+  }
+  if (requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))) {
+    const text = t("The report is out of date: it lacks a step that you have done.");
+    return { ...step, text, action: { kind: "updateReport" } };
+  }
+  if (!report.hasQuestions) {
+    const text = t("Your task has a question that is not in the report yet.");
+    return { ...step, text, action: { kind: "updateReport" } };
+  }
+  const missing = [
+    ...(report.hasName ? [] : [t("Your name is missing.")]),
+    ...(report.unanswered === 1 ? [t("1 question has no answer.")] : []),
+    ...(report.unanswered > 1 ? [t("{0} questions have no answer.", report.unanswered)] : []),
+    ...(report.points < maxPoints
+      ? [t("So far the report earns {0} of {1} points.", report.points, maxPoints)]
+      : []),
+  ];
+  const action = { kind: "openReport" } as const;
+  if (missing.length > 0) return { ...step, text: missing.join(" "), action };
+  const text =
+    task.practice === undefined
+      ? t("Hand in {0}. It earns all {1} points for the run.", report.name, maxPoints)
+      : t("Hand in {0}. It earns all {1} points of this list.", report.name, maxPoints);
+  return { state: "done", text, action };
+}
+
+type Points = Pick<MarkedRequirement, "points" | "most">;
+
+function sumOf(marked: readonly Points[], field: keyof Points): number {
+  return marked.reduce((sum, each) => sum + each[field], 0);
+}

@@ -1,0 +1,56 @@
+import { firstSentence } from "../../../platform/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
+import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
+import type { LabProgress, LabWindowState } from "./progress.ts";
+import type { StepStatus } from "./step-status.ts";
+
+/** Of a larger cluster, the student need not open every log. */
+const enoughLogs = 3;
+
+/** False while the logs cannot show that every node has stored the entries. An earlier look does not count. */
+export function areLogsWorthSeeing({ requirements }: Pick<LabProgress, "requirements">): boolean {
+  return requirements.every(({ id, verdict }) => {
+    return verdict === "met" || (id !== "leader" && id !== "entries");
+  });
+}
+
+/** Whether a line of the nodes' files shows a fault. All such faults belong to the step with the files. */
+export function isFindingInFiles(requirement: MarkedRequirement): boolean {
+  return showsRuleViolation(requirement) && requirement.place?.line != null;
+}
+
+/**
+ * The step in which the student compares the files. Undefined if there are none to look at, and the checker's
+ * verdict says everything.
+ */
+export function filesStepStatus(
+  progress: LabProgress,
+  { editorError, seenLogs = [], isOwnProgram = false }: LabWindowState,
+  t: Translate,
+): StepStatus | undefined {
+  const { requirements, logs, fileError } = progress;
+  const error = editorError ?? fileError;
+  if (error !== undefined) {
+    const { file, line } = error;
+    // A diagnostic of the editor has only its whole message, which is too long for the list.
+    const fact = error === editorError ? firstSentence(error.text) : error.text;
+    const found = t("See line {1} of {0}. {2}", file, line, fact);
+    const action = { kind: "showFault", file, line } as const;
+    if (!isOwnProgram) {
+      const text = t("{0} If you edited a file, undo your change and save.", found);
+      return { state: "broken", text, action };
+    }
+    const costsPoints = requirements.some(isFindingInFiles);
+    return {
+      state: "broken",
+      text: costsPoints ? found : t("{0} This costs no points.", found),
+      action,
+    };
+  }
+  const isAgreed = requirements.some(({ id, verdict }) => id === "agree" && verdict === "met");
+  if (!isAgreed || logs.length === 0) return undefined;
+  if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", action: null };
+  return seenLogs.length < Math.min(logs.length, enoughLogs)
+    ? { state: "open", text: "", action: { kind: "openLogs" } }
+    : { state: "done", text: t("The files agree."), action: null };
+}

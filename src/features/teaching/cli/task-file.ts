@@ -1,0 +1,22 @@
+import { readFile } from "node:fs/promises";
+import { errorName, textOfUserFile } from "../../../cluster/index.ts";
+import { openTask, type Task } from "../marking/index.ts";
+import { formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
+
+/** Reads the task in the file of `--task`. */
+export async function loadTaskFile(path: string): Promise<Task> {
+  const bytes = await readFile(path).catch((error: unknown) => {
+    const name = errorName(error);
+    throw new UsageError(
+      name === "EISDIR" ? `${path} is a folder, not a task file` : formatReadError(path, name),
+    );
+  });
+  return parseTaskFile(path, textOfUserFile(bytes));
+}
+
+export async function parseTaskFile(path: string, text: string): Promise<Task> {
+  const result = await openTask({ path, text });
+  if (result.kind === "task") return result.task;
+  const mistakes = result.problems.map((each) => `${path}:${each.line}: ${each.text}`);
+  throw new UsageError("the task has mistakes", ...mistakes);
+}

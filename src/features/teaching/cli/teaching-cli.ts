@@ -1,0 +1,11 @@
+import { markSubmissionsJob } from "../marking/index.ts";
+import type { CliFeature } from "../../../hosts/cli/cli-feature.ts";
+import { markSubcommand } from "./mark.ts";
+import { loadTaskFilesForPage } from "./page-task.ts";
+import { reportSubcommand } from "./report.ts";
+
+export const teachingCli: CliFeature = {
+  subcommands: [markSubcommand, reportSubcommand],
+  jobs: { submissions: () => Promise.resolve(markSubmissionsJob) },
+  loadTaskFilesForPage,
+};

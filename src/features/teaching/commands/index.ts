@@ -1,0 +1,4 @@
+export { PracticeGuide } from "./practice/practice-guide.ts";
+export { exerciseNamed } from "./practice/practise-argument.ts";
+export { tourCommands } from "./tour/commands.ts";
+export { TourGuide } from "./tour/tour-guide.ts";

@@ -1,0 +1,46 @@
+import { Run, type RunSource } from "../../../../run/index.ts";
+import { paperTourSource, tourSources, tourTakeaways } from "../../tour/index.ts";
+import type { Host, Panel } from "../../../../commands/index.ts";
+import { Tour } from "./tour.ts";
+
+/** Shows the guided tour, or the same in the paper's words, on the panel. */
+export class TourGuide {
+  readonly #panel: Panel;
+  readonly #ended: () => void;
+
+  /** `ended` is called when the user reaches the end page of the tour. */
+  constructor(panel: Panel, ended: () => void) {
+    this.#panel = panel;
+    this.#ended = ended;
+  }
+
+  /** The tour that the panel shows. */
+  get tour(): Tour | undefined {
+    return this.tourOf(this.#panel.otherRun);
+  }
+
+  /** The tour that has this run, also while the panel shows something else. */
+  tourOf(run: Run | undefined): Tour | undefined {
+    const guide = this.#panel.guideOf(run);
+    return guide instanceof Tour ? guide : undefined;
+  }
+
+  /** Makes a new tour, and shows its first beat. */
+  async start(host: Host, isPaperLesson = false): Promise<Tour> {
+    const { t } = host;
+    const sources: readonly RunSource<unknown>[] = isPaperLesson
+      ? [paperTourSource(t, host.has("raftLab.startCluster"))]
+      : tourSources(t);
+    const runs = sources.map((source) => new Run(source));
+    for (const run of runs) await run.start(new AbortController().signal);
+    const end = { points: tourTakeaways(t), reached: this.#ended };
+    const tour = new Tour({ runs, panel: this.#panel, ...(!isPaperLesson && { end }) });
+    tour.visit(0);
+    this.#panel.refresh();
+    return tour;
+  }
+
+  end(): void {
+    if (this.tour !== undefined) this.#panel.showOtherRun(undefined);
+  }
+}

@@ -1,0 +1,1 @@
+export { markSubmissionsJob } from "./marking/index.ts";

@@ -1,0 +1,132 @@
+import { leaderHistoriesIn } from "../../../../sources/logs/index.ts";
+import type { FolderView } from "../../../../sources/files/index.ts";
+import type { Problem } from "../../../../sources/text/index.ts";
+import { unreadableLogFormatEvidence } from "./entries.ts";
+import {
+  requirementMet,
+  requirementMissed,
+  requirementUnchecked,
+  type RequirementEvidence,
+} from "./requirement-evidence.ts";
+
+/** Which requirement loses its points because of a problem, and when the problem does not count. */
+interface Counting {
+  readonly against: "agree" | "rules";
+  /**
+   * The problem counts only in files that Raft Lab wrote. In files of raftos it may not be the student's
+   * mistake: raftos has bugs that forget votes and terms, and that lose entries when a node is killed.
+   */
+  readonly notOfRaftos?: true;
+  /**
+   * The problem does not count if the node's log was cut off, by a crash or while it was copied. One can tell
+   * this from a last line without an end, or from the log of another node that explains the problem.
+   */
+  readonly unlessCutOff?: true;
+}
+
+/**
+ * The rules whose problems cost points. All others may be the result of a crash, or of copying a file while its node
+ * wrote to it: incomplete lines, empty files, and logs that differ only in uncommitted entries.
+ */
+export const penalizedRules: Partial<Record<Problem["rule"], Counting>> = {
+  "log-matching": { against: "agree" },
+  "malformed-line": { against: "agree" },
+  "state-not-from-log": { against: "agree", notOfRaftos: true, unlessCutOff: true },
+  "storage-behind-log": { against: "agree", notOfRaftos: true },
+  "terms-in-order": { against: "rules" },
+  "terms-never-go-back": { against: "rules" },
+  "index-gap": { against: "rules" },
+  "election-safety": { against: "rules" },
+  "one-vote-per-term": { against: "rules", notOfRaftos: true },
+  "committed-stays": { against: "rules", notOfRaftos: true },
+  "commit-never-goes-back": { against: "rules", notOfRaftos: true },
+  "votes-of-old-term": { against: "rules" },
+  "state-machine-safety": { against: "agree" },
+};
+
+/** All findings decide the points. Their causes only say where to look. */
+export interface FolderProblems {
+  readonly findings: readonly Problem[];
+  readonly causes: readonly Problem[];
+}
+
+/** Whether the files of the nodes agree with each other. */
+export function checkFilesAgree(view: FolderView, problems: FolderProblems): RequirementEvidence {
+  const found = countedIn(view, problems, "agree") ?? unreadableLogFormatEvidence(view);
+  if (found !== undefined) return found;
+  const logs = view.logs.filter(({ shape }) => shape.entries.length > 0);
+  if (view.logs.length < 2)
+    return requirementUnchecked("There are fewer than two logs to compare.");
+  if (logs.length === 0)
+    return requirementUnchecked("All logs are empty, so there is nothing to compare.");
+  return requirementMet("The files of the nodes agree.");
+}
+
+/** Whether the files show that a rule of Raft was broken. */
+export function checkRulesInFiles(view: FolderView, problems: FolderProblems): RequirementEvidence {
+  const found = countedIn(view, problems, "rules") ?? unreadableLogFormatEvidence(view);
+  if (found !== undefined) return found;
+  const hint = problems.findings.find(({ rule, at }) => {
+    const isOfLabLog = view.labLogs.some(({ file }) => file === at.file);
+    return isOfLabLog && penalizedRules[rule]?.against === "rules";
+  });
+  if (hint !== undefined) {
+    const { file, range } = hint.at;
+    return requirementUnchecked(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
+  }
+  if (leaderHistoriesIn(view.labLogs).length > 0)
+    return requirementMet("No line shows that a rule was broken.");
+  if (view.logs.every(({ shape }) => shape.entries.length === 0)) {
+    return requirementUnchecked(
+      "No log contains an entry, so nothing shows whether a rule was broken.",
+    );
+  }
+  return requirementMet("No file shows that a rule was broken.");
+}
+
+/** Problems that cost no points, but that the teacher may want to know. */
+export function listUnpenalizedProblems(
+  view: FolderView,
+  { findings, causes }: FolderProblems,
+): readonly string[] {
+  const costsPoints = (problem: Problem) => isCounted(view, problem);
+  const arePointsLost = findings.some(costsPoints);
+  const left = causes.filter(
+    (cause) => cause.severity === "error" && !(arePointsLost && explains(cause, costsPoints)),
+  );
+  const codes = new Map(left.map((each) => [`${each.code} ${each.at.file}`, each]));
+  return [...codes.values()].map(({ code, fact, at }) => {
+    return `${at.file}, line ${at.range.start.line + 1}, costs no points (${code}): ${fact}`;
+  });
+}
+
+function countedIn(
+  view: FolderView,
+  { findings, causes }: FolderProblems,
+  against: Counting["against"],
+): RequirementEvidence | undefined {
+  const costsPoints = (problem: Problem) =>
+    isCounted(view, problem) && penalizedRules[problem.rule]?.against === against;
+  const finding = findings.find(costsPoints);
+  if (finding === undefined) return undefined;
+  const { at, fact } = causes.find((cause) => explains(cause, costsPoints)) ?? finding;
+  return requirementMissed(`${at.file}: ${fact}`, { file: at.file, line: at.range.start.line + 1 });
+}
+
+/** Whether the cause is such a problem, or has one as a consequence. */
+function explains(cause: Problem, matches: (problem: Problem) => boolean): boolean {
+  return matches(cause) || (cause.consequences ?? []).some(matches);
+}
+
+function isCounted(view: FolderView, { rule, severity, at: { file }, because }: Problem): boolean {
+  const counting = penalizedRules[rule];
+  if (severity !== "error" || counting === undefined) return false;
+  if (counting.unlessCutOff === true && (because.length > 0 || hasCutLog(view, file))) return false;
+  const isOfOther = view.labLogs.some((log) => log.file === file);
+  return counting.notOfRaftos !== true || isOfOther || view.isOfRaftLab;
+}
+
+function hasCutLog({ states, logOf }: FolderView, file: string): boolean {
+  const node = states.find((state) => state.file === file)?.node ?? "";
+  return logOf.get(node)?.lines.isEnded === false;
+}

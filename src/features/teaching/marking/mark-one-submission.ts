@@ -1,0 +1,308 @@
+import type { LineForm } from "../../../sources/logs/index.ts";
+import type { SubmissionInput } from "./group-submissions.ts";
+import {
+  checkSubmission,
+  type CheckedSubmission,
+  type SubmissionEvidence,
+} from "./check-submission.ts";
+import { runFingerprint, type RunFingerprint } from "./duplicate-runs.ts";
+import {
+  findPracticeOnlyReports,
+  hasPractice,
+  markPractice,
+  type PracticeMarkingResult,
+} from "./mark-practice.ts";
+import {
+  showsRuleViolation,
+  type MarkedRequirement,
+  type MarkedSubmission,
+} from "./marked-submission.ts";
+import {
+  SubmissionReadBudget,
+  UnreadableSubmission,
+  type SubmissionFile,
+} from "./reading/submission-file.ts";
+import { withSubmission, type SubmissionListing } from "./reading/listing.ts";
+import { withoutDiscardedClusters } from "./reading/node-folders.ts";
+import { extractReportFiles, findReportCandidates } from "./reading/reports.ts";
+import { readSubmissionContents, type SubmissionContents } from "./reading/submission.ts";
+import {
+  explainUnmarkable,
+  formatTruncatedList,
+  linkProblems,
+  type UnmarkableReason,
+} from "./reading/unmarkable-reason.ts";
+import { isPracticeOnly, type Task } from "./task.ts";
+import { readFilledInReports } from "./filled-in-reports.ts";
+
+/** A submission, and the folder that holds its uploads. */
+export interface StoredSubmissionInput extends SubmissionInput {
+  readonly root: string;
+}
+
+/** What is the same for all submissions of a class. */
+export interface MarkingConfig {
+  readonly task: Task;
+  /** The forms of log lines that the teacher has taught. */
+  readonly forms: readonly LineForm[];
+  /** Whether saved runs are read even if they cannot add points. */
+  readonly readsAll?: true;
+}
+
+export interface MarkingResult {
+  readonly submission: MarkedSubmission;
+  /** One for the files of the submission, and one for each report that was read. */
+  readonly fingerprints: readonly RunFingerprint[];
+}
+
+/** Marks one submission. It never rejects: whatever goes wrong becomes the problem of this submission. */
+export async function markOneSubmission(
+  input: StoredSubmissionInput,
+  config: MarkingConfig,
+): Promise<MarkingResult> {
+  try {
+    return await withSubmission(input, async (listing) => {
+      const { submission, fingerprints } = await markListed(input, listing, config);
+      // This comes last, because it reads the reports again, and that counts for the limits.
+      const typed = await readFilledInReports(listing.files);
+      const remarks = [...submission.remarks, ...typed.remarks];
+      return { submission: { ...submission, remarks, reports: typed.reports }, fingerprints };
+    });
+  } catch (error) {
+    return failedMarkingResult(input, config.task, problemText(error));
+  }
+}
+
+/** Marks an HTML report that need not be on disk. The result is empty if the report cannot be marked. */
+export async function markReport(
+  html: Uint8Array,
+  task: Task,
+): Promise<readonly MarkedRequirement[]> {
+  const path = "report.html";
+  const file = { path, bytes: html.length, onDisk: null, read: () => Promise.resolve(html) };
+  const listing = { files: [file], problems: [], skipped: [], budget: new SubmissionReadBudget() };
+  try {
+    const input = { name: path, folder: path, uploads: [] };
+    return (await markListed(input, listing, { task, forms: [] })).submission.requirements;
+  } catch (error) {
+    if (error instanceof UnreadableSubmission) return [];
+    throw error;
+  }
+}
+
+/** The result for a submission that could not be marked. */
+export function failedMarkingResult(
+  input: SubmissionInput,
+  task: Task,
+  problem: string,
+): MarkingResult {
+  return {
+    submission: rowOf(input, task, { problem, byHand: false, remarks: [] }),
+    fingerprints: [],
+  };
+}
+
+export function problemText(error: unknown): string {
+  if (error instanceof UnreadableSubmission) return error.message;
+  const cause = error instanceof Error ? error.message : String(error);
+  return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
+}
+
+export const unassignedPracticeNote =
+  "The submission contains practice, but the task asks for none.";
+
+async function markListed(
+  input: SubmissionInput,
+  listing: SubmissionListing,
+  config: MarkingConfig,
+): Promise<MarkingResult> {
+  const { task } = config;
+  if (task.practice === undefined) {
+    const { submission, fingerprints } = await markCluster(input, listing, config);
+    const isUnasked = submission.problem !== null && (await hasPractice(listing));
+    const remarks = [...submission.remarks, ...(isUnasked ? [unassignedPracticeNote] : [])];
+    return { submission: { ...submission, remarks }, fingerprints };
+  }
+  if (isPracticeOnly(task)) {
+    const practice = await markPractice(listing, task.practice);
+    const problems = [...listing.problems, ...linkProblems(listing)];
+    const why =
+      practice.file === "read"
+        ? { problem: null, byHand: false, remarks: problems }
+        : practice.file === "none"
+          ? explainUnmarkable(listing, problems, "answers")
+          : { problem: practice.requirement.reason, byHand: false, remarks: problems };
+    return { submission: withPractice(rowOf(input, task, why), practice, task), fingerprints: [] };
+  }
+  const { submission, fingerprints } = await markCluster(input, listing, config);
+  const practice = await markPractice(listing, task.practice);
+  const row = practice.file === "read" ? await unlessOnlyPractice(submission, listing) : submission;
+  return { submission: withPractice(row, practice, task), fingerprints };
+}
+
+/** A submission is not marked by hand for a report that shows nothing but practice. */
+async function unlessOnlyPractice(
+  row: MarkedSubmission,
+  listing: SubmissionListing,
+): Promise<MarkedSubmission> {
+  if (!row.byHand) return row;
+  const reports = await findPracticeOnlyReports(listing);
+  const files = listing.files.filter((file) => !reports.includes(file));
+  if (explainUnmarkable({ ...listing, files }, []).byHand) return row;
+  const problem = `There is only practice, and no cluster, in ${formatTruncatedList(reports.map(({ path }) => path))}.`;
+  return { ...row, problem, byHand: false };
+}
+
+/** Adds the practice to the result for the cluster. Each earns its points even if the other is missing. */
+function withPractice(
+  row: MarkedSubmission,
+  { requirement, file, problems }: PracticeMarkingResult,
+  task: Task,
+): MarkedSubmission {
+  const { problem, byHand } = row;
+  const remarks = [...row.remarks, ...problems];
+  if (problem !== null && file !== "read") {
+    const isUntold = file === "unreadable" && requirement.reason !== problem;
+    return { ...row, remarks: isUntold ? [...remarks, requirement.reason] : remarks };
+  }
+  const { points, most } = requirement;
+  if (byHand) {
+    const earned = `The practice earns ${points} of ${most} points.`;
+    return { ...row, requirements: [requirement], remarks: [...remarks, earned] };
+  }
+  const ofCluster =
+    problem === null
+      ? row.requirements
+      : checkSubmission({ lab: null, folder: "", run: null }, task).requirements.map((each) => {
+          return { ...each, reason: problem };
+        });
+  const requirements = [...ofCluster, requirement];
+  return { ...row, problem: null, points: row.points + points, requirements, remarks };
+}
+
+/** One way to check a submission: by its files, or by one of its reports. */
+interface Candidate extends CheckedSubmission {
+  /** The path of the report; null for the files. */
+  readonly report: string | null;
+  readonly remarks: readonly string[];
+  readonly fingerprint: RunFingerprint;
+}
+
+/**
+ * Checks the files, and then each report by itself, because a report may be about another run. The best of
+ * them counts. So nobody loses points by handing in both.
+ */
+async function markCluster(
+  input: SubmissionInput,
+  listing: SubmissionListing,
+  { task, forms, readsAll }: MarkingConfig,
+): Promise<MarkingResult> {
+  const { files, budget } = listing;
+  const problems = [...listing.problems, ...linkProblems(listing)];
+  const candidates: Candidate[] = [];
+  const isEnough = (checked: CheckedSubmission) => !readsAll && checked.requirements.every(isMet);
+  const needsRun = (evidence: SubmissionEvidence) => !isEnough(checkSubmission(evidence, task));
+  const consider = async (page: SubmissionFile | null, loose = files): Promise<void> => {
+    try {
+      const held = page === null ? loose : await extractReportFiles(page, budget);
+      const read = await readSubmissionContents(held, { needsRun, forms, budget });
+      problems.push(...read.problems);
+      const hasRuns = read.run !== null || (read.clusterHistory ?? []).length > 0;
+      if (read.lab !== null || hasRuns) candidates.push(candidateOf(read, page, task));
+    } catch (error) {
+      problems.push(problemText(error));
+    }
+  };
+  // The list has shown the points of the current cluster, even if an earlier one had more nodes.
+  const current = withoutDiscardedClusters(files);
+  if (current !== undefined) await consider(null, current);
+  for (const page of [null, ...findReportCandidates(files)]) {
+    if (!candidates.some(isEnough)) await consider(page);
+  }
+  const [best] = candidates.toSorted(
+    (one, other) => pointsOf(other) - pointsOf(one) || metIn(other) - metIn(one),
+  );
+  if (best === undefined) {
+    return {
+      submission: rowOf(input, task, explainUnmarkable(listing, problems)),
+      fingerprints: [],
+    };
+  }
+  const remarks = [...fewOf(problems), ...best.remarks, ...hiddenBy(best, candidates)];
+  const { requirements, uncounted } = best;
+  const row = rowOf(input, task, { problem: null, byHand: false, remarks: [] });
+  return {
+    submission: { ...row, points: pointsOf(best), requirements, remarks, uncounted },
+    fingerprints: candidates.map(({ fingerprint }) => fingerprint),
+  };
+}
+
+function rowOf(
+  { name, folder, uploads }: SubmissionInput,
+  task: Task,
+  { problem, byHand, remarks }: Pick<MarkedSubmission, keyof UnmarkableReason>,
+): MarkedSubmission {
+  const most = task.requirements.reduce((sum, { points }) => sum + points, 0);
+  const nothing = { points: 0, requirements: [], uncounted: [], reports: [] };
+  return { name, folder, uploads, most, ...nothing, problem, byHand, remarks: fewOf(remarks) };
+}
+
+function candidateOf(read: SubmissionContents, page: SubmissionFile | null, task: Task): Candidate {
+  const checked = checkSubmission(read, task);
+  return {
+    ...checked,
+    report: page?.path ?? null,
+    remarks: [...read.remarks, ...ownLinesRemarks(read, checked, task)],
+    fingerprint: runFingerprint(read.lab, read.run?.opened),
+  };
+}
+
+/** A student's own forms can hide a line, such as that of a second leader. So we say what they change. */
+function ownLinesRemarks(
+  read: SubmissionContents,
+  checked: CheckedSubmission,
+  task: Task,
+): readonly string[] {
+  if (read.ownLines === null) return [];
+  const own = `the submission's own ${read.ownLines.file}`;
+  const lab = read.ownLines.without();
+  if (lab === null) return read.lab === null ? [] : [`The logs can be read only with ${own}.`];
+  const changed = checkSubmission({ ...read, lab }, task).requirements.filter((each, at) => {
+    const { verdict, points } = checked.requirements[at] ?? each;
+    return verdict !== each.verdict || points !== each.points;
+  });
+  const shown = changed.find(showsRuleViolation) ?? changed[0];
+  return shown === undefined ? [] : [`The marks depend on ${own}. Without it: ${shown.reason}`];
+}
+
+/** Tells the teacher about a finding that costs no points, because something else was checked. */
+function hiddenBy(best: Candidate, candidates: readonly Candidate[]): readonly string[] {
+  const isHidden = (each: MarkedRequirement) =>
+    showsRuleViolation(each) &&
+    !best.requirements.some((own) => own.id === each.id && showsRuleViolation(own));
+  const [hidden] = candidates.flatMap(({ requirements }) => requirements.filter(isHidden));
+  if (hidden === undefined) return [];
+  const checked = best.report ?? "the files outside the report";
+  return [`The points are for ${checked}. The rest shows a problem: ${hidden.reason}`];
+}
+
+function isMet({ verdict }: MarkedRequirement): boolean {
+  return verdict === "met";
+}
+
+function metIn({ requirements }: CheckedSubmission): number {
+  return requirements.filter(isMet).length;
+}
+
+function pointsOf({ requirements }: CheckedSubmission): number {
+  return requirements.reduce((sum, { points }) => sum + points, 0);
+}
+
+const maxProblems = 5;
+
+/** A submission may have thousands of files that cannot be read. Its row must stay readable. */
+function fewOf(problems: readonly string[]): readonly string[] {
+  const all = [...new Set(problems)];
+  if (all.length <= maxProblems + 1) return all;
+  return [...all.slice(0, maxProblems), `${all.length - maxProblems} more files were not read.`];
+}

@@ -1,0 +1,46 @@
+import { readdir, realpath } from "node:fs/promises";
+import { join } from "node:path";
+import { errorName, textOfUserFile } from "../../../../cluster/index.ts";
+import { NotAFile, readRegular } from "../../../../platform/node/index.ts";
+import { parseCourseSiteFileNames } from "../course-site-file-names.ts";
+
+/**
+ * Whether a file with this name is a task. Raft Lab uses such a file without asking. A file that a course
+ * site has named is a student's upload, and must not set the task of the class.
+ */
+export function isTaskFile(name: string): boolean {
+  return (
+    name === "lab.jsonc" ||
+    (name.endsWith(".raftlab.jsonc") && parseCourseSiteFileNames([name]).size === 0)
+  );
+}
+
+export interface TaskFile {
+  readonly path: string;
+  /** Empty if the file cannot be read. */
+  readonly text: string;
+  /** Why the file cannot be read, as a sentence without its full stop; null if it can. */
+  readonly problem: string | null;
+}
+
+const maxBytes = 1024 * 1024;
+
+/**
+ * Finds the task file in the folder of a class; undefined if there is none. If there are several, the first
+ * by name is used. It never rejects.
+ */
+export async function findTask(folder: string): Promise<TaskFile | undefined> {
+  const names = await readdir(folder).catch(() => []);
+  const [name] = names.filter(isTaskFile).toSorted();
+  if (name === undefined) return undefined;
+  const path = join(folder, name);
+  const unread = (why: string) => ({ path, text: "", problem: `${path} ${why}` });
+  try {
+    const bytes = await readRegular(await realpath(path), maxBytes);
+    if (bytes === undefined) return unread("is too large for a task: the limit is 1 MB");
+    return { path, text: textOfUserFile(bytes), problem: null };
+  } catch (error) {
+    if (!(error instanceof NotAFile)) return unread(`cannot be read (${errorName(error)})`);
+    return unread("must be a file with the task, not a folder or a device");
+  }
+}

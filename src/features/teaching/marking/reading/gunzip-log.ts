@@ -1,0 +1,48 @@
+import {
+  fileNoticeText,
+  gunzipped,
+  readErrorNotice,
+} from "../../../../sources/files/node/index.ts";
+import {
+  submissionLimits,
+  UnreadableSubmission,
+  type SubmissionFile,
+  type SubmissionReadBudget,
+} from "./submission-file.ts";
+
+/**
+ * The text of a log that was compressed with gzip. If the file is damaged, a sentence is added to `problems`,
+ * and the whole lines before the damage count.
+ *
+ * @throws Unreadable if the text exceeds a limit
+ */
+export async function gunzipLog(
+  file: SubmissionFile,
+  budget: SubmissionReadBudget,
+  problems: string[],
+): Promise<Uint8Array> {
+  const packed = Buffer.from(await file.read());
+  // A browser may unpack a download and keep its name.
+  if (packed[0] !== 0x1f || packed[1] !== 0x8b) return packed;
+  const read = (at: number, length: number) => Promise.resolve(packed.subarray(at, at + length));
+  const pieces: Uint8Array[] = [];
+  let bytes = 0;
+  try {
+    for await (const piece of gunzipped(read, pieceBytes)) {
+      bytes += piece.length;
+      if (bytes > submissionLimits.fileBytes)
+        throw new UnreadableSubmission(`${file.path} is larger than 50 MB when it is unpacked.`);
+      // Each piece counts at once. Otherwise many small files could each be unpacked up to the limit.
+      budget.take(file.path, piece.length);
+      pieces.push(piece);
+    }
+    return Buffer.concat(pieces);
+  } catch (error) {
+    if (error instanceof UnreadableSubmission) throw error;
+    problems.push(`${file.path}: ${fileNoticeText(readErrorNotice(error))}`);
+    const text = Buffer.concat(pieces);
+    return text.subarray(0, text.lastIndexOf("\n") + 1);
+  }
+}
+
+const pieceBytes = 256 * 1024;

@@ -1,0 +1,114 @@
+import { isIgnoredName } from "../../../../sources/text/index.ts";
+import { isZip } from "../file-types.ts";
+import type { Upload } from "../marked-submission.ts";
+import { uploadedFiles, type SkippedUpload } from "./node/folder-files.ts";
+import {
+  submissionFileName,
+  submissionLimits,
+  SubmissionReadBudget,
+  TooManyFiles,
+  UnreadableSubmission,
+  type SubmissionFile,
+} from "./submission-file.ts";
+import { withReportForms } from "./reports.ts";
+import { openZip, type OpenZip } from "./zip-files.ts";
+
+/** Where a submission is on disk. */
+export interface StoredSubmission {
+  /** The folder that holds the uploads. */
+  readonly root: string;
+  readonly uploads: readonly Upload[];
+}
+
+/** The files in a submission. */
+export interface SubmissionListing {
+  /** All files, including those in zips. */
+  readonly files: readonly SubmissionFile[];
+  /** A sentence for each zip or folder in the submission that cannot be opened. */
+  readonly problems: readonly string[];
+  readonly skipped: readonly SkippedUpload[];
+  readonly budget: SubmissionReadBudget;
+}
+
+/**
+ * Opens a submission, and calls `use` with its files. They can be read only until `use` is done.
+ *
+ * @throws Unreadable if its folders hold too many files
+ */
+export async function withSubmission<Result>(
+  stored: StoredSubmission,
+  use: (listing: SubmissionListing) => Promise<Result> | Result,
+): Promise<Result> {
+  const listing = new OpenListing();
+  try {
+    await listing.fill(stored);
+    return await use(listing);
+  } finally {
+    listing.close();
+  }
+}
+
+class OpenListing implements SubmissionListing {
+  files: SubmissionFile[] = [];
+  readonly problems: string[] = [];
+  readonly skipped: SkippedUpload[] = [];
+  readonly budget = new SubmissionReadBudget();
+  readonly #zips: OpenZip[] = [];
+  #triedZips = 0;
+
+  async fill({ root, uploads }: StoredSubmission): Promise<void> {
+    const onDisk = await uploadedFiles(root, uploads, this.budget);
+    this.problems.push(...onDisk.problems);
+    this.skipped.push(...onDisk.skipped);
+    let found = onDisk.files;
+    for (let depth = 0; found.length > 0; depth++) found = await this.#take(found, depth);
+    this.files = await withReportForms(this.files);
+  }
+
+  close(): void {
+    for (const zip of this.#zips) zip.close();
+  }
+
+  /**
+   * Keeps the plain files, and returns the files in the zips among them. A file without a path is the zip
+   * that is the submission.
+   */
+  async #take(files: readonly SubmissionFile[], depth: number): Promise<readonly SubmissionFile[]> {
+    const zips: SubmissionFile[] = [];
+    for (const file of files) {
+      const { path } = file;
+      if (depth > 0 && path.split("/").some(isIgnoredName)) {
+        this.skipped.push({ path, why: "name" });
+      } else if (path === "" || isZip(submissionFileName(file))) zips.push(file);
+      else this.files.push(file);
+    }
+    const inside: SubmissionFile[] = [];
+    for (const zip of zips) {
+      if (this.#triedZips++ === submissionLimits.packs) {
+        this.problems.unshift(`The submission contains more than ${submissionLimits.packs} zips.`);
+      }
+      if (this.#triedZips > submissionLimits.packs) break;
+      try {
+        inside.push(...(await this.#open(zip, depth)));
+      } catch (error) {
+        if (!(error instanceof UnreadableSubmission)) throw error;
+        if (error instanceof TooManyFiles) {
+          this.problems.unshift(error.message);
+          break;
+        }
+        this.problems.push(error.message);
+      }
+    }
+    return inside;
+  }
+
+  async #open(file: SubmissionFile, depth: number): Promise<readonly SubmissionFile[]> {
+    const { path, onDisk } = file;
+    if (depth === submissionLimits.zips) {
+      throw new UnreadableSubmission(`${path} was not opened: it is a zip in a zip in a zip.`);
+    }
+    const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);
+    this.#zips.push(zip);
+    return zip.files;
+  }
+}

@@ -1,0 +1,332 @@
+import { storyFolderName, textOfBytes, textOfUserFile } from "../../../../cluster/index.ts";
+import { findDuplicateCopies, isNamedAsLog } from "../../../../sources/text/index.ts";
+import { LabFolder } from "../../../../sources/files/index.ts";
+import {
+  findLogsOfEarlierRuns,
+  groupNodeFolders,
+  isLogOfRaft,
+  type LineForm,
+} from "../../../../sources/logs/index.ts";
+import {
+  isLabFileName,
+  linesFileName,
+  mayHoldLogs,
+  readLineForms,
+} from "../../../../sources/files/node/index.ts";
+import {
+  embeddedRunName,
+  openClusterHistory,
+  openRunFromBytes,
+  parseClusterId,
+  parseEmbeddedTaskNumber,
+  parsePartFileName,
+  selectClusterHistoryFiles,
+} from "../../../../sources/saved/index.ts";
+import type { RunInFile } from "../evidence/run.ts";
+import { isGzippedLog, isOtherArchive, isSavedRunFile } from "../file-types.ts";
+import type { SubmissionEvidence } from "../check-submission.ts";
+import {
+  folderOf,
+  joinSubmissionPath,
+  submissionFileName,
+  UnreadableSubmission,
+  type SubmissionFile,
+  type SubmissionReadBudget,
+} from "./submission-file.ts";
+import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
+import { gunzipLog } from "./gunzip-log.ts";
+import { formatTruncatedList } from "./unmarkable-reason.ts";
+
+/** What was read from some files of a submission. Without a lab and a run, nothing can be checked. */
+export interface SubmissionContents extends SubmissionEvidence {
+  /** A sentence for each file that could not be read, or only in part. */
+  readonly problems: readonly string[];
+  /** Notes for the teacher on how the files were read. */
+  readonly remarks: readonly string[];
+  /** The submission's own `raft-lines.json`, and the same files as they are read without it. */
+  readonly ownLines: { readonly file: string; readonly without: () => LabFolder | null } | null;
+}
+
+export interface ReadOptions {
+  /**
+   * Called with the node files. Returns whether a saved run could add something to them. If not, the run is
+   * not read, because it may be long.
+   */
+  readonly needsRun: (files: SubmissionEvidence) => boolean;
+  /** The forms of log lines that the teacher has taught. They are tried before those in the submission. */
+  readonly forms: readonly LineForm[];
+  readonly budget: SubmissionReadBudget;
+}
+
+/** Reads the node files of one folder among these files, and a saved run if there is one. */
+export async function readSubmissionContents(
+  held: readonly SubmissionFile[],
+  { needsRun, forms, budget }: ReadOptions,
+): Promise<SubmissionContents> {
+  const files = held.filter(({ reportForm }) => reportForm === undefined);
+  const ofNodes = foldersWithNodes(files);
+  const context = { files, forms, budget, texts: new Map<SubmissionFile, string>() };
+  const first = await readFolder(ofNodes[0] ?? { path: "", files: [] }, context);
+  // Other programs use the names of our files, too.
+  const isPrinted = (file: string) =>
+    first.lab?.view().labLogs.some((log) => log.file === file) === true;
+  const isOurs = first.lab !== null && first.lab.checked.some((file) => !isPrinted(file));
+  const printed = isOurs ? [] : await printedLogs(context);
+  const readable = printed.filter(({ lab }) => lab !== null);
+  const chosen = readable[0] ?? (ofNodes.length > 0 ? first : (printed[0] ?? first));
+  const { lab, texts, own } = chosen;
+  const count = isOurs ? ofNodes.length : readable.length;
+  const problems = [...chosen.problems];
+  if (lab === null && ofNodes.length > 0 && texts.size > 0) {
+    problems.push(`Raft Lab cannot read any line of ${formatTruncatedList([...texts.keys()])}.`);
+  }
+  const evidence = { lab, folder: chosen.path, run: null };
+  // A run of own nodes lies beside their files, and may show a broken rule that the files do not.
+  const ownRun = files.filter(
+    ({ path }) => path === joinSubmissionPath(chosen.path, embeddedRunName),
+  );
+  const hasOwnRun = ownRun.length > 0 && lab !== null && !lab.view().isOfRaftLab;
+  const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
+  const clusterHistory = readsRuns ? await readSubmittedHistory(files, chosen, problems) : [];
+  // The parts of another cluster's history say nothing about these node files.
+  const isSaved = (file: SubmissionFile) =>
+    parsePartFileName(submissionFileName(file)) === undefined;
+  return {
+    ...evidence,
+    clusterHistory,
+    earlierTasks: hasOwnRun ? await readEarlierTasks(files, chosen, problems) : [],
+    run: readsRuns ? await readRun(hasOwnRun ? ownRun : files.filter(isSaved), problems) : null,
+    problems,
+    remarks: [
+      ...(lab === null || count < 2 ? [] : [choiceText(chosen.path, count)]),
+      ...chosen.remarks,
+    ],
+    ownLines: own === undefined ? null : { file: own.file, without: () => labOf(texts, forms) },
+  };
+}
+
+interface ReadContext extends Pick<ReadOptions, "forms" | "budget"> {
+  readonly files: readonly SubmissionFile[];
+  /** The files that were read before. Each counts only once for the budget. */
+  readonly texts: Map<SubmissionFile, string>;
+}
+
+/** The files of one folder, or of the folders of one cluster. They are named by their paths from `path`. */
+interface ReadFolder extends Pick<SubmissionContents, "lab" | "problems" | "remarks"> {
+  readonly path: string;
+  readonly texts: ReadonlyMap<string, string>;
+  readonly own: OwnLines | undefined;
+}
+
+async function readFolder(folder: NodeFolder, context: ReadContext): Promise<ReadFolder> {
+  const problems: string[] = [];
+  const texts = await textsOf(folder, context, problems);
+  const own = texts.size === 0 ? undefined : await ownLinesFor(folder, context.files);
+  const lab = labOf(texts, [...context.forms, ...(own?.forms ?? [])]);
+  const remarks = [...(own?.mistakes ?? [])];
+  for (const { file } of findLogsOfEarlierRuns(lab?.view().labLogs ?? [])) {
+    lab?.delete(file);
+    texts.delete(file);
+    remarks.push(
+      `${joinSubmissionPath(folder.path, file)} seems to be from an earlier run, so it was left out.`,
+    );
+  }
+  const twoRuns = lab?.analysis().twoRuns;
+  if (twoRuns !== undefined) remarks.push(twoRuns.note.text);
+  return { path: folder.path, texts, own, lab, problems, remarks };
+}
+
+/** Reads the folders with printed logs, in the order of `foldersWithLogs`. Those of one cluster become one. */
+async function printedLogs(context: ReadContext): Promise<readonly ReadFolder[]> {
+  const folders: ReadFolder[] = [];
+  for (const folder of foldersWithLogs(context.files))
+    folders.push(await readFolder(folder, context));
+  const groups = groupNodeFolders(
+    folders.map((folder) => ({
+      path: folder.path,
+      logs: folder.lab?.view().labLogs ?? [],
+      folder,
+    })),
+  );
+  const packed = context.files.filter(
+    (file) =>
+      isOtherArchive(file.path) &&
+      isNamedAsLog(submissionFileName(file)) &&
+      !isGzippedLog(submissionFileName(file)),
+  );
+  const unpacked =
+    packed.length === 0
+      ? []
+      : [
+          `Raft Lab unpacks only gzip, so these logs were not read: ${formatTruncatedList(packed.map(({ path }) => path))}.`,
+        ];
+  return folders.flatMap((folder) => {
+    const group = groups.find(([first]) => first?.folder === folder)?.map((each) => each.folder);
+    if (group === undefined) return [];
+    const read = group.length === 1 ? folder : together(group, folder, context.forms);
+    return read.lab === null ? read : { ...read, remarks: [...read.remarks, ...unpacked] };
+  });
+}
+
+function together(
+  folders: readonly ReadFolder[],
+  { own }: ReadFolder,
+  forms: readonly LineForm[],
+): ReadFolder {
+  const texts = new Map(
+    folders.flatMap((folder) =>
+      Array.from(
+        folder.texts,
+        ([name, text]) => [joinSubmissionPath(folder.path, name), text] as const,
+      ),
+    ),
+  );
+  return {
+    path: "",
+    texts,
+    own,
+    lab: labOf(texts, [...forms, ...(own?.forms ?? [])]),
+    problems: folders.flatMap(({ problems }) => problems),
+    remarks: [...new Set(folders.flatMap(({ remarks }) => remarks))],
+  };
+}
+
+function choiceText(path: string, count: number): string {
+  const location = path === "" ? "those at the top" : `those in ${path}`;
+  const hint =
+    count < severalSubmissions
+      ? ""
+      : " If each is a submission, mark the folder that contains them.";
+  return `${count} folders contain node files. Only ${location} were checked.${hint}`;
+}
+
+/**
+ * One person hardly has this many folders with node files. The teacher has probably chosen a folder that
+ * contains the whole class.
+ */
+const severalSubmissions = 8;
+
+interface OwnLines {
+  readonly file: string;
+  readonly forms: readonly LineForm[];
+  /** A sentence about the first mistake in the file, if it has any. */
+  readonly mistakes: readonly string[];
+}
+
+/** The forms in the nearest `raft-lines.json`: in the folder itself, or above it in the submission. */
+async function ownLinesFor(
+  { path }: NodeFolder,
+  files: readonly SubmissionFile[],
+): Promise<OwnLines | undefined> {
+  const [nearest] = files
+    .filter((file) => submissionFileName(file) === linesFileName && isAbove(folderOf(file), path))
+    .toSorted((one, other) => other.path.length - one.path.length);
+  if (nearest === undefined) return undefined;
+  try {
+    const { forms, problems } = readLineForms(textOfUserFile(await nearest.read()));
+    const mistakes = problems
+      .slice(0, 1)
+      .map(({ range, message }) => `${nearest.path}:${range.start.line + 1}: ${message}`);
+    return { file: nearest.path, forms, mistakes };
+  } catch (error) {
+    if (error instanceof UnreadableSubmission) return undefined;
+    throw error;
+  }
+}
+
+function isAbove(folder: string, path: string): boolean {
+  return folder === "" || path === folder || path.startsWith(`${folder}/`);
+}
+
+/** The same limit as in the language server. */
+const maxNodeFiles = 400;
+
+/** The texts of a folder's files, by name. Of several copies of a file, only one is read. */
+async function textsOf(
+  { files }: NodeFolder,
+  { budget, texts: known }: ReadContext,
+  problems: string[],
+): Promise<Map<string, string>> {
+  if (files.length > maxNodeFiles) {
+    problems.push(`Only ${maxNodeFiles} of the ${files.length} node files were read.`);
+  }
+  const copies = findDuplicateCopies(files.map(submissionFileName));
+  const texts = new Map<string, string>();
+  for (const file of files.slice(0, maxNodeFiles)) {
+    const name = submissionFileName(file);
+    if (copies.has(name)) continue;
+    try {
+      if (!known.has(file)) {
+        const bytes = await (isGzippedLog(name) ? gunzipLog(file, budget, problems) : file.read());
+        if (!isLabFileName(name) && !(await mayHoldLogs(name, bytes))) continue;
+        budget.takeLines(file.path, bytes);
+        known.set(file, textOfBytes(bytes));
+      }
+      texts.set(name, known.get(file) ?? "");
+    } catch (error) {
+      if (!(error instanceof UnreadableSubmission)) throw error;
+      problems.push(error.message);
+    }
+  }
+  return texts;
+}
+
+/** Null if none of the files can be checked. */
+function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): LabFolder | null {
+  const lab = new LabFolder();
+  lab.forms = forms;
+  for (const [name, text] of texts) lab.set(name, text, isLabFileName(name) ? undefined : "labLog");
+  for (const log of lab.view().labLogs) if (!isLogOfRaft(log)) lab.delete(log.file);
+  return lab.checked.length > 0 ? lab : null;
+}
+
+/** Reads the history of the cluster whose node files are checked. Without node files, it reads the only history. */
+async function readSubmittedHistory(
+  files: readonly SubmissionFile[],
+  { lab, path, texts }: ReadFolder,
+  problems: string[],
+): Promise<NonNullable<SubmissionEvidence["clusterHistory"]>> {
+  const cluster = parseClusterId(texts.get("cluster.json") ?? "");
+  const beside = [path, joinSubmissionPath(path, storyFolderName)];
+  const candidates = files
+    .filter((file) => lab === null || cluster !== undefined || beside.includes(folderOf(file)))
+    .map((file) => ({ ...file, name: submissionFileName(file) }));
+  const clusterHistory = await openClusterHistory(selectClusterHistoryFiles(candidates, cluster));
+  problems.push(...clusterHistory.problems);
+  return clusterHistory.parts.map(({ file, opened }) => ({ file: file.path, opened }));
+}
+
+/** Reads the runs that a report of the raftos lab embeds for its earlier tasks. */
+async function readEarlierTasks(
+  files: readonly SubmissionFile[],
+  { path }: ReadFolder,
+  problems: string[],
+): Promise<readonly RunInFile[]> {
+  const runs: RunInFile[] = [];
+  for (const file of files) {
+    if (folderOf(file) !== path || parseEmbeddedTaskNumber(submissionFileName(file)) === undefined)
+      continue;
+    const { opened } = (await readRun([file], problems)) ?? {};
+    if (opened?.kind === "run") runs.push({ file: file.path, opened });
+  }
+  return runs;
+}
+
+/** Reads the largest saved run that can be read, because it usually tells the most. */
+async function readRun(
+  files: readonly SubmissionFile[],
+  problems: string[],
+): Promise<SubmissionEvidence["run"]> {
+  const runs = files.filter(({ path }) => isSavedRunFile(path));
+  for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
+    try {
+      const opened = await openRunFromBytes(await file.read());
+      if (opened.problem !== null) problems.push(`${file.path}: ${opened.problem.text}`);
+      if (opened.kind === "run") return { file: file.path, opened };
+    } catch (error) {
+      if (!(error instanceof UnreadableSubmission)) throw error;
+      problems.push(error.message);
+    }
+  }
+  return null;
+}

@@ -1,0 +1,53 @@
+import { render } from "lit";
+import { connectToHost } from "../../../../views/frame/view/index.ts";
+import { ListState } from "./list-state.ts";
+import type { Checklist } from "./protocol.ts";
+import { checklistView, type ListActions } from "./view/checklist-view.ts";
+import type { ChecklistRequest } from "./decode-request.ts";
+
+const host = connectToHost<ChecklistRequest, Checklist>();
+const main = document.createElement("main");
+main.className = "checklist";
+document.body.append(main);
+
+const state = new ListState(Array.isArray(host.savedState) ? host.savedState.map(String) : []);
+let shown: Checklist | undefined;
+
+const actions: ListActions = {
+  press: (key) => host.send({ kind: "press", key }),
+  open(id) {
+    state.chosen = id;
+    draw();
+  },
+  pass(id) {
+    state.pass(id);
+    host.saveState([...state.passed]);
+    draw();
+  },
+  type(id, question, answer) {
+    state.type(id, answer);
+    host.send({ kind: "typed", question, answer });
+  },
+};
+
+host.listen((checklist) => {
+  shown = checklist;
+  state.take(checklist, document.hasFocus() && main.querySelector("textarea:focus") !== null);
+  host.saveState([...state.passed]);
+  draw();
+});
+
+function draw(): void {
+  if (shown === undefined) return;
+  const focused = document.activeElement;
+  const hadFocus = document.hasFocus() && main.contains(focused);
+  const before = main.querySelector(".is-opened");
+  render(checklistView(shown, state, actions), main);
+  const opened = main.querySelector<HTMLElement>(".is-opened");
+  // `scrollIntoView` would also scroll the parts of VS Code around this page.
+  const below = (opened?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
+  if (opened !== before && below > 0 && opened?.querySelector(".primary")) main.scrollBy(0, below);
+  // A button goes away when its step is done. The keyboard then goes on with its question, or the next step.
+  if (hadFocus && focused?.isConnected === false)
+    main.querySelector<HTMLElement>("textarea, .primary")?.focus();
+}

@@ -1,0 +1,129 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { CitedSentence } from "../../../../../views/wording/index.ts";
+import type { PuzzleScreen, PracticeScreen } from "../protocol.ts";
+import { iconView, nextButton, pageButton, paragraphsView, sentenceView } from "./controls.ts";
+import type { PracticeViewContext } from "./context.ts";
+import { playView } from "./play-view.ts";
+
+export function puzzleView(
+  puzzle: PuzzleScreen,
+  screen: PracticeScreen,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { title, frame, offers, made, win, hasWideMoves } = puzzle;
+  return html`
+    <div class="title">
+      <h1 data-name="title" tabindex="-1">${title}</h1>
+      ${toolsView(puzzle, context)}
+    </div>
+    ${win === null ? briefView(puzzle, context) : winView(win, puzzle, screen, context)}
+    ${playView({ frame, offers, hasWideMoves, numbers: context.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, context)}
+  `;
+}
+
+function briefView(puzzle: PuzzleScreen, context: PracticeViewContext): TemplateResult {
+  const { goal, without, deadEnd } = puzzle;
+  const { t } = context;
+  const task = html`<div class="task">
+    <p class="goal">${t("Goal: {0}", goal)}</p>
+    <p class="rule">
+      ${without === null ? t("The nodes follow every rule.") : html`<b>${t("A rule is left out.")}</b> ${sentenceView(without, t)}`}
+    </p>
+  </div>`;
+  return html`<div class="brief">
+    ${storyView(puzzle, context)} ${deadEnd === null ? task : deadEndView(deadEnd, context)}
+  </div>`;
+}
+
+function deadEndView(text: string, { t, send }: PracticeViewContext): TemplateResult {
+  const undo = { name: "undoDeadEnd", label: t("Undo"), icon: "discard", isPrimary: true };
+  return html`<div class="task dead-end">
+    <p class="goal">
+      ${iconView("warning")}${t("Dead end")} ${pageButton(undo, () => send({ kind: "undo" }))}
+    </p>
+    <p class="rule">${text}</p>
+  </div>`;
+}
+
+function toolsView(
+  { made, hints, hintsLeft, win }: PuzzleScreen,
+  { t, send }: PracticeViewContext,
+): TemplateResult {
+  const isOff = made.length === 0;
+  const undo = {
+    name: "undo",
+    label: t("Undo"),
+    icon: "discard",
+    shortcut: "Control+Z",
+    isOff,
+    repeats: true,
+  };
+  const startOver = { name: "startOver", label: t("Start Over"), icon: "debug-restart", isOff };
+  const hint = {
+    name: "hint",
+    label: t("Hint"),
+    tip: t("Hints left: {0}", hintsLeft),
+    icon: "lightbulb",
+    isOff: hintsLeft === 0 || win !== null,
+  };
+  return html`<div class="buttons">
+    <span class="tally" title=${made.join("\n")}
+      >${made.length === 1 ? t("1 move") : t("{0} moves", made.length)}</span
+    >
+    ${pageButton(undo, () => send({ kind: "undo" }))}
+    ${pageButton(startOver, () => send({ kind: "startOver" }))}
+    ${hints.length + hintsLeft === 0 ? nothing : pageButton(hint, () => send({ kind: "hint" }))}
+  </div>`;
+}
+
+/** The story and the hints share one place, so that the board keeps its room. */
+function storyView(
+  { story, hints }: PuzzleScreen,
+  { t, state, change }: PracticeViewContext,
+): TemplateResult {
+  const texts = [story, ...hints];
+  const tab = (at: number) =>
+    html`<button
+      class="tab"
+      data-name=${`text ${at}`}
+      data-repeats
+      aria-pressed=${String(at === state.hint)}
+      @click=${() => change({ hint: at })}
+    >
+      ${at === 0 ? t("Story") : t("Hint {0}", at)}
+    </button>`;
+  return html`<div class="story">
+    ${hints.length === 0 ? nothing : html`<div class="tabs" data-group>${texts.map((_, at) => tab(at))}</div>`}
+    <div class="texts">
+      ${texts.map((text, at) => html`<p class=${at === state.hint ? "" : "is-behind"}>${text}</p>`)}
+    </div>
+  </div>`;
+}
+
+function winView(
+  win: readonly CitedSentence[],
+  { made, shortest, without }: PuzzleScreen,
+  screen: PracticeScreen,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { t, send } = context;
+  const ruleBack = {
+    name: "ruleBack",
+    label: t("Replay with the Rule Back In"),
+    icon: "play",
+    isPrimary: !screen.offersDownload,
+  };
+  const solution = { name: "solution", label: t("Our Solution"), icon: "play" };
+  return html`<section class="ending is-win" aria-labelledby="win">
+    <div class="ending-head">
+      <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${t("Goal reached")}</h2>
+      ${shortest === 0 ? nothing : html`<p class="muted">${t("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
+    </div>
+    <div class="ending-words">${paragraphsView(win, t)}</div>
+    <div class="buttons">
+      ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
+      ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}
+      ${nextButton(screen, without === null, context)}
+    </div>
+  </section>`;
+}

@@ -1,0 +1,44 @@
+import type { Translations } from "../../../../views/wording/index.ts";
+
+/** An update from the host to the page. */
+export type ReportUpdate =
+  | ShownReport
+  /** The file has all changes up to this one. */
+  | { readonly kind: "saved"; readonly turn: number }
+  | { readonly kind: "notSaved"; readonly text: string }
+  | { readonly kind: "download"; readonly name: string; readonly base64: string };
+
+export interface ShownReport {
+  readonly kind: "report";
+  /** HTML that can neither run nor load anything. The element of a field has its number in `data-field`. */
+  readonly body: string;
+  readonly styles: string;
+  readonly fields: readonly { readonly key: FieldName; readonly text: string }[];
+  readonly actions: readonly ReportAction[];
+  readonly isReadOnly: boolean;
+  /** Whether the file embeds a run, node files or practice, so that it can be marked alone. */
+  readonly carries: boolean;
+  readonly strings: Translations;
+}
+
+export const fieldKinds = ["name", "date", "studentNumber", "answer", "earlierAnswer"] as const;
+
+export interface FieldName {
+  readonly kind: (typeof fieldKinds)[number];
+  readonly label: string;
+  readonly repeats: number;
+}
+
+/** What a button can ask for. `openPage` and `downloadPage` let the user print in their own browser. */
+export const reportActions = [
+  "pdf",
+  "openPage",
+  "downloadPage",
+  "anew",
+  "run",
+  "showFile",
+  "downloadFile",
+  "other",
+] as const;
+
+export type ReportAction = (typeof reportActions)[number];

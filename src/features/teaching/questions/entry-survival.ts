@@ -1,0 +1,115 @@
+import { majorityOf, type Term } from "../../../raft/index.ts";
+import type { BoardSpot } from "../pages/practice/index.ts";
+import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import { nodeName } from "../../../views/wording/narrator/index.ts";
+import { nodeNamesOf } from "./answer-options.ts";
+import {
+  canWin,
+  commonPrefixLength,
+  isAsUpToDate,
+  votersFor,
+  type GeneratedLog,
+} from "./reachable-states.ts";
+
+// Whether an entry survives all future leaders. There is a proof for yes and a proof for no. A few clusters
+// have neither, because only a chain of several leaders loses the entry; no question asks about these.
+
+/** An entry, given as the terms of a log that ends with it. By Log Matching (§5.3) these belong together. */
+export type LogPrefix = readonly Term[];
+
+export function holdsEntry({ log }: GeneratedLog, entry: LogPrefix): boolean {
+  return commonPrefixLength(entry, log) === entry.length;
+}
+
+export function isOnMajority(entry: LogPrefix, nodes: readonly GeneratedLog[]): boolean {
+  return nodes.filter((node) => holdsEntry(node, entry)).length >= majorityOf(nodes.length);
+}
+
+/** The nodes that lack the entry and can be the next leader. Each of them proves that it can be lost. */
+export function electableNodesWithoutEntry(
+  entry: LogPrefix,
+  nodes: readonly GeneratedLog[],
+): readonly GeneratedLog[] {
+  return nodes.filter((node) => !holdsEntry(node, entry) && canWin(node, nodes));
+}
+
+/**
+ * The proof that an entry can never be lost: a guard, which is this entry or a later one in the same log. A
+ * guard is on a majority, and is more up-to-date than every log that lacks it.
+ *
+ * Both stay true for ever. Every winner needs a vote from a node with the guard, so it has the guard itself.
+ * It then removes the guard from no log, and a part of its log that lacks the guard is less up-to-date.
+ */
+export function findGuardEntry(
+  entry: LogPrefix,
+  nodes: readonly GeneratedLog[],
+): LogPrefix | undefined {
+  return nodes
+    .filter((node) => holdsEntry(node, entry))
+    .flatMap(({ log }) => prefixesOf(log).slice(entry.length - 1))
+    .find(
+      (guard) =>
+        isOnMajority(guard, nodes) &&
+        nodes.every((node) => holdsEntry(node, guard) || !isAsUpToDate(node.log, guard)),
+    );
+}
+
+/** The entries of a log, first to last. */
+export function prefixesOf(log: readonly Term[]): readonly LogPrefix[] {
+  return log.map((_, at) => log.slice(0, at + 1));
+}
+
+/** The entry in every log that has it. */
+export function entryCopySpots(
+  entry: LogPrefix,
+  nodes: readonly GeneratedLog[],
+): readonly BoardSpot[] {
+  return nodes
+    .filter((node) => holdsEntry(node, entry))
+    .map(({ id }) => ({ kind: "entry", node: id, index: entry.length }));
+}
+
+/** An index alone does not name an entry: other logs have other entries there. */
+export function entryNameOf(entry: LogPrefix, t: Translate): string {
+  return t("entry {0} of term {1}", entry.length, entry.at(-1) ?? 0);
+}
+
+/** Why every future leader has the guard, and so all entries before it. */
+export function explainGuardEntry(
+  guard: LogPrefix,
+  nodes: readonly GeneratedLog[],
+  t: Translate,
+): CitedSentence {
+  const holders = nodes.filter((node) => holdsEntry(node, guard));
+  const name = entryNameOf(guard, t);
+  const text =
+    holders.length === nodes.length
+      ? t("Every node stores {0}, so every future leader has the log up to there.", name)
+      : t(
+          "A majority stores {0}, and refuses every node without it as less up-to-date. So every future leader has the log up to there.",
+          name,
+        );
+  return { text, section: "§5.4.1" };
+}
+
+/** It follows a sentence that names the entry. */
+export function explainRivalWin(
+  rival: GeneratedLog,
+  nodes: readonly GeneratedLog[],
+  t: Translate,
+): CitedSentence {
+  const voters = votersFor(rival, nodes).filter((node) => node !== rival);
+  const text = t(
+    "{0} lacks it and can win: its log is up-to-date enough for {1}.",
+    nodeName(rival.id),
+    nodeNamesOf(voters, t),
+  );
+  return { text, section: "§5.4.1" };
+}
+
+/** The answer to a student who takes every entry on a majority for safe. */
+export function majorityMisconceptionText(t: Translate): string {
+  return t(
+    "An entry on a majority is not always safe. A node that lacks it can win if its own log ends with a newer term (Figure 8).",
+  );
+}

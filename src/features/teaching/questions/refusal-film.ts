@@ -1,0 +1,131 @@
+import { invariant, type NodeId, type Term } from "../../../raft/index.ts";
+import type { BoardSpot, Film } from "../pages/practice/index.ts";
+import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import { nodeName } from "../../../views/wording/narrator/index.ts";
+import { explainLogInvariant, type LogFlaw } from "./log-flaws.ts";
+import { commonPrefixLength, type GeneratedLog } from "./reachable-states.ts";
+import { FilmRecorder } from "./film-recorder.ts";
+
+/**
+ * Starts from three logs that can occur, in which the node has all entries before the flaw. The leader of
+ * the flaw's term then sends its entries, and the node refuses them.
+ */
+export function* refusalFilm(
+  nodes: readonly GeneratedLog[],
+  flaw: LogFlaw,
+  t: Translate,
+): Generator<void, Film> {
+  const { node, index, term, witness } = flaw;
+  const others = nodes.filter((each) => each !== node);
+  const leader = others.find((each) => each === witness) ?? others[0];
+  const voter = others.find((each) => each !== leader);
+  invariant(leader !== undefined && voter !== undefined, "there are three nodes");
+  const kept = node.log.slice(0, index - 1);
+  const base = witness.log.slice(
+    0,
+    witness.log.findIndex((each) => each >= term),
+  );
+  const start = nodes.map(({ id, log }) => {
+    if (id === node.id) return { id, log: kept, currentTerm: Math.max(term - 1, ...kept) };
+    // The voter keeps only what both others have, so that it could have elected all their leaders.
+    const shared = base.slice(
+      0,
+      Math.min(commonPrefixLength(base, log), commonPrefixLength(base, kept)),
+    );
+    return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
+  });
+  const recorder = new FilmRecorder(start, t);
+  yield;
+  const scene = { recorder, flaw, leader: leader.id, voter: voter.id };
+  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept), t);
+  else showMismatch(scene, t);
+  const text = t("{0} cannot get the log of the question in this way.", nodeName(node.id));
+  return recorder.film(t("A node refuses the step that these logs need"), [
+    { text, section: "" },
+    explainLogInvariant(flaw.rule, t),
+  ]);
+}
+
+interface RefusalScene {
+  readonly recorder: FilmRecorder;
+  readonly flaw: LogFlaw;
+  readonly leader: NodeId;
+  readonly voter: NodeId;
+}
+
+function showStaleLeader(scene: RefusalScene, newerTerm: Term, t: Translate): void {
+  const { recorder, flaw, leader, voter } = scene;
+  recorder.elect(leader, flaw.term, [voter]);
+  recorder.fill(leader, flaw.index);
+  // The node has entries of a newer term, so the voter has helped to elect that term's leader. It times
+  // out once more, because a vote for itself in that very term would contradict this.
+  recorder.raiseTerm(voter, newerTerm + 1);
+  recorder.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
+  showStart(scene, t);
+  const text = t(
+    "{0} is in term {1}, so it rejects a request from term {2}.",
+    nodeName(flaw.node.id),
+    newerTerm,
+    flaw.term,
+  );
+  showRefusal(scene, { text, section: "§5.1" }, t);
+}
+
+function showMismatch(scene: RefusalScene, t: Translate): void {
+  const { recorder, flaw, leader, voter } = scene;
+  const { node, term, witness } = flaw;
+  const first = witness.log.indexOf(term) + 1;
+  showStart(scene, t);
+  recorder.showElection(leader, term, [voter]);
+  const text = t(
+    "The request needs an entry of term {0} at index {1}, just before the new one. {2} has no such entry.",
+    witness.log[first - 2] ?? 0,
+    first - 1,
+    nodeName(node.id),
+  );
+  showRefusal(scene, { text, section: "§5.3" }, t);
+  recorder.play(`talk ${leader} ${node.id}`, "lose all to all");
+  recorder.show(
+    t(
+      "{0} goes back, and sends earlier entries too. {1} now has an entry of term {2}, but only after the same entries as the leader.",
+      nodeName(leader),
+      nodeName(node.id),
+      term,
+    ),
+    [],
+    [{ kind: "entry", node: node.id, index: first }],
+  );
+}
+
+function showStart({ recorder, flaw: { node, index, term } }: RefusalScene, t: Translate): void {
+  const text = t(
+    "This run begins earlier, with logs that can occur. To get its log of the question, {0} needs an entry of term {1} at index {2}.",
+    nodeName(node.id),
+    term,
+    index,
+  );
+  recorder.showStart(text, [{ kind: "node", node: node.id }]);
+}
+
+function showRefusal(
+  { recorder, flaw, leader, voter }: RefusalScene,
+  why: CitedSentence,
+  t: Translate,
+): void {
+  const { id } = flaw.node;
+  const underWay = (): readonly BoardSpot[] =>
+    recorder.board.messages.map(({ key }) => ({ kind: "message", key }));
+  recorder.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
+  recorder.show(
+    t(
+      "{0}, the leader of term {1}, sends AppendEntries to {2}.",
+      nodeName(leader),
+      flaw.term,
+      nodeName(id),
+    ),
+    [],
+    underWay(),
+  );
+  recorder.play(`deliver ${leader} to ${id}`);
+  recorder.show(t("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
+}

@@ -1,0 +1,50 @@
+import { mkdir } from "node:fs/promises";
+import { dirname } from "node:path";
+import { writeAtomically } from "../../../../platform/node/index.ts";
+import type { Translate } from "../../../../views/wording/index.ts";
+import { withChecksum } from "../page/checksum.ts";
+import { questionsSection } from "../questions.ts";
+import { reportLabels } from "../report-of-run.ts";
+import { toHtml } from "../to-html.ts";
+import { readReportFile } from "./report-io.ts";
+import { ReportFile } from "./report-file.ts";
+
+const draftMark = "<div hidden data-raft-lab-draft></div>";
+
+/**
+ * Writes answers into the lab's report, by their questions. The report is their only place, so no two copies can
+ * differ. If there is no report yet, a draft holds them, and the first report takes them over as any update does.
+ */
+export async function saveAnswers(
+  path: string,
+  answers: ReadonlyMap<string, string>,
+  t: Translate,
+): Promise<void> {
+  if ((await readReportFile(path)) === null) {
+    await mkdir(dirname(path), { recursive: true });
+    await writeAtomically(path, await withChecksum(draftHtml(t)));
+  }
+  const file = new ReportFile(path, t, () => {});
+  for (const [label, text] of answers) file.type({ kind: "answer", label, repeats: 0 }, text);
+  await file.save();
+}
+
+/** Whether a report has only the questions and their answers, and no run yet. */
+export function isDraftReport(html: string): boolean {
+  return html.includes(draftMark);
+}
+
+function draftHtml(t: Translate): string {
+  const draft = {
+    title: t("Raft lab report"),
+    name: null,
+    date: null,
+    warning: t(
+      "Do not hand in this draft: it has your answers, but not your run. In VS Code, choose Write Lab Report.",
+    ),
+    summary: "",
+    labels: reportLabels(t),
+    sections: [questionsSection([], t)],
+  };
+  return toHtml(draft, [draftMark]);
+}

@@ -1,0 +1,88 @@
+import { ballotsOf, findFirstOutage, type HistoryMoment } from "../../../run/history/index.ts";
+import { invariant, type NodeId } from "../../../raft/index.ts";
+import { leaderDownText } from "./node-down-texts.ts";
+import type { Section } from "./model.ts";
+import { formatNodeList } from "./node-lists.ts";
+import { formatTimeInRun, momentSortKey, type PartMoment } from "./run-parts.ts";
+import { clusterFigure, paragraph, type ReportContext } from "./run-sections.ts";
+import { areContiguousParts, type ReportDetails } from "./report-details.ts";
+
+/** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
+export function outageSection(context: ReportContext): Section {
+  const { details, format } = context;
+  const { t, nameOf } = format;
+  const heading = t("No majority, no leader");
+  const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
+  const outage = findFirstOutage(histories);
+  if (outage === undefined) return { heading, blocks: [] };
+  const { node, attempts, recovery } = outage;
+  const last = toPartMoment(outage.lastAttempt, details);
+  const { nodes } = last.part.history.moment(last.seq).view;
+  const running = [...nodes.values()].flatMap(({ id, life }) =>
+    life.kind === "running" ? id : [],
+  );
+  const texts = [
+    ...crashTexts(last, context),
+    t("Of the {0} nodes, that leaves only {1}.", nodes.size, formatNodeList(running, format)),
+    t(
+      "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
+      nameOf(node),
+      attempts,
+      nodes.get(node)?.currentTerm ?? 0,
+    ),
+  ];
+  const end =
+    recovery === null
+      ? t("The report shows no leader after that.")
+      : t(
+          "After a restart, a majority is running again. At {0}, {1} is the leader of term {2}.",
+          timeOf(toPartMoment(recovery, details), context),
+          nameOf(recovery.leader),
+          recovery.term,
+        );
+  return {
+    heading,
+    blocks: [
+      paragraph(texts.join(" ")),
+      clusterFigure(context, withOwnVote(node, last)),
+      paragraph(end),
+    ],
+  };
+}
+
+/** A candidate counts its own vote only after it has saved it, which takes a few events. */
+function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
+  for (let at = seq; at <= Math.min(seq + eventsToSave, part.to); at++) {
+    if (ballotsOf(part.history.moment(at), node)?.get(node) !== "none") return { part, seq: at };
+  }
+  return { part, seq };
+}
+
+const eventsToSave = 32;
+
+/** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
+function crashTexts(moment: PartMoment, { details, format }: ReportContext): string[] {
+  const { t, nameOf } = format;
+  const downEvent = details.downEvents.findLast(
+    (each) => momentSortKey(each) < momentSortKey(moment),
+  );
+  if (downEvent === undefined || !areContiguousParts(downEvent.part, moment.part)) {
+    return [t("Too many nodes have crashed.")];
+  }
+  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent, t)];
+  return [
+    downEvent.term === undefined
+      ? t("{0} goes down at {1}.", name, when)
+      : leaderDownText(downEvent, downEvent.term, when, format),
+  ];
+}
+
+function timeOf({ part, seq }: PartMoment, { format }: ReportContext): string {
+  return formatTimeInRun({ part, time: part.history.timeAt(seq) }, format.t);
+}
+
+function toPartMoment({ history, seq }: HistoryMoment, { parts }: ReportDetails): PartMoment {
+  const part = parts.find((each) => each.history === history);
+  invariant(part !== undefined, "an outage is part of the history in which it was found");
+  return { part, seq };
+}

@@ -1,0 +1,168 @@
+import type { Member } from "../../../cluster/index.ts";
+import { maxCommitIndex } from "../../../run/history/index.ts";
+import {
+  findRootCauses,
+  isBlankLastLine,
+  isErrorOrWarning,
+  type FolderView,
+  type LabFolder,
+} from "../../../sources/files/index.ts";
+import type { Problem } from "../../../sources/text/index.ts";
+import { formatProblemMessage } from "../../../sources/files/node/index.ts";
+import type { FormatContext } from "../../../views/wording/sentences/index.ts";
+import { logsCaption } from "./captions.ts";
+import { leadersTable, leaderTablesFromLogs, nodeOutputColumns } from "./file-output.ts";
+import { historyFromStoredLogs } from "./history-from-logs.ts";
+import type { Block, Report, Section, Table } from "./model.ts";
+import { nameOfNode as nameOf, storedNodeFiles } from "./node-files.ts";
+import { FigureRenderer } from "./figure-renderer.ts";
+import { questionsSection } from "./questions.ts";
+import { reportLabels, type ReportOptions, type RunToReport } from "./report-of-run.ts";
+import { filesSection, omissionsSection, paragraph } from "./run-sections.ts";
+import { entriesTable } from "./tables.ts";
+
+/** Makes a report from the node files in a folder, whether raftos or Raft Lab wrote them. */
+export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
+  const { title, name, t, draw, questions = [], leftOut = [] } = options;
+  const format: FormatContext = { t, nameOf: (id) => id };
+  const view = lab.view();
+  const figures = new FigureRenderer({
+    history: historyFromStoredLogs(lab.logs()),
+    members: rowsOf(lab),
+    format,
+    draw,
+    hasOnlyLogs: true,
+  });
+  const sections: readonly Section[] = [
+    questionsSection(questions, t),
+    {
+      heading: t("The nodes"),
+      blocks: [paragraph(limitsText(view, format)), ...nodesTable(view, format)],
+    },
+    {
+      heading: t("Node output"),
+      blocks: [
+        ...leadersTable(view, format),
+        ...leaderTablesFromLogs(view, format),
+        ...nodeOutputColumns(view, format),
+      ],
+    },
+    { heading: t("The entries"), blocks: entriesBlocks(lab, figures, format) },
+    filesSection(storedNodeFiles(view), format),
+    contradictionsSection(lab, format),
+    ...(options.practice === undefined ? [] : [options.practice]),
+    omissionsSection(leftOut, format),
+  ];
+  return {
+    title: title ?? t("Raft lab report"),
+    name: name ?? null,
+    date: null,
+    summary: "",
+    labels: reportLabels(t),
+    sections: sections.filter(({ blocks }) => blocks.length > 0),
+  };
+}
+
+/** Tells the reader what node files do not record, and so what the report lacks. */
+function limitsText({ nodeOutputs, labLogs }: FolderView, { t }: FormatContext): string {
+  const haveTerms = labLogs.length > 0 || nodeOutputs.some(({ facts }) => facts.ledAt.size > 0);
+  return haveTerms
+    ? t(
+        "This report is based on the node files. They do not record the messages between the nodes, so there are no pictures of the elections.",
+      )
+    : t(
+        "This report is based on the node files. They record neither the messages between the nodes nor when a term began, so the elections are left out.",
+      );
+}
+
+function nodesTable(view: FolderView, { t }: FormatContext): readonly Table[] {
+  const nodes = [...new Set([...view.storages, ...view.logs].map(({ node }) => node))].toSorted();
+  if (nodes.length === 0) return [];
+  const rows = nodes.map((node) => {
+    const storage = view.storageOf.get(node)?.storage;
+    const shape = view.logOf.get(node)?.shape;
+    const last = shape === undefined ? "" : String(shape.firstIndex + shape.entries.length - 1);
+    const vote = storage === undefined ? "" : (storage.votedFor ?? t("none"));
+    return [nameOf(node, view), storage === undefined ? "" : String(storage.term), vote, last];
+  });
+  const columns = [
+    { title: t("Node") },
+    { title: t("Term"), looks: "number" },
+    { title: t("Vote"), looks: "code" },
+    { title: t("Last entry"), looks: "number" },
+  ] as const;
+  return [
+    { kind: "table", caption: t("Each node's state, from its .storage and .log"), columns, rows },
+  ];
+}
+
+/** The rows of the picture of the logs. They have room only for a short name, such as a port. */
+function rowsOf(lab: LabFolder): readonly Member[] {
+  const logs = lab.logs();
+  const hosts = new Set(logs.map(({ node }) => node.replace(/:\d{1,5}$/, "")));
+  const shortName = (node: string) =>
+    hosts.size === 1 ? node.slice(node.lastIndexOf(":") + 1) : node;
+  return logs.map(({ node }) => ({ id: node, name: shortName(node), address: "" }));
+}
+
+function entriesBlocks(
+  lab: LabFolder,
+  figures: FigureRenderer,
+  format: FormatContext,
+): readonly Block[] {
+  if (lab.logs().length === 0) return [];
+  const { history } = figures;
+  const seq = history.count;
+  const commit = { index: maxCommitIndex(history.moment(seq)), known: "partly" } as const;
+  const caption = logsCaption(history.moment(seq), commit, format);
+  return [
+    figures.draw({ kind: "logs", seq, caption }),
+    ...entriesTable({ history, to: seq, elections: [], parts: [] }, commit, format),
+  ];
+}
+
+const maxProblems = 16;
+
+export function contradictionsSection(lab: LabFolder, { t }: Pick<FormatContext, "t">): Section {
+  return { heading: t("Contradictions between the files"), blocks: problemsBlocks(lab, t) };
+}
+
+/** The messages of own nodes say nothing about their files, so the report says how those compare. */
+export function ownNodesContradictionSections(
+  { about }: Pick<RunToReport, "about">,
+  lab: LabFolder,
+  format: Pick<FormatContext, "t">,
+): readonly Section[] {
+  const { logs } = lab.view();
+  const areCompared = logs.length > 1 && logs.every(({ shape }) => !shape.isPacked);
+  return about?.run?.kind === "ownNodes" && areCompared ? [contradictionsSection(lab, format)] : [];
+}
+
+export function hasContradictions(lab: LabFolder): boolean {
+  return [...lab.allProblems().values()].flat().some(isContradiction);
+}
+
+function isContradiction(problem: Problem): boolean {
+  return isErrorOrWarning(problem) && !isBlankLastLine(problem);
+}
+
+function problemsBlocks(lab: LabFolder, t: FormatContext["t"]): readonly Block[] {
+  const all = findRootCauses(lab).filter(isContradiction);
+  if (all.length === 0)
+    return [paragraph(t("Raft Lab found no contradictions between the files."))];
+  const rows = all.slice(0, maxProblems).map((problem) => {
+    const { file, range } = problem.at;
+    const severity = problem.severity === "error" ? t("error") : t("warning");
+    return [severity, `${file}:${range.start.line + 1}`, formatProblemMessage(problem)];
+  });
+  const columns = [
+    { title: t("Kind") },
+    { title: t("Where"), looks: "code" },
+    { title: t("What is wrong") },
+  ] as const;
+  const left = all.length - rows.length;
+  return [
+    { kind: "table", caption: t("What Raft Lab found"), columns, rows },
+    ...(left > 0 ? [paragraph(t("The table leaves out {0} more.", left))] : []),
+  ];
+}

@@ -1,0 +1,264 @@
+import type { RuleVerdict } from "../../../rules/checks/index.ts";
+import type { Member } from "../../../cluster/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import type { History } from "../../../run/history/index.ts";
+import type { FolderView } from "../../../sources/files/index.ts";
+import { createNameLookup, type FormatContext } from "../../../views/wording/sentences/index.ts";
+import type { TraceMetadata } from "../../../trace/index.ts";
+import { timeText, unobservedStateNote } from "../../../views/wording/index.ts";
+import { catchUpSection } from "./catch-up-section.ts";
+import type { Report, ReportLabels, Section } from "./model.ts";
+import { nodeFilesFromRun, storedNodeFiles } from "./node-files.ts";
+import { outageSection } from "./outage-section.ts";
+import {
+  formatTimeInRun,
+  startsWithSavedState,
+  type ReportedPart,
+  type RunPart,
+} from "./run-parts.ts";
+import { FigureRenderer, type DrawPicture } from "./figure-renderer.ts";
+import { questionsSection } from "./questions.ts";
+import {
+  clusterSection,
+  entriesSection,
+  filesSection,
+  firstElectionSection,
+  historySection,
+  leaderChangeSection,
+  omissionsSection,
+  outputSection,
+  type ReportContext,
+} from "./run-sections.ts";
+import { scriptSections } from "./script-sections.ts";
+import { collectReportDetails, type ReportDetails } from "./report-details.ts";
+import { formatRunSummary } from "./summary.ts";
+import { findingsBlocks } from "./tables.ts";
+import { reportContentByTask, type RunReportContent } from "./content-by-task.ts";
+import { QuotedOutput } from "./quoted-output.ts";
+
+/** A run, and the other data that its report needs. */
+export interface RunToReport {
+  readonly history: History;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  readonly about: Pick<TraceMetadata, "date" | "run"> | null;
+  /** The verdict of each check, by the id of the check. */
+  readonly verdicts: ReadonlyMap<string, RuleVerdict>;
+  /** The files that the nodes have on disk now; null if there are none any more. */
+  readonly files: FolderView | null;
+  /** A sentence that says what is wrong with the run's file; null if all of it could be read. */
+  readonly problem: string | null;
+  /** Sentences about what the source of the run could not read or check. */
+  readonly missing?: readonly string[];
+  /** What a comparison of the files has found. */
+  readonly contradictions?: readonly Section[];
+  /** In the raftos lab: the runs of the tasks before this one. `files` has their scripts' files, too. */
+  readonly earlierTasks?: readonly {
+    readonly task: number;
+    readonly run: Omit<RunToReport, "files">;
+  }[];
+  /** All runs that the cluster has saved in its folder. The fields above are then those of the last part. */
+  readonly saved?: {
+    readonly parts: readonly RunPart[];
+    /** True if something came after the last part. */
+    readonly lacksEnd: boolean;
+  };
+}
+
+export interface ReportOptions {
+  readonly title?: string;
+  readonly name?: string;
+  /** The teacher's questions. If there are any, they replace ours. */
+  readonly questions?: readonly string[];
+  /** The section with the student's puzzles and practice questions. */
+  readonly practice?: Section;
+  /** Sentences about files that the report should embed, but cannot. */
+  readonly leftOut?: readonly string[];
+  readonly t: FormatContext["t"];
+  readonly draw: DrawPicture;
+}
+
+/** Makes the report of a run that was recorded event by event. */
+export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
+  const { title, name, t, questions = [], leftOut = [] } = options;
+  const { about } = run;
+  const drawn = { count: 0 };
+  const content = reportContentByTask(run, (each) => runContent(each, options, drawn), t);
+  const format: FormatContext = { t, nameOf: (id) => id };
+  const sections = [
+    questionsSection(questions, t),
+    ...content.sections,
+    ...(options.practice === undefined ? [] : [options.practice]),
+    omissionsSection([...content.leftOut, ...leftOut], format),
+  ] satisfies readonly Section[];
+  return {
+    title: title ?? t("Raft lab report"),
+    name: name ?? null,
+    date: about === null || about.date === null ? null : dateText(about.date),
+    summary: content.summary,
+    labels: reportLabels(t),
+    sections: sections.filter(({ blocks }) => blocks.length > 0),
+  };
+}
+
+/** `drawn` counts the figures of the whole report. */
+function runContent(
+  run: RunToReport,
+  { t, draw }: ReportOptions,
+  drawn: { count: number },
+): RunReportContent {
+  const { history, members: first, about, saved } = run;
+  const details = collectReportDetails(partsToReport(run), saved?.lacksEnd ?? false);
+  const format = { t, nameOf: namesIn(details) };
+  const members = history.membersAt(details.to, first);
+  const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
+  const figures = new FigureRenderer(
+    { history, members: first, format, draw, about: isOfScripts ? about.run : null },
+    drawn,
+  );
+  const nodeOutputs = new QuotedOutput(details, format, isOfScripts);
+  const context: ReportContext = { details, members, nodeOutputs, figures, format };
+  const onDisk = run.files === null ? [] : storedNodeFiles(run.files);
+  const files =
+    onDisk.length > 0 || history.isObserved ? onDisk : nodeFilesFromRun(details, members);
+  const sections = [
+    clusterSection(context, about?.run ?? null, saved !== undefined),
+    firstElectionSection(context),
+    leaderChangeSection(context),
+    outageSection(context),
+    catchUpSection(context),
+    outputSection(context, run.files),
+    ...(about?.run?.kind === "ownNodes" && run.files !== null
+      ? scriptSections(run.files, context)
+      : []),
+    historySection(context),
+    entriesSection(context),
+    filesSection(files, format),
+    { heading: t("The rules of Raft"), blocks: findingsBlocks(details, run.verdicts, format) },
+    ...(run.contradictions ?? []),
+  ];
+  return {
+    sections,
+    summary: formatRunSummary(details, about?.run ?? null, run.missing ?? [], format),
+    leftOut: leftOutTexts(run, context),
+  };
+}
+
+function namesIn({ parts }: ReportDetails): FormatContext["nameOf"] {
+  const newcomer = (node: NodeId) =>
+    parts.flatMap(({ history }) => history.newcomer(node) ?? [])[0];
+  return createNameLookup(
+    parts.flatMap(({ members }) => members),
+    { newcomer },
+  );
+}
+
+/** A live cluster may have run before its first run that we have. In any other run, the nodes are new. */
+function partsToReport({ history, members, about, saved }: RunToReport): readonly RunPart[] {
+  const [first = { history, members, run: 1, isAfterGap: false }, ...later] = saved?.parts ?? [];
+  const hasPast =
+    about?.run?.kind === "live" &&
+    (first.history.start.seq > 0 || startsWithSavedState(first.history));
+  return [{ ...first, isAfterGap: first.isAfterGap || hasPast }, ...later];
+}
+
+const maxGaps = 6;
+
+/** Says where the history has gaps. */
+function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): readonly string[] {
+  const when = (part: ReportedPart, seq: number) => {
+    return formatTimeInRun({ part, time: part.history.timeAt(seq) }, t);
+  };
+  const texts = parts.flatMap((part, at) => {
+    const before = parts[at - 1];
+    if (!part.isAfterGap) return [];
+    if (before !== undefined) {
+      const [from, to] = [when(before, before.to), when(part, part.from)];
+      return t("What happened between {0} and {1} was not kept.", from, to);
+    }
+    return part.from === 0
+      ? t("The cluster has run before, but those runs are missing here.")
+      : t(
+          "The report begins at {0}. It does not show the earlier part of the run.",
+          when(part, part.from),
+        );
+  });
+  return [
+    ...texts.slice(0, maxGaps),
+    ...(texts.length > maxGaps ? [t("There are more such gaps.")] : []),
+    ...(gaps > last.gaps
+      ? [
+          t(
+            "What happened after {0} was not kept. The report ends there, but it shows the node files as they are now.",
+            when(last, last.to),
+          ),
+        ]
+      : []),
+  ];
+}
+
+/** Says what the run contains that the report does not show, and where to find it. */
+function leftOutTexts(
+  { about, problem, missing = [], contradictions = [] }: RunToReport,
+  { details, nodeOutputs, format }: ReportContext,
+): readonly string[] {
+  const { t } = format;
+  const { shown, all } = nodeOutputs.counts;
+  const texts: string[] = [];
+  if (problem !== null) texts.push(problem);
+  texts.push(...missing);
+  if (about?.run?.kind === "ownNodes" && contradictions.length === 0)
+    texts.push(unobservedStateNote(t));
+  const { start } = details.history;
+  texts.push(...gapTexts(details, t));
+  if (
+    details.gaps === 0 &&
+    details.parts.length === 1 &&
+    start.seq > 0 &&
+    details.from === start.seq
+  ) {
+    const time = timeText(start.time, 10);
+    texts.push(t("The report begins at {0}. It does not show the earlier part of the run.", time));
+  }
+  const { length } = details.history.timeline.chapters;
+  if (length > 1)
+    texts.push(t("The recording contains {0} tests. This report is about one of them.", length));
+  if (nodeOutputs.hasHarmlessErrors) {
+    texts.push(
+      t(
+        "The node output leaves out a harmless AttributeError, which raftos prints from Python 3.8 on when a follower applies an entry.",
+      ),
+    );
+  }
+  if (shown < all) {
+    texts.push(
+      t(
+        "The report shows {0} of the {1} lines of node output. Open the run in Raft Lab to read them all.",
+        shown,
+        all,
+      ),
+    );
+  }
+  return texts;
+}
+
+export function reportLabels(t: FormatContext["t"]): ReportLabels {
+  return {
+    language: t("en"),
+    name: t("Name"),
+    date: t("Date"),
+    studentNumber: t("Student number"),
+    figure: t("Figure"),
+    important: t("important"),
+    answer: t("Answer"),
+    hint: t(
+      "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. What you type in a browser is printed, but not saved.",
+    ),
+  };
+}
+
+/** The date in the time zone of this computer, such as `2026-12-19`. */
+export function dateText(date: number): string {
+  const local = new Date(date - new Date(date).getTimezoneOffset() * 60_000);
+  return local.toISOString().slice(0, 10);
+}

@@ -1,0 +1,486 @@
+import type { Member } from "../../../cluster/index.ts";
+import type { History } from "../../../run/history/index.ts";
+import type { FolderView } from "../../../sources/files/index.ts";
+import {
+  areLinkEvents,
+  formatLinkChanges,
+  isSameNetworkChange,
+} from "../../../views/presenter/index.ts";
+import { eventText, type FormatContext } from "../../../views/wording/sentences/index.ts";
+import { stepTexts } from "../../../views/wording/narrator/index.ts";
+import type { TraceMetadata } from "../../../trace/index.ts";
+import { timeText } from "../../../views/wording/index.ts";
+import {
+  clusterCaption,
+  electionSince,
+  electionText,
+  leaderChangeText,
+  logsCaption,
+} from "./captions.ts";
+import { leaderDownText, nodeDownHeading, nodeDownText } from "./node-down-texts.ts";
+import { nodeOutputColumns, showsLeaderCrash } from "./file-output.ts";
+import { firstWrite } from "./first-write.ts";
+import type { Block, Figure, Section } from "./model.ts";
+import { compareNodeFiles, type StoredNodeFiles } from "./node-files.ts";
+import {
+  captionWithRun,
+  commitAt,
+  formatTimeInRun,
+  momentSortKey,
+  type PartMoment,
+  type ReportedPart,
+} from "./run-parts.ts";
+import type { FigureRenderer, PictureSpan, PictureToDraw } from "./figure-renderer.ts";
+import {
+  findCrashWithoutSuccessor,
+  findLeaderChangeToReport,
+  isFirstElection,
+  leaderKnownToAllAt,
+  wasElectedBeforeRecording,
+  wonElections,
+  type ElectionWithWinner,
+  type Incident,
+  type NodeMoment,
+  type ReportDetails,
+  type ReportedLeaderChange,
+} from "./report-details.ts";
+import { electionsTable, entriesTable, membersTable, withRunColumn } from "./tables.ts";
+import type { QuotedOutput } from "./quoted-output.ts";
+import { withoutPaths } from "./without-paths.ts";
+
+/** The data from which the sections of a run's report are made. */
+export interface ReportContext {
+  readonly details: ReportDetails;
+  /** The members of the cluster at the end of the history. */
+  readonly members: readonly Member[];
+  readonly nodeOutputs: QuotedOutput;
+  readonly figures: FigureRenderer;
+  readonly format: FormatContext;
+}
+
+/**
+ * A picture covers at most this time, because the panel knows no older messages
+ * (`messageWindow`).
+ */
+const maxSpanMillis = 18_000;
+
+export function clusterSection(
+  { details, members, format }: ReportContext,
+  run: TraceMetadata["run"],
+  isSaved: boolean,
+): Section {
+  const { t } = format;
+  const { timing } = details.history.moment(details.to);
+  const texts = [sourceText(run, details, format)];
+  if (timing !== null) {
+    const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
+    texts.push(
+      t(
+        "The leader sends a heartbeat every {0} ms. A follower that hears from no leader for {1} to {2} ms starts an election.",
+        heartbeatMillis,
+        timeout.min,
+        timeout.max,
+      ),
+    );
+  }
+  const { history, from, to } = details;
+  const lasted = history.timeAt(to) - history.timeAt(from + 1);
+  // A saved history ends with the last work, and not with the run.
+  if (!isSaved) texts.push(t("The run lasts {0}.", timeText(lasted, 100)));
+  if (details.last.namesRun) {
+    texts.push(t("Each start of the cluster begins a new run, whose time counts from 0."));
+  }
+  const blocks: readonly Block[] = [
+    { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
+    membersTable(details, members, format),
+  ];
+  return { heading: t("The cluster"), blocks };
+}
+
+function sourceText(
+  run: TraceMetadata["run"],
+  { test }: ReportDetails,
+  { t }: FormatContext,
+): string {
+  if (run?.kind === "ownNodes" && run.wire === "raftos") {
+    return t(
+      "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
+      run.name,
+    );
+  }
+  if (run?.kind === "ownNodes") {
+    return t(
+      "The nodes are the program “{0}”, on the wire {1}. Raft Lab saw only their messages and their output: roles, terms and logs are inferred from the messages, and the tables of node output describe them in Raft Lab's words.",
+      run.name,
+      run.wire,
+    );
+  }
+  const name = run?.kind === "recording" ? run.test : test?.name;
+  if (test !== undefined && name !== undefined) {
+    return t("This is a recording of the test {0} of a Raft implementation in Go.", test.name);
+  }
+  switch (run?.kind) {
+    case "live":
+      return t("The nodes talk over sockets and keep their logs in files.");
+    case "simulation":
+      return t("The cluster is simulated.");
+    case "scenario":
+      return t("The cluster is simulated and follows the lesson “{0}”.", run.name);
+    default:
+      return "";
+  }
+}
+
+/** Draws a moment of a part. */
+export function figureOf(
+  { figures, format }: ReportContext,
+  part: ReportedPart,
+  picture: PictureToDraw,
+): Figure {
+  const caption = captionWithRun(part, picture.caption, format.t);
+  return figures.of(part).draw({ ...picture, caption });
+}
+
+export function clusterFigure(context: ReportContext, { part, seq }: PartMoment): Figure {
+  const caption = clusterCaption(part.history.moment(seq), context.format);
+  return figureOf(context, part, { kind: "cluster", seq, caption });
+}
+
+/** The messages of an election from `start` on, if the history has them, and the cluster after it. */
+function electionFigures(
+  context: ReportContext,
+  won: ElectionWithWinner,
+  start: NodeMoment = won.candidates[0] ?? won.leader,
+  captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), context.format),
+): readonly Figure[] {
+  if (wasElectedBeforeRecording(won)) return [clusterFigure(context, won.leader)];
+  const { part } = won.leader;
+  const seq = leaderKnownToAllAt(won);
+  const whole = figureTimeSpan(part.history, start.part === part ? start : part.history.start, seq);
+  const span = context.figures.of(part).shownSpan(whole, seq);
+  return [
+    figureOf(context, part, { kind: "time", seq, span, caption: captionOf(span) }),
+    clusterFigure(context, { part, seq }),
+  ];
+}
+
+export function firstElectionSection(context: ReportContext): Section {
+  const { details, format } = context;
+  const { t } = format;
+  const heading = t("The first election");
+  const [first] = wonElections(details);
+  if (first === undefined) {
+    const text =
+      details.gaps === 0
+        ? t("No leader was elected in this run.")
+        : t("No leader is elected in the part of the cluster's history that was kept.");
+    return { heading, blocks: [paragraph(text)] };
+  }
+  const figures = electionFigures(context, first);
+  if (isFirstElection(first)) return { heading, blocks: figures };
+  const text =
+    wasElectedBeforeRecording(first) && details.parts.length === 1
+      ? t("The beginning of the run was not kept, so the first election is missing.")
+      : t(
+          "An earlier part of the cluster's history is missing, and it may have had other leaders.",
+        );
+  return { heading: t("The earliest known leader"), blocks: [paragraph(text), ...figures] };
+}
+
+/**
+ * Tells what happened after the first leader: its crash and the next election, or that no other node was
+ * elected.
+ */
+export function leaderChangeSection(context: ReportContext): Section {
+  const { details, format } = context;
+  const { t, nameOf } = format;
+  const change = findLeaderChangeToReport(details);
+  if (change === undefined) return withoutLeaderChange(context);
+  if (change.across !== "nothing") return interruptedLeaderChange(context, change);
+  const { before, next, downEvent } = change;
+  const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const start =
+    downEvent ??
+    details.elections.find(({ term }) => term > before.term)?.candidates[0] ??
+    next.leader;
+  const took = timeText(next.leader.time - start.time, 10);
+  const terms = next.term - before.term;
+  const heading =
+    downEvent === null
+      ? t("The next leader")
+      : t("{0} and the next election", nodeDownHeading(downEvent, format));
+  const first =
+    downEvent === null
+      ? t(
+          "{0} becomes leader in term {1}. It replaces {2}, the leader of term {3}.",
+          heir,
+          next.term,
+          name,
+          before.term,
+        )
+      : t("{0} at {1}.", nodeDownText(downEvent, format), formatTimeInRun(downEvent, t));
+  const second = t("{0} is elected {1} later, in term {2}.", heir, took, next.term);
+  const lost =
+    terms === 1
+      ? ""
+      : terms === 2
+        ? t("No candidate wins the term in between.")
+        : t("No candidate wins the {0} terms in between.", terms - 1);
+  const reasons = whyTexts(context, before.leader, next.leader);
+  return {
+    heading,
+    blocks: [
+      paragraph([first, ...(downEvent === null ? [] : [second]), lost].join(" ").trim()),
+      ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
+      ...electionFigures(context, next, start, ({ from }) =>
+        leaderChangeText(details, change, from, format),
+      ),
+    ],
+  };
+}
+
+/** A change of the leader across a start of the cluster, or across a gap. Its duration means nothing. */
+function interruptedLeaderChange(
+  context: ReportContext,
+  { before, next, downEvent, across }: ReportedLeaderChange,
+): Section {
+  const { t, nameOf } = context.format;
+  const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const texts = [
+    downEvent === null
+      ? t("{0} was the leader of term {1}.", name, before.term)
+      : leaderDownText(downEvent, before.term, formatTimeInRun(downEvent, t), context.format),
+    across === "gap"
+      ? t("A part of what happens next is missing.")
+      : t("The cluster is stopped before another leader is elected, and is started again."),
+    wasElectedBeforeRecording(next)
+      ? t("Later, {0} is the leader of term {1}.", heir, next.term)
+      : t("{0} is elected in term {1}, at {2}.", heir, next.term, formatTimeInRun(next.leader, t)),
+  ];
+  const ofDownEvent = downEvent === null ? "" : nodeDownHeading(downEvent, context.format);
+  const headings =
+    across === "gap"
+      ? [t("A later leader"), t("{0} and a later leader", ofDownEvent)]
+      : [t("The next leader"), t("{0} and the next election", ofDownEvent)];
+  return {
+    heading: headings[downEvent === null ? 0 : 1] ?? "",
+    blocks: [paragraph(texts.join(" ")), ...electionFigures(context, next)],
+  };
+}
+
+function withoutLeaderChange(context: ReportContext): Section {
+  const { details, format } = context;
+  const { t, nameOf } = format;
+  const downEvent = findCrashWithoutSuccessor(details);
+  const last = wonElections(details).at(-1);
+  if (downEvent === undefined) {
+    const text =
+      details.gaps > 0
+        ? t("The part of the cluster's history that was kept shows no other leader.")
+        : details.last.namesRun
+          ? t("No other leader is elected after that.")
+          : t("The leader does not change for the rest of the run.");
+    return { heading: t("After the election"), blocks: last ? [paragraph(text)] : [] };
+  }
+  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent, t)];
+  const texts = [
+    downEvent.isScriptEnd
+      ? t("The leader, {0}, finishes its script at {1}.", name, when)
+      : t("The leader, {0}, crashes at {1}.", name, when),
+    last?.gaps === details.gaps
+      ? t("No new leader is elected after that.")
+      : t("A part of what happens next is missing."),
+  ];
+  const part = details.parts.findLast(({ run }) => run === downEvent.part.run) ?? downEvent.part;
+  return {
+    heading: nodeDownHeading(downEvent, format),
+    blocks: [paragraph(texts.join(" ")), clusterFigure(context, { part, seq: part.to })],
+  };
+}
+
+/**
+ * Shows each node's output before and after the crash of the leader. If the history lacks that crash, the files on
+ * disk may have it.
+ */
+export function outputSection(
+  { details, members, nodeOutputs, format }: ReportContext,
+  files: FolderView | null,
+): Section {
+  const { t, nameOf } = format;
+  const { to, parts } = details;
+  const heading = t("Node output");
+  const nodes = [
+    ...new Set([...members.map(({ id }) => id), ...details.history.moment(to).view.nodes.keys()]),
+  ].map(nameOf);
+  const change = findLeaderChangeToReport(details);
+  const downEvent = change?.downEvent ?? findCrashWithoutSuccessor(details);
+  const ofRun = (part: ReportedPart) =>
+    nodeOutputs.columns(nodes, part.run, captionWithRun(part, t("The output of each node"), t));
+  if (downEvent !== undefined) {
+    const { part } = downEvent;
+    const captioned = (text: string) => captionWithRun(part, text, t);
+    const [before, after] = [
+      t("Before {0}", nodeDownText(downEvent, format)),
+      t("After {0}", nodeDownText(downEvent, format)),
+    ];
+    const heir = change?.downEvent === downEvent ? change.next.leader.part : part;
+    const blocks = [
+      ...nodeOutputs.columns(nodes, part.run, captioned(before), { to: downEvent }),
+      ...nodeOutputs.columns(nodes, part.run, captioned(after), { from: downEvent }),
+      ...(heir.run === part.run ? [] : ofRun(heir)),
+    ];
+    return { heading, blocks };
+  }
+  if (files !== null && !details.history.isObserved && showsLeaderCrash(files, format)) {
+    const text =
+      parts.length === 1 && details.gaps === details.last.gaps
+        ? t("This output comes from the node files, which go further back than the run.")
+        : t("This output comes from the node files, which show more than the runs that were kept.");
+    return { heading, blocks: [paragraph(text), ...nodeOutputColumns(files, format)] };
+  }
+  const [first = details.last] = parts;
+  return {
+    heading,
+    blocks: [...ofRun(first), ...(first.run === details.last.run ? [] : ofRun(details.last))],
+  };
+}
+
+const maxReasons = 6;
+
+/** Explains why nodes became candidates between two leaders, and why the new leader won. */
+function whyTexts(
+  { details, format }: ReportContext,
+  from: NodeMoment,
+  to: NodeMoment,
+): readonly string[] {
+  const moments = details.elections
+    .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
+    .filter(
+      (nodeMoment) =>
+        momentSortKey(nodeMoment) > momentSortKey(from) &&
+        momentSortKey(nodeMoment) <= momentSortKey(to),
+    )
+    .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
+  const shown =
+    moments.length <= maxReasons
+      ? moments
+      : [...moments.slice(0, 2), ...moments.slice(2 - maxReasons)];
+  return shown.flatMap(({ part, seq }) => {
+    const [why] = stepTexts(part.history.stepBehind(seq), format);
+    if (why === undefined) return [];
+    return [
+      why.section === "" ? why.text : format.t("{0} (Raft paper {1})", why.text, why.section),
+    ];
+  });
+}
+
+const maxIncidents = 16;
+
+/** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
+export function historySection(context: ReportContext): Section {
+  const { details, format } = context;
+  const { t } = format;
+  const { parted } = details;
+  const groups = inGroups(details.incidents);
+  const shown = groups.slice(0, maxIncidents);
+  const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, format)]);
+  const parts = shown.map(([{ part }]) => part);
+  const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
+  const caption = details.downEvents.some(({ isScriptEnd }) => isScriptEnd)
+    ? t("Stops, restarts and network changes")
+    : t("Crashes, restarts and network changes");
+  const left = groups.length - rows.length;
+  return {
+    heading: t("Elections and faults"),
+    blocks: [
+      ...electionsTable(details, format),
+      ...(rows.length === 0
+        ? []
+        : [withRunColumn({ kind: "table", caption, columns, rows }, parts, format)]),
+      ...(left > 0 ? [paragraph(t("The table leaves out {0} later events.", left))] : []),
+      ...(parted === null ? [] : [clusterFigure(context, parted)]),
+    ],
+  };
+}
+
+type Group = readonly [Incident, ...Incident[]];
+
+function groupText(group: Group, format: FormatContext): string {
+  const [{ event, isFreshStart }] = group;
+  if (isFreshStart && event.kind === "crashed")
+    return format.t("The cluster starts again, and {0} stays down", format.nameOf(event.node));
+  if (isFreshStart) return format.t("The cluster starts again, with all its nodes and links");
+  const events = group.map((each) => each.event);
+  const text = areLinkEvents(events) ? formatLinkChanges(events, format) : eventText(event, format);
+  return event.kind === "failed" ? withoutPaths(text) : text;
+}
+
+/**
+ * Groups the events that one action causes. For example, several links that are cut together make one row.
+ */
+function inGroups(incidents: readonly Incident[]): readonly Group[] {
+  const groups: [Incident, ...Incident[]][] = [];
+  for (const incident of incidents) {
+    const group = groups.at(-1);
+    const before = group?.at(-1);
+    const isSame =
+      before?.part.run === incident.part.run && isSameNetworkChange(before.event, incident.event);
+    if (group !== undefined && isSame) group.push(incident);
+    else groups.push([incident]);
+  }
+  return groups;
+}
+
+export function entriesSection(context: ReportContext): Section {
+  const { details, nodeOutputs, format } = context;
+  const { t } = format;
+  const { history, to, last } = details;
+  const commit = commitAt({ part: last, seq: to });
+  const caption = logsCaption(history.moment(to), commit, format);
+  const write = firstWrite(details);
+  const about =
+    write && captionWithRun(write.part, t("Node output about entry {0}", write.index), t);
+  return {
+    heading: t("The entries"),
+    blocks: [
+      figureOf(context, last, { kind: "logs", seq: to, caption }),
+      ...entriesTable(details, commit, format),
+      ...(write && about ? nodeOutputs.of(write.part, write.events, about) : []),
+    ],
+  };
+}
+
+export function filesSection(files: readonly StoredNodeFiles[], format: FormatContext): Section {
+  const { t } = format;
+  if (files.length === 0) return { heading: "", blocks: [] };
+  return {
+    heading: t("What each node has stored"),
+    blocks: [
+      paragraph(
+        t(
+          "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
+        ),
+      ),
+      ...compareNodeFiles(files, format),
+    ],
+  };
+}
+
+export function omissionsSection(texts: readonly string[], { t }: FormatContext): Section {
+  const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
+  return { heading: t("What this report leaves out"), blocks };
+}
+
+export function figureTimeSpan(
+  history: History,
+  { time }: Pick<NodeMoment, "time">,
+  until: number,
+): PictureSpan {
+  const to = history.timeAt(until);
+  const margin = (to - time) / 20;
+  return { from: Math.max(time - margin, to - maxSpanMillis), to: to + margin };
+}
+
+export function paragraph(text: string): Block {
+  return { kind: "paragraph", text };
+}

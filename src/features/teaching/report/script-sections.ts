@@ -1,0 +1,33 @@
+import { groupBy } from "../../../platform/index.ts";
+import type { FolderView } from "../../../sources/files/index.ts";
+import { taskNumberOfOutputFile } from "../../../sources/text/index.ts";
+import { nodeOutputColumns } from "./file-output.ts";
+import type { Section } from "./model.ts";
+import { paragraph, type ReportContext } from "./run-sections.ts";
+
+/** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
+export function scriptSections(
+  files: FolderView,
+  { nodeOutputs, format }: ReportContext,
+): readonly Section[] {
+  const { t } = format;
+  const byTask = groupBy(files.nodeOutputs, ({ file }) => taskNumberOfOutputFile(file) ?? Infinity);
+  const tasks = [...byTask].toSorted(([one], [other]) => one - other);
+  return tasks.flatMap(([task, ofTask]) => {
+    // An earlier task may have the very same lines.
+    const isEarlier = tasks.some(([other]) => other > task && other !== Infinity);
+    if (!isEarlier && ofTask.every(({ text }) => nodeOutputs.hasLinesOf(text))) return [];
+    return {
+      heading:
+        task === Infinity
+          ? t("What the scripts wrote")
+          : t("What the scripts of task {0} wrote", task),
+      blocks: [
+        ...(isEarlier
+          ? [paragraph(t("These files are from another run, which the figures do not show."))]
+          : []),
+        ...nodeOutputColumns({ ...files, nodeOutputs: ofTask }, format),
+      ],
+    };
+  });
+}

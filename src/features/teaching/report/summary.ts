@@ -1,0 +1,115 @@
+import { hasRaftosViolation, raftosViolationNotice } from "../../../rules/index.ts";
+import type { RunOrigin } from "../../../trace/index.ts";
+import type { FormatContext } from "../../../views/wording/sentences/index.ts";
+import { timeText } from "../../../views/wording/index.ts";
+import { submittedCount } from "../../../cluster/index.ts";
+import { termAt, type LogIndex } from "../../../raft/index.ts";
+import { nodeDownText } from "./node-down-texts.ts";
+import { commitAt } from "./run-parts.ts";
+import {
+  findingsOf,
+  findLeaderChangeToReport,
+  isFirstElection,
+  wasElectedBeforeRecording,
+  wonElections,
+  type ReportDetails,
+} from "./report-details.ts";
+
+/** A summary of the run, for teachers who read many reports. `missing` says what was not checked. */
+export function formatRunSummary(
+  details: ReportDetails,
+  about: RunOrigin | null,
+  missing: readonly string[],
+  format: FormatContext,
+): string {
+  return [
+    ...leaderTexts(details, format),
+    ...entryTexts(details, format),
+    ...ruleTexts(details, hasRaftosViolation(about, details.history.findings), format),
+    ...(details.gaps > 0 ? [format.t("A part of the cluster's history is missing.")] : []),
+    ...(missing.every((each) => each === raftosViolationNotice)
+      ? []
+      : [format.t("Not everything could be checked.")]),
+  ].join(" ");
+}
+
+function leaderTexts(details: ReportDetails, format: FormatContext): readonly string[] {
+  const { t, nameOf } = format;
+  const won = wonElections(details);
+  const [first] = won;
+  if (first === undefined) return details.gaps === 0 ? [t("No leader is elected.")] : [];
+  const name = nameOf(first.leader.node);
+  const texts = [
+    isFirstElection(first)
+      ? t("{0} wins the first election.", name)
+      : wasElectedBeforeRecording(first) && details.parts.length === 1
+        ? t("{0} is the leader when the run begins.", name)
+        : t("{0} is the leader of term {1}.", name, first.term),
+  ];
+  const change = findLeaderChangeToReport(details);
+  if (change?.downEvent === null || change === undefined) return texts;
+  const { before, next, downEvent } = change;
+  const took = timeText(next.leader.time - downEvent.time, 10);
+  const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const goesDown = nodeDownText(downEvent, format);
+  if (change.across !== "nothing") {
+    return [
+      ...texts,
+      t("{0} as leader, and {1} is the leader of term {2}.", goesDown, heir, next.term),
+    ];
+  }
+  const then =
+    old === heir
+      ? t("{0} as leader and is elected again {1} later.", goesDown, took)
+      : t("{0} as leader, and {1} takes over {2} later.", goesDown, heir, took);
+  return [...texts, then];
+}
+
+/** Counts in a log that surely has the committed entries. Null if there is no such log, or it cannot be counted. */
+function submittedUpTo(index: LogIndex, { history, last, to }: ReportDetails): number | null {
+  const nodes = [...history.moment(to).view.nodes.values()];
+  // After a start of the cluster, no node knows yet what is committed.
+  const witness =
+    nodes.find(({ commitIndex }) => commitIndex >= index) ??
+    nodes.find(({ log }) => termAt(log, index) === last.committedTerm);
+  return witness === undefined ? null : submittedCount(witness.log, index);
+}
+
+function entryTexts(details: ReportDetails, { t }: FormatContext): readonly string[] {
+  const { last, to, gaps } = details;
+  const { index, known } = commitAt({ part: last, seq: to });
+  if (known === "notAtAll") return [];
+  if (known === "partly" || gaps > last.gaps) {
+    return index === 0 ? [] : [t("Entries are committed at least up to index {0}.", index)];
+  }
+  const count = submittedUpTo(index, details);
+  if (count === null) return [t("Entries up to index {0} are committed.", index)];
+  if (count === 0) return [t("No submitted entry is committed.")];
+  return [
+    count === 1
+      ? t("One submitted entry is committed.")
+      : t("In all, {0} submitted entries are committed.", count),
+  ];
+}
+
+function ruleTexts(
+  details: ReportDetails,
+  isOfRaftos: boolean,
+  { t }: FormatContext,
+): readonly string[] {
+  const found = findingsOf(details).map(({ finding }) => finding);
+  if (found.length === 0) return [t("Raft Lab found no broken rule.")];
+  const proved = found.filter(({ certainty }) => certainty === "proved");
+  if (isOfRaftos) {
+    const hasDied = proved.some(({ rule }) => rule === "node-keeps-running");
+    return [
+      t("raftos itself breaks a rule of Raft."),
+      ...(hasDied ? [t("A script dies of an error.")] : []),
+    ];
+  }
+  const count = new Set(proved.map(({ code }) => code)).size;
+  if (count === 0) return [t("Raft Lab suspects a mistake, but cannot prove it.")];
+  return [
+    count === 1 ? t("One rule of Raft is broken.") : t("{0} rules of Raft are broken.", count),
+  ];
+}

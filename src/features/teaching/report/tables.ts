@@ -1,0 +1,320 @@
+import type { RuleVerdict } from "../../../rules/checks/index.ts";
+import type { Member } from "../../../cluster/index.ts";
+import { lastIndex, type LogIndex, type Term } from "../../../raft/index.ts";
+import { findingLines } from "../../../views/presenter/index.ts";
+import { entryText, type FormatContext } from "../../../views/wording/sentences/index.ts";
+import { roleText, timeText } from "../../../views/wording/index.ts";
+import type { Block, Table } from "./model.ts";
+import { formatNodeList } from "./node-lists.ts";
+import {
+  formatTimeInRun,
+  momentSortKey,
+  runNumberCell,
+  type KnownCommit,
+  type ReportedPart,
+} from "./run-parts.ts";
+import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
+
+/** A table has at most this many rows. A sentence below it names what is left out. */
+const maxRows = 24;
+const maxMembers = 25;
+
+/** The members of the cluster, with the role and the term of each at the end of the run. */
+export function membersTable(
+  details: ReportDetails,
+  members: readonly Member[],
+  format: FormatContext,
+): Table {
+  const { t } = format;
+  const { view } = details.history.moment(details.to);
+  const rows = members.slice(0, maxMembers).map(({ id, name, address }) => {
+    const node = view.nodes.get(id);
+    const isUp = node?.life.kind === "running";
+    const what = node === undefined || !isUp ? t("down") : roleText(node.role, format.t);
+    if (node?.logged !== undefined) {
+      const { hasRole, logEnd } = node.logged;
+      const [term, last] = [node.currentTerm || "?", logEnd?.index ?? "?"];
+      return [name, address, hasRole || !isUp ? what : t("unknown"), String(term), String(last)];
+    }
+    return [
+      name,
+      address,
+      what,
+      String(node?.currentTerm ?? 0),
+      String(node === undefined ? 0 : lastIndex(node.log)),
+    ];
+  });
+  const columns = [
+    { title: t("Node") },
+    { title: t("Address"), looks: "code" },
+    { title: t("Role at the end") },
+    { title: t("Term"), looks: "number" },
+    { title: t("Last entry"), looks: "number" },
+  ] as const;
+  const caption =
+    rows.length === members.length
+      ? t("The nodes")
+      : t("The first {0} of {1} nodes", rows.length, members.length);
+  return withoutEmptyColumns({ kind: "table", caption, columns, rows });
+}
+
+/** One row for each election, in order of time. */
+export function electionsTable(
+  { elections, attempts }: ReportDetails,
+  format: FormatContext,
+): readonly Block[] {
+  const { t } = format;
+  const held = [
+    ...elections.map((each) => ({ ...each, without: t("none") })),
+    ...attempts.map(({ isLost, ...each }) => {
+      const without = isLost ? t("not elected") : t("unknown");
+      return { ...each, leader: null, votes: [], without };
+    }),
+  ]
+    .flatMap((each) => {
+      const nodeMoment = each.leader ?? each.candidates[0];
+      return nodeMoment === undefined ? [] : [{ ...each, nodeMoment }];
+    })
+    .toSorted((one, other) => momentSortKey(one.nodeMoment) - momentSortKey(other.nodeMoment));
+  // If there are too many elections, only those with a winner are shown.
+  const won = held.filter(({ leader }) => leader !== null);
+  const shown = held.length <= maxRows ? held : won.slice(-maxRows);
+  if (shown.length === 0) return [];
+  const table = withRunColumn(
+    {
+      kind: "table",
+      caption: t("Elections"),
+      columns: [
+        { title: t("Term"), looks: "number" },
+        { title: t("Candidates") },
+        { title: t("Leader") },
+        { title: t("Votes"), looks: "number" },
+        { title: t("Start"), looks: "number" },
+        { title: t("Elected"), looks: "number" },
+        { title: t("Duration"), looks: "number" },
+      ],
+      rows: shown.map((election) => electionRow(election, election.without, format)),
+    },
+    shown.map(({ nodeMoment }) => nodeMoment.part),
+    format,
+  );
+  if (shown.length === held.length) return [table];
+  const count = held.length - shown.length;
+  const text =
+    shown.length === won.length && count > 1
+      ? format.t("The table leaves out {0} elections without a known winner.", count)
+      : leftOutText(count, format);
+  return [table, { kind: "paragraph", text }];
+}
+
+/** Adds a first column with the run of each row, if the report covers several runs. */
+export function withRunColumn(
+  table: Table,
+  parts: readonly (ReportedPart | undefined)[],
+  { t }: FormatContext,
+): Table {
+  const cells = parts.map((part) => (part === undefined ? "" : runNumberCell(part)));
+  if (cells.every((cell) => cell === "")) return table;
+  return {
+    ...table,
+    columns: [{ title: t("Run"), looks: "number" }, ...table.columns],
+    rows: table.rows.map((row, at) => [cells[at] ?? "", ...row]),
+  };
+}
+
+function leftOutText(count: number, { t }: FormatContext): string {
+  return count === 1
+    ? t("The table leaves out one election.")
+    : t("The table leaves out {0} elections.", count);
+}
+
+/** `without` stands in the place of the leader if the election has none. */
+function electionRow(
+  { term, candidates, votes, leader }: Omit<Election, "gaps">,
+  without: string,
+  format: FormatContext,
+): string[] {
+  const [first] = candidates;
+  const candidateNames = formatNodeList(
+    candidates.map(({ node }) => node),
+    format,
+  );
+  // If the start of the election was not recorded, we do not know how long it took.
+  const isWhole = first !== undefined && first !== leader;
+  const begins = isWhole ? timeText(first.time, 10) : "";
+  if (leader === null) return [String(term), candidateNames, without, "", begins, "", ""];
+  const millis = isWhole ? leader.time - first.time : 0;
+  const elected = isWhole ? timeText(leader.time, 10) : "";
+  const takes = isWhole ? timeText(millis, millis < 100 ? 1 : 10) : "";
+  const count = votes.length === 0 ? "" : String(votes.length);
+  return [String(term), candidateNames, format.nameOf(leader.node), count, begins, elected, takes];
+}
+
+/** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
+export function entriesTable(
+  details: Pick<ReportDetails, "history" | "to" | "elections" | "parts">,
+  { index: commit, known }: KnownCommit,
+  format: FormatContext,
+): readonly Block[] {
+  const { t } = format;
+  const { history, to } = details;
+  const moment = history.moment(to);
+  const nodes = [...moment.view.nodes.values()];
+  const first = Math.min(...nodes.map(({ log }) => log.start)) + 1;
+  const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
+  if (last < first) return [];
+  const leaders = new Map(details.elections.map(({ term, leader }) => [term, leader?.node]));
+  const { shown, hidden } = selectShownIndexes(first, last);
+  const committed = (index: LogIndex, term: Term): string => {
+    if (index > commit) return known === "wholly" ? t("no") : "";
+    return commitTime(index, term, details.parts, format) ?? t("yes");
+  };
+  const rows = shown.flatMap((index) => {
+    const { entry, copies } = history.entryStatus(index, moment);
+    if (entry === null) return [];
+    const by = leaders.get(entry.term);
+    const holders = copies.filter(({ what }) => what.kind === "saved" || what.kind === "saving");
+    return [
+      [
+        String(index),
+        String(entry.term),
+        entryText(entry, format),
+        by === undefined ? "" : format.nameOf(by),
+        committed(index, entry.term),
+        t("{0} of {1}", holders.length, copies.length),
+      ],
+    ];
+  });
+  const table: Table = {
+    kind: "table",
+    caption: t("Entries"),
+    columns: [
+      { title: t("Entry"), looks: "number" },
+      { title: t("Term"), looks: "number" },
+      { title: t("Command"), looks: "code" },
+      { title: t("Written by") },
+      { title: t("Committed"), looks: "number" },
+      { title: t("Copies"), looks: "number" },
+    ],
+    rows,
+  };
+  const hasNoOp = shown.some((index) => {
+    return history.entryStatus(index, moment).entry?.kind === "noOp";
+  });
+  return [
+    withoutEmptyColumns(table),
+    ...hiddenText(hidden, format),
+    ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(format) } as const] : []),
+  ];
+}
+
+/** When an entry of this term was first committed; undefined if no part surely shows it. */
+function commitTime(
+  index: LogIndex,
+  term: Term,
+  parts: readonly ReportedPart[],
+  { t }: FormatContext,
+): string | undefined {
+  const part = parts.findLast(({ committedBefore }) => committedBefore < index);
+  const found = part?.history.commitOf(index);
+  // After a start, a new leader commits all entries again. The first time may be in a gap.
+  if (part === undefined || found === undefined || (part.gaps > 0 && found.term !== term))
+    return undefined;
+  return formatTimeInRun({ part, time: part.history.timeAt(found.seq) }, t);
+}
+
+/** Tells readers who have counted what they submitted why there are more entries. */
+function noOpText({ t }: FormatContext): string {
+  return t("A no-op is an empty entry that each new leader appends at the start of its term.");
+}
+
+function hiddenText(
+  hidden: readonly [LogIndex, LogIndex] | null,
+  { t }: FormatContext,
+): readonly Block[] {
+  if (hidden === null) return [];
+  return [{ kind: "paragraph", text: t("The table leaves out entries {0} to {1}.", ...hidden) }];
+}
+
+/** Leaves out columns without any value. */
+function withoutEmptyColumns({ columns, rows, ...table }: Table): Table {
+  const isShown = columns.map((_, at) => rows.some((row) => row[at] !== ""));
+  return {
+    ...table,
+    columns: columns.filter((_, at) => isShown[at]),
+    rows: rows.map((row) => row.filter((_, at) => isShown[at])),
+  };
+}
+
+/** Chooses the entries to show. If there are many, these are only the first and the last ones. */
+export function selectShownIndexes(
+  first: LogIndex,
+  last: LogIndex,
+): { readonly shown: readonly LogIndex[]; readonly hidden: readonly [LogIndex, LogIndex] | null } {
+  const range = (from: LogIndex, to: LogIndex) =>
+    Array.from({ length: to - from + 1 }, (_, at) => from + at);
+  // A few rows more are better than a note that a few are missing.
+  if (last - first < maxRows + 6) return { shown: range(first, last), hidden: null };
+  const [head, tail] = [first + maxRows / 3 - 1, last - (maxRows * 2) / 3 + 1];
+  return { shown: [...range(first, head), ...range(tail, last)], hidden: [head + 1, tail - 1] };
+}
+
+const maxFindings = 12;
+
+/** Lists the rules that the run breaks, and why each of them matters. */
+export function findingsBlocks(
+  details: ReportDetails,
+  verdicts: ReadonlyMap<string, RuleVerdict>,
+  format: FormatContext,
+): readonly Block[] {
+  const { t } = format;
+  const inTest = findingsOf(details);
+  const checked = [...verdicts.values()];
+  const holding = checked.filter(({ kind }) => kind === "holds").length;
+  const unknown = checked.filter(({ kind }) => kind === "notJudged").length;
+  const texts = [
+    inTest.length === 0
+      ? holding === 0
+        ? t("Raft Lab found no broken rule.")
+        : details.gaps > 0
+          ? t(
+              "Raft Lab checked {0} rules after every event that was kept, and found none broken.",
+              holding,
+            )
+          : t("Raft Lab checked {0} rules after every event and found none broken.", holding)
+      : inTest.length === 1
+        ? t("Raft Lab has one finding.")
+        : t("Raft Lab has {0} findings.", inTest.length),
+  ];
+  if (unknown > 0)
+    texts.push(t("This run does not record enough to check {0} other rules.", unknown));
+  const paragraph: Block = { kind: "paragraph", text: texts.join(" ") };
+  if (inTest.length === 0) return [paragraph];
+  const table: Table = {
+    kind: "table",
+    caption: t("Broken rules"),
+    columns: [
+      { title: t("Time"), looks: "number" },
+      { title: t("What happens") },
+      { title: t("Why it matters") },
+      { title: t("Raft paper") },
+    ],
+    rows: inTest
+      .slice(0, maxFindings)
+      .flatMap(({ part, finding }) =>
+        findingLines([finding], format).map((line) => [
+          formatTimeInRun({ part, time: part.history.timeAt(line.seq) }, t),
+          line.isHint === true ? t("Likely: {0}", line.text) : line.text,
+          line.details,
+          line.section,
+        ]),
+      ),
+  };
+  const left = inTest.length - maxFindings;
+  if (left <= 0) return [paragraph, table];
+  return [
+    paragraph,
+    table,
+    { kind: "paragraph", text: t("The table leaves out {0} later findings.", left) },
+  ];
+}

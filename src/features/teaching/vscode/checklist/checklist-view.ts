@@ -1,0 +1,337 @@
+import {
+  Disposable,
+  l10n,
+  languages,
+  RelativePattern,
+  Uri,
+  window,
+  workspace,
+  type WebviewView,
+} from "vscode";
+import { runInThread } from "../../../../platform/node/index.ts";
+import { setupName } from "../../../own-nodes/index.ts";
+import {
+  areLogsWorthSeeing,
+  createChecklist,
+  needsRecheck,
+  type LabChecklist,
+  type LabProgress,
+  type LabWindowState,
+  type ProjectKind,
+} from "../../checklist/index.ts";
+import type { LabWorkPaths } from "../../checklist/node/index.ts";
+import type { TraceEvent } from "../../../../trace/index.ts";
+import {
+  decodeChecklistRequest,
+  type Checklist,
+  type ChecklistRequest,
+} from "../../pages/checklist/index.ts";
+import { t } from "../../../../hosts/vscode/ui/translate.ts";
+import { readSettings } from "../../../../hosts/vscode/ui/settings.ts";
+import { onPageRequest, postToPage, showPage } from "../../../../hosts/vscode/ui/show-page.ts";
+import { threadFor } from "../../../../hosts/vscode/ui/thread.ts";
+import { workspaceOnDisk } from "../../../../hosts/vscode/ui/workspace-on-disk.ts";
+import { findRaftosOutputFolder } from "../raftos-output-folder.ts";
+import { savedRunUris } from "../../../../hosts/vscode/window/autosave-run.ts";
+import { labReportUri } from "../lab-report.ts";
+import { hasLastRun, isLastRunOfOwnProgram } from "../../../../hosts/vscode/window/last-run.ts";
+import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
+import { hasTakenTour } from "../../../../hosts/vscode/window/tour-taken.ts";
+import {
+  workspaceHasOneOf,
+  type WorkspaceContexts,
+} from "../../../../hosts/vscode/window/workspace-contexts.ts";
+import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
+import { currentClusterStatus } from "./cluster-status.ts";
+import { findFirstEditorError } from "./editor-error.ts";
+import { runChecklistAction } from "./run-checklist-action.ts";
+import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
+import { Refresher } from "./refresher.ts";
+import { ViewedLogs } from "./viewed-logs.ts";
+
+/** Only these events can change the list. So a cluster at rest is not checked again and again. */
+const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
+  "started",
+  "appeared",
+  "crashed",
+  "failed",
+  "roleChanged",
+  "voted",
+  "saved",
+  "applied",
+  "restored",
+  "linkCut",
+  "linkHealed",
+  "partitioned",
+  "allHealed",
+  "paused",
+  "resumed",
+  "nodeRemoved",
+] as const);
+
+interface CheckedLab {
+  readonly progress: LabProgress;
+  readonly situation: LabWindowState;
+  readonly paths: LabWorkPaths;
+}
+
+/** The walkthrough, which has the same steps as the list. */
+interface Walkthrough {
+  readonly mayBeShown: boolean;
+  follow(done: readonly string[]): void;
+}
+
+/**
+ * The lab as a list that ticks itself off, in the side bar. It ticks the walkthrough, too. The lab is checked
+ * only while one of the two is visible.
+ */
+export class ChecklistView implements Disposable {
+  readonly #context: WindowContext;
+  readonly #inWorkspace: WorkspaceContexts;
+  readonly #walkthrough: Walkthrough;
+  readonly #answers: AnswerSaver;
+  readonly #viewedLogs: ViewedLogs;
+  readonly #submitting: Disposable;
+  readonly #refresher = new Refresher((signal) => this.#refresh(signal));
+  #view: WebviewView | undefined;
+  #listening: Disposable | undefined;
+  #shown: (LabChecklist & CheckedLab) | undefined;
+  #hasSubmitted = false;
+  #hasNewAnswers = false;
+  #isDisposed = false;
+
+  constructor(
+    context: WindowContext,
+    inWorkspace: WorkspaceContexts,
+    walkthrough: Walkthrough,
+    changeReport: ChangeReport,
+  ) {
+    this.#context = context;
+    this.#inWorkspace = inWorkspace;
+    this.#walkthrough = walkthrough;
+    this.#answers = new AnswerSaver(
+      () => labReportUri(context.extension),
+      (file, write) => changeReport(file, write).then(() => this.refresh()),
+    );
+    this.#viewedLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
+    this.#submitting = context.lab.onDidHappen(({ running, what }) => {
+      if (running.isSimulated) return;
+      if (what.seq === 0) this.#hasSubmitted = false;
+      if (what.kind === "requested") this.#hasSubmitted = true;
+    });
+  }
+
+  /** Whether the user sees the list ask for trust in the workspace. */
+  get asksForTrust(): boolean {
+    const actions = [...(this.#shown?.actions.values() ?? [])];
+    return this.#view?.visible === true && actions.some(({ kind }) => kind === "manageTrust");
+  }
+
+  /** Shows the page in the view that VS Code has opened. */
+  adopt(view: WebviewView): void {
+    this.#view = view;
+    view.onDidChangeVisibility(() => this.refresh(true));
+    view.onDidDispose(() => {
+      if (this.#view === view) this.#view = undefined;
+    });
+    const { extension, channel } = this.#context;
+    onPageRequest(view.webview, channel, decodeChecklistRequest, (request) => this.#do(request));
+    showPage(view.webview, extension.extensionUri, {
+      name: "checklist",
+      title: l10n.t("Your Lab"),
+    });
+    this.refresh();
+  }
+
+  /** `isUrgent` is true after an action of the user. */
+  refresh(isUrgent = false): void {
+    if (this.#isDisposed || !(this.#view?.visible === true || this.#walkthrough.mayBeShown)) return;
+    this.#listening ??= this.#listen();
+    this.#refresher.ask(isUrgent);
+  }
+
+  dispose(): void {
+    this.#isDisposed = true;
+    void this.#answers.save();
+    this.#refresher.dispose();
+    this.#viewedLogs.dispose();
+    this.#submitting.dispose();
+    this.#listening?.dispose();
+  }
+
+  #listen(): Disposable {
+    const { lab, extension } = this.#context;
+    const refresh = (): void => this.refresh();
+    const refreshNow = (): void => this.refresh(true);
+    // The task, the report and the folder of the nodes usually lie side by side.
+    const folder = Uri.joinPath(labReportUri(extension), "..");
+    const watcher = workspace.createFileSystemWatcher(new RelativePattern(folder, "*"));
+    return Disposable.from(
+      watcher,
+      watcher.onDidCreate(refresh),
+      watcher.onDidChange(refresh),
+      watcher.onDidDelete(refresh),
+      languages.onDidChangeDiagnostics(() => {
+        const error = this.#shown && findFirstEditorError(this.#shown.paths.folder);
+        if (JSON.stringify(error) !== JSON.stringify(this.#shown?.situation.editorError))
+          this.#showAgain();
+      }),
+      workspace.onDidSaveTextDocument(refreshNow),
+      workspace.onDidGrantWorkspaceTrust(() => this.#showAgain()),
+      workspace.onDidChangeConfiguration(
+        (change) => change.affectsConfiguration("raftLab") && refresh(),
+      ),
+      window.onDidChangeWindowState(({ focused }) => focused && refreshNow()),
+      lab.onDidChange(refreshNow),
+      lab.onDidFind(({ running }) => running.isOwnProgram && refresh()),
+      lab.onDidHappen(({ running, what }) => {
+        // The messages of another program show no saving and no applying.
+        const isOfLog = what.kind === "appended" || what.kind === "committed";
+        const isPreVote = what.kind === "sent" && what.message.kind === "PreVote";
+        const isTelling =
+          tellingEvents.has(what.kind) || isPreVote || (running.isOwnProgram && isOfLog);
+        const isByUser = "action" in what && what.action !== null;
+        if (!running.isSimulated && isTelling) this.refresh(isByUser);
+      }),
+    );
+  }
+
+  async #do(request: ChecklistRequest): Promise<void> {
+    const shown = this.#shown;
+    if (request.kind === "ready") {
+      // A new page must not get an older answer than the one that was typed into the last page.
+      if (shown !== undefined && !this.#hasNewAnswers) this.#post(shown.checklist);
+      return this.refresh();
+    }
+    if (request.kind === "typed") {
+      this.#hasNewAnswers = true;
+      return this.#answers.type(request.question, request.answer);
+    }
+    const action = shown?.actions.get(request.key);
+    if (shown === undefined || action === undefined) return;
+    try {
+      await this.#answers.save();
+      if (action.kind === "startTask") await this.#context.lab.stopStarted();
+      await runChecklistAction(action, shown.paths);
+    } finally {
+      this.refresh(true);
+    }
+  }
+
+  async #refresh(signal: AbortSignal): Promise<void> {
+    const { lab, lastRun, extension, channel } = this.#context;
+    // Logs that the student opens during this check must not be forgotten: they may be newer than its result.
+    const seenEarlier = this.#viewedLogs.paths;
+    // The situation is read first. So no button asks for an action whose result the files already show.
+    const situation = { ...this.#situation(), ...(await this.#projects()) };
+    const settings = readSettings(extension);
+    const files = lab.latestStarted?.files;
+    const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
+    if (folder === null) return this.#showProblem(settings.kind === "bad" ? settings.text : "");
+    const paths = {
+      workspace: workspaceOnDisk()?.fsPath ?? null,
+      folder,
+      run: savedRunUris(extension).last.fsPath,
+      report: labReportUri(extension).fsPath,
+      ...(await pathsOfOwnNodes(extension)),
+      isOwnProgram: isLastRunOfOwnProgram(extension),
+    };
+    try {
+      await Promise.all([
+        files?.settled(),
+        paths.isOwnProgram ? lastRun.save() : lastRun.settled(),
+      ]);
+      const unsaved = Array.from(this.#answers.unsaved, ([question, answer]) => {
+        return { question, answer: answer.trim() };
+      });
+      this.#hasNewAnswers = false;
+      const progress = await runInThread<never, LabProgress>(
+        threadFor("checklist", extension),
+        paths,
+        { signal },
+      );
+      if (
+        this.#refresher.isAsked &&
+        this.#shown !== undefined &&
+        needsRecheck(progress, paths.isOwnProgram)
+      )
+        return;
+      const answers = [...unsaved, ...progress.answers];
+      if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
+      this.#show({ progress: { ...progress, answers }, situation, paths });
+    } catch (error) {
+      if (signal.aborted) return;
+      channel.error(error instanceof Error ? error : String(error));
+      const reason = error instanceof Error ? error.message : String(error);
+      this.#showProblem(l10n.t("The files of your lab cannot be read: {0}", reason));
+    }
+  }
+
+  #show(checked: CheckedLab): void {
+    const { progress, situation, paths } = checked;
+    const editorError = findFirstEditorError(paths.folder);
+    const seenLogs = areLogsWorthSeeing(progress)
+      ? this.#viewedLogs.among(paths.folder, progress.logs)
+      : [];
+    const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
+    this.#shown = { ...checked, situation: now, ...createChecklist(progress, now, t) };
+    this.#post(this.#shown.checklist);
+    this.#walkthrough.follow(doneIn(this.#shown.checklist));
+  }
+
+  /** Checking can take seconds. Meanwhile the list must not ask for trust that it has, or say that the files agree beside an error. */
+  #showAgain(): void {
+    if (this.#shown !== undefined && this.#view?.visible === true) this.#show(this.#shown);
+    this.refresh();
+  }
+
+  #situation(): LabWindowState {
+    const { lab, extension } = this.#context;
+    const situation = (cluster: LabWindowState["cluster"]) => ({
+      isTourTaken: hasTakenTour(extension),
+      isOwnProgram: isLastRunOfOwnProgram(extension),
+      lacksFolder: workspaceOnDisk() === undefined,
+      hasSubmitted: this.#hasSubmitted,
+      cluster,
+    });
+    const { started, running } = lab;
+    if (started.kind !== "running") return situation(started.kind === "idle" ? "none" : "busy");
+    if (running !== started.running) return situation("hidden");
+    return situation(currentClusterStatus(running.watch.view, running.format.nameOf));
+  }
+
+  async #projects(): Promise<Pick<LabWindowState, "projects" | "scripts" | "hasFinishedFiles">> {
+    const { extension } = this.#context;
+    const scripts = await labScripts(extension);
+    const hasOwnNodes =
+      scripts !== undefined ||
+      isLastRunOfOwnProgram(extension) ||
+      (await workspaceHasOneOf([setupName]));
+    const projects: readonly ProjectKind[] = [
+      ...((await this.#inWorkspace.hasGoLab()) ? (["goLab"] as const) : []),
+      ...(hasOwnNodes ? (["ownNodes"] as const) : []),
+    ];
+    const isUnstarted = scripts !== undefined && !hasLastRun(extension);
+    const hasFinishedFiles = isUnstarted && (await findRaftosOutputFolder()) !== undefined;
+    return { projects, scripts, hasFinishedFiles };
+  }
+
+  #showProblem(text: string): void {
+    this.#shown = undefined;
+    const note = { text, isProblem: true, button: null };
+    this.#post({ note, items: [], current: "", labels: { next: "", answer: "" } });
+  }
+
+  #post(checklist: Checklist): void {
+    const view = this.#view;
+    if (view === undefined) return;
+    const { items } = checklist;
+    const done = doneIn(checklist).length;
+    view.description = done === 0 ? "" : l10n.t("{0} of {1} done", done, items.length);
+    void postToPage(view, checklist);
+  }
+}
+
+function doneIn({ items }: Checklist): readonly string[] {
+  return items.filter(({ state }) => state === "done").map(({ id }) => id);
+}

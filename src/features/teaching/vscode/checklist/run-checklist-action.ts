@@ -1,0 +1,96 @@
+import { commands, Range, Uri, ViewColumn, window } from "vscode";
+import { unreachable } from "../../../../raft/index.ts";
+import type { ChecklistAction } from "../../checklist/index.ts";
+import type { LabWorkPaths } from "../../checklist/node/index.ts";
+import { reportEditorViewType, type CommandId } from "../../../../hosts/vscode/ui/manifest.ts";
+import { columnForPage } from "../../../../hosts/vscode/ui/tabs.ts";
+import { manageTrust } from "../../../../hosts/vscode/ui/trust.ts";
+
+/** With this argument a command acts as for a button of the panel: it never changes a cluster that is out of sight. */
+const byHand = { webviewSection: "button" };
+
+/** Does what a button of the list offers. A command that fails tells the user itself. */
+export function runChecklistAction(
+  action: ChecklistAction,
+  paths: LabWorkPaths,
+): Thenable<unknown> {
+  const { folder, report } = paths;
+  switch (action.kind) {
+    case "takeTour":
+      return run("raftLab.startTour");
+    case "startSimulation":
+      return run("raftLab.startSimulation");
+    case "manageTrust": {
+      const { start } = action;
+      return manageTrust(start === null ? undefined : () => runChecklistAction(start, paths));
+    }
+    case "practise":
+      return run("raftLab.practise");
+    case "start":
+      return run("raftLab.startCluster", { sizeIfNew: action.size });
+    case "openFolder":
+      return commands.executeCommand("vscode.openFolder");
+    case "openLogs":
+      return run("raftLab.openReplicatedLog", { folder });
+    case "startOwnNodes":
+      return run("raftLab.startOwnNodes", { isAgain: true });
+    case "startTask":
+      return run("raftLab.startOwnNodes", { isAgain: true, task: action.task });
+    case "showOutput":
+      return run("raftLab.followAccounts");
+    case "showFiles":
+      return commands.executeCommand("revealInExplorer", Uri.file(folder));
+    case "testWithFaults":
+      return run("raftLab.runFaultSeries");
+    case "checkLab":
+      return run("raftLab.checkLab");
+    case "recordTest":
+      return run("raftLab.recordTest");
+    case "closeSimulation":
+      return run("raftLab.closeSimulation");
+    case "resume":
+      return run("raftLab.resumeCluster", byHand);
+    case "submit":
+      return run("raftLab.submitEntry", byHand);
+    case "heal":
+      return run("raftLab.healEverything", byHand);
+    case "addNode":
+      return run("raftLab.addNode", byHand);
+    case "crash":
+      return run("raftLab.crashNode", { ...byHand, node: action.node });
+    case "restart":
+      return run("raftLab.restartNode", { ...byHand, node: action.node });
+    case "isolate":
+      return run("raftLab.isolateNode", { ...byHand, node: action.node });
+    case "reportFiles":
+    case "writeReport":
+    case "updateReport":
+      return run("raftLab.writeReport", { lab: true });
+    case "openReport":
+      return commands.executeCommand(
+        "vscode.openWith",
+        Uri.file(report),
+        reportEditorViewType,
+        columnForPage(),
+      );
+    case "openTask":
+      return window.showTextDocument(Uri.file(action.path));
+    case "showFault": {
+      const line = (action.line ?? 1) - 1;
+      const selection = new Range(line, 0, line, 0);
+      const file = Uri.joinPath(Uri.file(folder), action.file);
+      // A log that is open beside the panel must not open again in front of it.
+      const shown = window.visibleTextEditors.find(
+        ({ document }) => document.uri.fsPath === file.fsPath,
+      );
+      const viewColumn = shown?.viewColumn ?? ViewColumn.Active;
+      return window.showTextDocument(file, { selection, viewColumn });
+    }
+    default:
+      return unreachable(action);
+  }
+}
+
+function run(command: CommandId, ...given: readonly unknown[]): Thenable<unknown> {
+  return commands.executeCommand(command, ...given);
+}

@@ -1,0 +1,20 @@
+import { FileType, l10n, workspace, type Uri } from "vscode";
+import { errorName } from "../../../../cluster/index.ts";
+
+/**
+ * Reads a file of the workspace, which may be virtual; null if it does not exist. The message of an error can
+ * end a sentence.
+ */
+export async function readSmallFile(uri: Uri, maxBytes: number): Promise<Uint8Array | null> {
+  try {
+    const { type, size } = await workspace.fs.stat(uri);
+    if ((type & FileType.File) === 0) throw new Error(l10n.t("it is not a file"));
+    if (size > maxBytes) throw new Error(l10n.t("it is larger than {0} KB", maxBytes / 1024));
+    return await workspace.fs.readFile(uri);
+  } catch (error) {
+    const name = errorName(error);
+    if (name === "FileNotFound") return null;
+    if (name !== "NoPermissions") throw error;
+    throw new Error(l10n.t("you have no permission to read it"), { cause: error });
+  }
+}

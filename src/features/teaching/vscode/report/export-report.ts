@@ -1,0 +1,80 @@
+import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
+import { findBrowser, printPdf, sanitizeReportPage } from "../../report/index.ts";
+import { notify, notifyWithButtons, refuse } from "../../../../hosts/vscode/ui/notifications.ts";
+import { withProgress } from "../../../../hosts/vscode/ui/progress.ts";
+import { t } from "../../../../hosts/vscode/ui/translate.ts";
+import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
+import { openInBrowser } from "./node/open-in-browser.ts";
+import type { PrintCopies } from "./node/print-copies.ts";
+
+// Turns a report into what a student hands in, and brings that to the student's own computer.
+
+/** Lets the editor's page save a file. In a remote window, only that page runs on the user's computer. */
+export type Download = (name: string, bytes: Uint8Array) => void;
+
+interface OpenReport {
+  readonly uri: Uri;
+  readonly download: Download;
+  readonly extension: ExtensionContext;
+  readonly printCopies: PrintCopies;
+}
+
+/** Prints the report to a PDF beside it. If that fails, offers to print it in the user's own browser. */
+export async function savePdf(html: string, report: OpenReport): Promise<void> {
+  const browser = await findBrowser();
+  if (browser === undefined) return await printInBrowser(html, report);
+  const out = Uri.joinPath(report.uri, "..", `${stemOf(report.uri)}.pdf`);
+  const name = fileNameOf(out);
+  const printed = await withProgress(l10n.t("Saving {0}", name), (signal) =>
+    printPdf(html, out.fsPath, { browser, t, signal }).catch((error: unknown) => {
+      if (signal.aborted) return undefined;
+      throw error;
+    }),
+  );
+  if (printed === undefined) return;
+  const isRemote = env.remoteName !== undefined;
+  if (printed.kind === "notWritten") {
+    refuse(l10n.t("{0} cannot be written: {1}.", name, printed.reason));
+  } else if (printed.kind === "notPrinted") {
+    const label = isRemote ? l10n.t("Download to Print") : l10n.t("Open in Browser to Print");
+    const text = l10n.t("The PDF was not saved. {0}", printed.reason);
+    if ((await notifyWithButtons("warning", text, [{ label }])) !== undefined)
+      await printInBrowser(html, report);
+  } else {
+    notifyOfBackup(printed.keptAs);
+    const label = isRemote ? l10n.t("Download") : l10n.t("Show File");
+    const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
+    if ((await notifyWithButtons("information", text, [{ label }])) !== undefined)
+      await revealOrDownloadFile(out, report.download);
+  }
+}
+
+/** Gives the user's own browser the harmless part of the report, because the file may be somebody else's. */
+export async function printInBrowser(html: string, report: OpenReport): Promise<void> {
+  const name = `print-${stemOf(report.uri)}.html`;
+  const page = Buffer.from(sanitizeReportPage(html));
+  if (env.remoteName !== undefined) return report.download(name, page);
+  const folder = Uri.joinPath(report.uri, "..").fsPath;
+  const fallback = Uri.joinPath(report.extension.globalStorageUri, "print").fsPath;
+  await openInBrowser(Uri.file(await report.printCopies.write(name, page, folder, fallback)));
+}
+
+/** Shows a file in its folder, or downloads it if that folder is on another computer. */
+export async function revealOrDownloadFile(file: Uri, download: Download): Promise<void> {
+  if (env.remoteName === undefined) await commands.executeCommand("revealFileInOS", file);
+  else download(fileNameOf(file), await workspace.fs.readFile(file));
+}
+
+export function notifyOfBackup(keptAs: string | null): void {
+  if (keptAs === null) return;
+  // A notification shows only its first line until it is expanded, so the name comes first.
+  const text = l10n.t(
+    "{0} is a copy of the old file. It may contain work that the new one lacks.",
+    fileNameOf(Uri.file(keptAs)),
+  );
+  notify("information", text, []);
+}
+
+function stemOf(file: Uri): string {
+  return fileNameOf(file).replace(/\.html?$/i, "");
+}

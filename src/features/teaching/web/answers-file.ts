@@ -1,0 +1,119 @@
+import type { PracticeGuide } from "../commands/index.ts";
+import {
+  answerLimits,
+  answersFileName,
+  holdsAnswers,
+  includesAllAnswers,
+  isAnswersFile,
+  noAnswers,
+  readAnswers,
+  serializeAnswers,
+  type PracticeAnswers,
+} from "../answers/index.ts";
+import { areFromDifferentStudents, mergeLoadedAnswers } from "../practice/index.ts";
+import { onDroppedFile } from "../../../hosts/web/ui/dropped-files.ts";
+import { chooseFile, download } from "../../../hosts/web/ui/files.ts";
+import type { WebHost } from "../../../hosts/web/ui/host.ts";
+import type { BrowserAnswers } from "./browser-answers.ts";
+import { savePuzzleMoves } from "./saved-moves.ts";
+
+/** Carries the answers out of the browser and back into it, as the file that `raft-lab mark` marks. */
+export class AnswersFile {
+  readonly #host: WebHost;
+  readonly #guide: PracticeGuide;
+  readonly #browser: BrowserAnswers;
+  /** What the student has in a file. */
+  #inFile = noAnswers;
+
+  constructor(host: WebHost, guide: PracticeGuide, browser: BrowserAnswers) {
+    this.#host = host;
+    this.#guide = guide;
+    this.#browser = browser;
+    onDroppedFile(async (file) => {
+      const isOurs =
+        isAnswersFile(file.name) ||
+        (file.name.toLowerCase().endsWith(".json") && holdsAnswers(await bytesOf(file)));
+      if (isOurs) await this.#load(file);
+      return isOurs;
+    });
+    addEventListener("beforeunload", (event) => {
+      if (!browser.canStore && !includesAllAnswers(this.#inFile, browser.storage.answers))
+        event.preventDefault();
+    });
+  }
+
+  async download(): Promise<void> {
+    const answers = await this.#guide.answersToSubmit();
+    if (answers === undefined) return;
+    const text = serializeAnswers(answers);
+    // A tab of its own may not have the answers that were stored in another site's frame.
+    const copy = {
+      label: this.#host.t("Copy My Answers"),
+      press: () => void this.#copy(text),
+    };
+    if (download(answersFileName, "application/json", text, copy)) this.#inFile = answers;
+  }
+
+  async chooseAndLoad(): Promise<void> {
+    const file = await chooseFile([".json"]);
+    if (file !== undefined) await this.#load(file);
+  }
+
+  /** For a computer that the next student will use. */
+  async remove(): Promise<void> {
+    const host = this.#host;
+    const isSure = await host.confirmed({
+      question: host.t("Remove your answers from this browser?"),
+      detail: host.t(
+        "Your name, your solved puzzles and your answers are then only in the files that you have downloaded.",
+      ),
+      yes: host.t("Remove"),
+    });
+    if (!isSure) return;
+    // On a page that has just opened, this finds out which task the answers belong to.
+    await this.#guide.session.refresh();
+    this.#browser.remove();
+    savePuzzleMoves(null);
+    await this.#guide.session.startAnew();
+  }
+
+  async #copy(text: string): Promise<void> {
+    const host = this.#host;
+    if (!(await host.copied(text))) return await host.copy(text);
+    host.showDoneStatus(host.t("Copied. Paste the text into a file named {0}.", answersFileName));
+  }
+
+  async #load(file: File): Promise<void> {
+    const host = this.#host;
+    const read = readAnswers(await bytesOf(file));
+    if (read.kind === "unreadable")
+      return void host.refuse(host.t("Nothing was loaded. {0}", read.problem));
+    const status = await this.#guide.session.refresh();
+    if (areFromDifferentStudents(status.answers, read.answers))
+      return this.#refuseOther(status.answers, read.answers);
+    const isWon = (id: string) => status.isDone({ kind: "puzzle", id });
+    await this.#guide.session.store((answers) => mergeLoadedAnswers(answers, read.answers, isWon));
+    this.#inFile = mergeLoadedAnswers(this.#inFile, read.answers, isWon);
+    const [damage] = read.problems;
+    if (damage === undefined)
+      host.showDoneStatus(host.t("The answers in {0} are loaded.", file.name));
+    else host.notify("warning", host.t("{0} The readable answers were loaded.", damage), []);
+    await host.execute("raftLab.practise");
+  }
+
+  #refuseOther(stored: PracticeAnswers, loaded: PracticeAnswers): void {
+    const host = this.#host;
+    host.refuse(
+      host.t(
+        "Nothing was loaded. The file has the answers of {0}, and this browser has those of {1}. If both are you, correct your name first. Otherwise choose Remove My Answers in the menu first.",
+        loaded.name,
+        stored.name,
+      ),
+    );
+  }
+}
+
+/** One byte beyond the limit is enough for the reader to refuse the file. */
+async function bytesOf(file: File): Promise<Uint8Array> {
+  return new Uint8Array(await file.slice(0, answerLimits.fileBytes + 1).arrayBuffer());
+}

@@ -1,0 +1,103 @@
+import { readAnswers, type PracticeAnswers } from "../answers/index.ts";
+import { AnswerStorage } from "../practice/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
+import { storedText, storeText } from "../../../hosts/web/ui/storage.ts";
+
+/** docs/formats.md lists the keys that begin with this. */
+const prefix = "raftLab.practice";
+
+/** About the size of the answers to a long task. */
+const probeLength = 32 * 1024;
+
+/**
+ * A student's answers in `localStorage`. All pages of a site share it, and in Chromium all files of the disk, so
+ * each task has its own key. What the browser refuses to store stays in memory.
+ */
+export class BrowserAnswers {
+  #key = `${prefix}.answers`;
+  #inMemory: string | undefined;
+  #canStore = true;
+
+  readonly storage: AnswerStorage;
+
+  constructor() {
+    const backend = {
+      read: () => Promise.resolve(storedText(this.#key)),
+      write: (text: string) => this.#write(this.#key, text),
+      keepCopy: async () => {
+        const copy = `${this.#key}.bak ${Date.now()}`;
+        await this.#write(copy, storedText(this.#key) ?? "");
+        return copy;
+      },
+    };
+    const spare = {
+      read: () => this.#inMemory ?? storedText(`${this.#key}.unsaved`) ?? undefined,
+      write: (text: string | undefined) => {
+        this.#canStore = storeText(`${this.#key}.unsaved`, text);
+        this.#inMemory = this.#canStore ? undefined : text;
+        return Promise.resolve();
+      },
+    };
+    const damaged = () =>
+      t(
+        "Some of the answers in this browser are damaged. If you have downloaded them, load that file.",
+      );
+    this.storage = new AnswerStorage(backend, spare, t, {
+      unreadable: () =>
+        t(
+          "The earlier answers in this browser cannot be read. Your new answers are kept beside them. If you have downloaded the earlier ones, load that file.",
+        ),
+      damaged,
+      copied: damaged,
+      unwritten: () => null,
+    });
+  }
+
+  /** False if the answers will be gone when the page closes. */
+  get canStore(): boolean {
+    return this.#canStore;
+  }
+
+  /**
+   * Call this before the storage's first step; `taskId` is null on a page without a task. If this address had
+   * another task before, the teacher has changed it. Then the result is what was answered to that task.
+   */
+  open(taskId: string | null): PracticeAnswers | undefined {
+    this.#canStore = storeText(`${prefix}.probe`, " ".repeat(probeLength));
+    storeText(`${prefix}.probe`, undefined);
+    if (taskId === null) return undefined;
+    this.#key = `${prefix}.answers ${taskId}`;
+    const address = `${prefix}.at ${location.pathname}${location.search}`;
+    const before = storedText(address);
+    storeText(address, taskId);
+    if (before === null || before === taskId) return undefined;
+    const read = readAnswers(storedText(`${prefix}.answers ${before}`) ?? "");
+    return read.kind === "answers" ? read.answers : undefined;
+  }
+
+  /** Calls `changed` when another tab has stored or removed answers to this task. */
+  watch(changed: () => void): void {
+    addEventListener("storage", ({ key }) => {
+      if (key === null || key === this.#key || key === `${this.#key}.unsaved`) changed();
+    });
+  }
+
+  remove(): void {
+    this.#inMemory = undefined;
+    const copies = storedKeys().filter((key) => key.startsWith(`${this.#key}.`));
+    for (const key of [this.#key, ...copies]) storeText(key, undefined);
+  }
+
+  #write(key: string, text: string): Promise<void> {
+    this.#canStore = storeText(key, text);
+    return this.#canStore ? Promise.resolve() : Promise.reject(new Error("the browser refuses"));
+  }
+}
+
+function storedKeys(): readonly string[] {
+  try {
+    return Object.keys(localStorage);
+  } catch {
+    return [];
+  }
+}

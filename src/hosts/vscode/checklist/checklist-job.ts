@@ -1,6 +1,0 @@
-import type { Job } from "../../../platform/node/index.ts";
-import type { LabProgress } from "../../../teaching/checklist/index.ts";
-import { checkLabProgress, type LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
-
-export const checklistJob: Job<LabWorkPaths, never, LabProgress> = (paths) =>
-  checkLabProgress(paths);

@@ -1,5 +1,0 @@
-import type { JobsOf } from "../ui/thread.ts";
-
-export const ownNodesJobs: JobsOf<"ownNodes"> = {
-  ownNodes: async () => (await import("./own-nodes-job.ts")).ownNodesJob,
-};

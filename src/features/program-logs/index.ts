@@ -1,3 +1,14 @@
+// What a user can do with the logs of etcd, of a student's Raft, and of other programs.
+// The hosts enter at `cli/program-logs-cli.ts` and `vscode/program-logs-in-window.ts`. The manual is docs/logs.md.
+//
+// - `cli/leaders.ts` shows who was leader when.
+// - `playback/` turns logs into a run for the panel.
+// - `learning/` and `node/suggest-lines.ts` propose line forms for `raft-lab teach`, from a sample of the logs
+//   or from the print calls in Go sources. `node/print-of-line.ts` leads from a line to its print call.
+//
+// Reading and checking such a log is not here, but in `sources/logs` and `sources/files`. The reason is in
+// docs/decisions.md.
+
 export {
   learnLineForms,
   previewWithForms,

@@ -86,6 +86,23 @@ export interface LabListener {
 /**
  * Follows the files of one folder. Unsaved edits count as the editor has them, everything else as it is on
  * disk. When a file has changed and is complete, all files are checked together.
+ *
+ * A node's file is in one of three states:
+ *
+ * - *changed* (`#changed`): an event, a scan or the editor says that it may differ from its text in `folder`.
+ *   The next read makes it unfinished or settled.
+ * - *unfinished* (`#unfinished`): its last read looked like half a write. `folder` keeps its earlier text, and
+ *   a timer marks it as changed again. It stays in this set until a read counts.
+ * - *settled* (in neither set): its last read counts.
+ *
+ * The lab itself is *idle*, *refreshing* (`#refreshTask` is due or runs), or *closed*. A refresh reads the
+ * changed files, scans again, checks all files, and publishes. These invariants prevent false problems:
+ *
+ * - A new problem is published at once only if all files are settled, and none was written a moment ago.
+ *   Otherwise the texts may be from different moments, so `#debouncer` holds the problem back.
+ * - Only a settled file is reported as stale. Otherwise the editor could load half a write.
+ * - An idle lab polls, so a lost file event delays a result, but never changes it.
+ * - A closed lab publishes no problems, because nobody would clear them.
  */
 export class WatchedLab {
   readonly folder = new LabFolder();
@@ -96,7 +113,9 @@ export class WatchedLab {
   /** The text of `raft-lines.json` when it was last read; empty if there is no such file. */
   #linesFileText = "";
   readonly #listener: LabListener;
+  /** The files that are open in the editor. Each has its own state, a `DocumentSyncState`. */
   readonly #documents = new Map<string, OpenDocument>();
+  /** The nodes' files that were read while closed. While one is open, its entry in `#documents` counts. */
   readonly #onDisk = new Map<string, TextDebouncer>();
   readonly #notices = new Map<string, FileNotice>();
   /** Null for unsaved documents. */
@@ -110,19 +129,23 @@ export class WatchedLab {
   readonly #closedLogs: ClosedLogTracker | null;
   /** True if the user asked to check the folder. Then the problems of all files are shown. */
   #isChecked = false;
-  /** Files that must be read again. */
+  /** A read takes the whole set first, so a change that comes during the read is not lost. */
   #changed = new Set<string>();
+  /** If false, the next read lists the folder, and marks every file as changed. */
   #isListed = false;
-  /** Files that look unfinished on disk. Their earlier text counts until they are complete. */
   readonly #unfinished = new Set<string>();
+  /** The newest text of each file that `folder` is still parsing. Until then, `folder` has the old one. */
   readonly #applying = new Map<string, Promise<void>>();
+  /** At most one check runs, and all callers of `ready` share it. */
   #checking: Promise<void> | undefined;
+  /** The next report names each of these again, or the problems of a deleted file would stay. */
   #publishedFiles = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #revision = 0;
   readonly #poller: Poller | undefined;
   readonly #refreshTask: DebouncedWork;
   readonly #watcher: FolderWatcher | undefined;
+  /** The end of the queue of reads. It never rejects, so a failed read does not stop later ones. */
   #reading = Promise.resolve();
   #isClosed = false;
 

@@ -69,6 +69,15 @@ interface PendingLogWrite {
  * than the `.storage`. Our checks report either as an error. So we write `.storage`, `.log` and `.state_machine`
  * in this order, and while another program holds one, the next ones wait. A file that fails for another reason
  * may never recover, so nothing waits for it. We retry each until it has caught up, and once more when we close.
+ *
+ * The writer is idle unless it is in one of these states, which may overlap:
+ *
+ * - *writing* (`#writing`): `#drain` runs, and never twice at once, or the order above would not hold. A flush
+ *   meanwhile sets `#isDue`, and gets one more round.
+ * - *throttled* (`#flushTimer`): changes wait for the timer. A caller of `settled` ends the wait.
+ * - *behind* (`#isBehind`): a write has failed, and `#retry` starts the next round.
+ *
+ * Once it is *closed*, a change starts no write.
  */
 export class RaftosFiles implements WalSubscriber {
   /** Without the logs of the start, which would stay in memory as long as the node runs. */

@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { join } from "node:path";
 import { test } from "node:test";
 import { findInFolder, LineBudget } from "../../../src/sources/files/node/index.ts";
 import { longTest } from "../../support/long-test.ts";
 import { createTar } from "../../support/create-tar.ts";
 import { folderWith, vaultLines, vaultLogOf } from "../../support/vault-logs.ts";
 import { createZip } from "../../support/create-zip.ts";
+import { commandFile } from "../../support/entry-points.ts";
 
-const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
 const nodes = ["n1", "n2", "n3"];
 const logs = nodes.map((node) => ({ name: `${node}.log`, content: vaultLogOf(node) }));
 const rows = vaultLines.map(({ node, time, text }) => ({
@@ -64,7 +63,7 @@ longTest(
       ["check", ...names],
       ["check", "--recursive", "."],
     ]) {
-      const command = ["--max-old-space-size=96", main, ...args];
+      const command = ["--max-old-space-size=96", commandFile, ...args];
       const { status, stdout, stderr } = spawnSync(process.execPath, command, {
         cwd,
         encoding: "utf8",
@@ -92,7 +91,13 @@ longTest("the unused text of long lines and rows does not fill the heap", async 
   for (const [name, partAt] of Object.entries(paddedParts)) {
     const text = Array.from({ length: 80 }, (_, at) => partAt(at)).join("");
     const cwd = await folderWith(t, { [name]: text });
-    const command = ["--max-old-space-size=64", "--max-semi-space-size=1", main, "leaders", name];
+    const command = [
+      "--max-old-space-size=64",
+      "--max-semi-space-size=1",
+      commandFile,
+      "leaders",
+      name,
+    ];
     const { status, stderr } = spawnSync(process.execPath, command, { cwd, encoding: "utf8" });
     assert.ok(status === 0 || status === 3, `${name}: ${stderr}`);
   }
@@ -111,7 +116,7 @@ longTest(
         content: vaultLogOf(`n${(at % 3) + 1}`),
       }));
       const cwd = await folderWith(t, { "b.zip": createZip(files) });
-      const command = ["--max-old-space-size=96", main, "leaders", "b.zip"];
+      const command = ["--max-old-space-size=96", commandFile, "leaders", "b.zip"];
       const { status, stdout, stderr } = spawnSync(process.execPath, command, {
         cwd,
         encoding: "utf8",

@@ -23,6 +23,7 @@ import {
   zipWith,
 } from "../../marking/class-fixtures.ts";
 import { longTest } from "../../support/long-test.ts";
+import { commandFile } from "../../support/entry-points.ts";
 
 const raftos = join(import.meta.dirname, "../../fixtures/raftos-sets");
 const good = "b2_crash_task3_py39";
@@ -292,9 +293,8 @@ longTest("a submission that fills the memory costs no other its marks", async (t
     "anna.zip": zipWith({ "127.0.0.1_8000.log": '{"term":1,"command":{"x":1}}\n'.repeat(900_000) }),
     "ben.zip": zipWith(fullMarks),
   });
-  const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
   const out = await new Promise<string>((resolve) => {
-    const args = ["--max-old-space-size=96", main, "mark", folder];
+    const args = ["--max-old-space-size=96", commandFile, "mark", folder];
     execFile(process.execPath, args, (_, stdout, stderr) => resolve(stdout + stderr));
   });
   assert.match(out, /^anna +0\/10\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);

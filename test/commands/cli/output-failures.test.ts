@@ -10,8 +10,8 @@ import { parse } from "jsonc-parser";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 import { folderWith, fullMarks, prefixed } from "../../marking/class-fixtures.ts";
+import { commandFile } from "../../support/entry-points.ts";
 
-const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
 const node = [process.execPath, join(import.meta.dirname, "fixed-leader.ts"), "unelected"];
 
 /** The words for a short run in which a rule is broken. */
@@ -27,7 +27,7 @@ async function raftLab(
   TMPDIR = cwd,
 ) {
   const env = { ...process.env, TMPDIR, TEMP: TMPDIR };
-  const child = spawn(process.execPath, [main, ...args], { cwd, env, timeout: 120_000 });
+  const child = spawn(process.execPath, [commandFile, ...args], { cwd, env, timeout: 120_000 });
   let [out, err] = ["", ""];
   child.stdout.setEncoding("utf8").on("data", (text: string) => (out += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (err += text));
@@ -60,7 +60,7 @@ test("run saves its run and has its exit code although nobody reads its output",
 const onLinux = { skip: process.platform !== "linux" && "only Linux has /dev/full" };
 
 test("output that does not fit on the disk is an error", onLinux, async () => {
-  const args = ["-c", '"$0" "$1" mark --example > /dev/full', process.execPath, main];
+  const args = ["-c", '"$0" "$1" mark --example > /dev/full', process.execPath, commandFile];
   const stderr = "raft-lab: the output cannot be written: the disk is full\n";
   await assert.rejects(promisify(execFile)("/bin/sh", args), { code: 2, stderr });
 });

@@ -9,12 +9,12 @@ import * as v from "valibot";
 import { visibleNamesIn } from "../../support/visible-names.ts";
 import { listFoldersRecursively } from "../../../src/hosts/cli/folders.ts";
 import { runCommandLine, subcommands } from "../../../src/hosts/cli/command-line.ts";
+import { commandFile } from "../../support/entry-points.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a
 // process of its own only where that makes a difference.
 
 const root = join(import.meta.dirname, "../../..");
-const program = join(root, "src/hosts/cli/main.ts");
 const fixtures = join(root, "test/fixtures/raftos-sets");
 
 const findingSchema = v.strictObject({
@@ -63,7 +63,7 @@ async function run(...args: readonly string[]): Promise<Ended> {
 function spawned(...args: readonly string[]): Promise<Ended> {
   return new Promise((resolve) => {
     const options = { timeout: 60_000, maxBuffer: 1e8 };
-    execFile(process.execPath, [program, ...args], options, (error, out, err) => {
+    execFile(process.execPath, [commandFile, ...args], options, (error, out, err) => {
       resolve({ code: error === null ? 0 : Number(error.code ?? NaN), out, err });
     });
   });
@@ -253,7 +253,7 @@ test("compressed logs and older parts of a log are read, but not those of an old
 });
 
 test("the output of another program can be piped into the command", async () => {
-  const child = execFile(process.execPath, [program, "check", "-"]);
+  const child = execFile(process.execPath, [commandFile, "check", "-"]);
   let out = "";
   child.stdout?.on("data", (text: string) => (out += text));
   child.stdin?.end(etcd("a1a1a1a1a1a1a1a1", 3) + etcd("a2a2a2a2a2a2a2a2", 3));

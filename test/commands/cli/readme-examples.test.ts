@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { test } from "node:test";
+import { commandFile } from "../../support/entry-points.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const readme = readFileSync(join(root, "README.md"), "utf8");
@@ -24,7 +25,7 @@ test("the README has an example for each of its three readers, and no other that
 
 for (const [, line = "", shown = ""] of examples) {
   test(`raft-lab ${line} prints what the README shows`, () => {
-    const args = ["src/hosts/cli/main.ts", ...line.split(" ")];
+    const args = [commandFile, ...line.split(" ")];
     const { stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
     assert.match(unwrapped(stdout.replaceAll(sep, "/")), patternOf(shown));
   });

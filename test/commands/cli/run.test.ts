@@ -8,8 +8,8 @@ import { test, type TestContext } from "node:test";
 import * as v from "valibot";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
+import { commandFile } from "../../support/entry-points.ts";
 
-const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
 const node = [process.execPath, join(import.meta.dirname, "fixed-leader.ts")];
 
 async function emptyFolder(t: TestContext): Promise<string> {
@@ -32,7 +32,7 @@ async function raftLab(folder: string, args: readonly string[]) {
 
 /** Runs the command as a process, which gets Ctrl+C as soon as it has printed `stopAt`. */
 async function interrupted(cwd: string, args: readonly string[], stopAt: string) {
-  const child = spawn(process.execPath, [main, ...args], { cwd, timeout: 120_000 });
+  const child = spawn(process.execPath, [commandFile, ...args], { cwd, timeout: 120_000 });
   let out = "";
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
     out += text;

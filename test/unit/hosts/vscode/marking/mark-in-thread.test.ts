@@ -6,10 +6,10 @@ import type { TestContext } from "node:test";
 import { markInThread } from "../../../../../src/features/teaching/vscode/marking/mark-in-thread.ts";
 import { folderWith, fullMarks, zipWith } from "../../../../marking/class-fixtures.ts";
 import { longTest } from "../../../../support/long-test.ts";
-import { sourceThread } from "../thread.ts";
+import { workerThread } from "../thread.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
-const thread = sourceThread("marking");
+const thread = workerThread("marking");
 const never = new AbortController().signal;
 
 /** The folder of a class of three students, each with the same files of raftos. */

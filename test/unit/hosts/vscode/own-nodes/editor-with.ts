@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import type { TestContext } from "node:test";
 import type { CommandsOf } from "../../../../../src/hosts/vscode/window/command.ts";
-import { sourceThread } from "../thread.ts";
+import { workerThread } from "../thread.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -101,7 +101,7 @@ export async function editorWith(
     channel: { info: log, warn: log, error: log },
     extension: {
       asAbsolutePath: (path: string) =>
-        path === "dist/worker.cjs" ? sourceThread("ownNodes").module : join(repository, path),
+        path === "dist/worker.cjs" ? workerThread("ownNodes").module : join(repository, path),
       storageUri: uriOf(join(root, ".storage")),
       workspaceState: emptyMemento(),
       globalState,

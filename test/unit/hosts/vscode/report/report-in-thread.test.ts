@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { reportInThread } from "../../../../../src/features/teaching/vscode/report/report-in-thread.ts";
 import { longTest } from "../../../../support/long-test.ts";
-import { sourceThread } from "../thread.ts";
+import { workerThread } from "../thread.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
 const source = join(root, "test/fixtures/runs/version-2.rafttrace");
@@ -16,7 +16,7 @@ longTest("a report that is cancelled leaves nothing", async () => {
     const out = join(folder, "lab.html");
     const request = { source, folder: null, out, replaces: false, strings: {} };
     const writing = reportInThread({
-      thread: sourceThread("report"),
+      thread: workerThread("report"),
       request,
       signal: cancelling.signal,
       progress: () => {},

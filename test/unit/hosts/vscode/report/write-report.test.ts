@@ -3,7 +3,7 @@ import { cp, mkdir, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { longTest } from "../../../../support/long-test.ts";
 import { labStudent } from "../../../teaching/checklist/lab-student.ts";
-import { sourceThread } from "../thread.ts";
+import { workerThread } from "../thread.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -43,7 +43,7 @@ longTest(
       extension: {
         globalState: { get: () => undefined },
         storageUri: file(workspace),
-        asAbsolutePath: () => sourceThread("report").module,
+        asAbsolutePath: () => workerThread("report").module,
       },
       lab: { latestStarted: { files: { folder, settled }, history: { start: { seq: 1 } } } },
       lastRun: { saveClusterHistory: settled, settled },

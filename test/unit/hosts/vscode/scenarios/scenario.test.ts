@@ -10,10 +10,10 @@ import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { watchedSource } from "../../../../support/sources.ts";
-import { sourceThread } from "../thread.ts";
+import { workerThread } from "../thread.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
-const thread = sourceThread("scenario");
+const thread = workerThread("scenario");
 const { signal } = new AbortController();
 const lesson = readFileSync(join(root, "scenarios/without-majority-commits.raft"), "utf8");
 

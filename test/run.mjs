@@ -2,24 +2,22 @@
  * Runs the stages of test/runner/stages.mjs, also in a fresh checkout.
  *
  *   --set test|all|release   those of `npm test`, `npm run test:all` or `npm run test:release`
- *   NAME…                    only these stages, and the stages that they need
+ *   FEATURE…                 only the tests of these features, at every level; `main` is the main path
+ *   STAGE…                   only these stages, and the stages that they need
  *   --without PROGRAM,…      leaves out the stages that need these programs, and counts them as skipped
  *
  * If a stage fails, only the stages that need it are left out. The last line is `N passed, N failed`.
- * out/results/stages-SET.json keeps the counts and the time of each stage.
+ * out/results/stages-SET.json keeps the counts, the time and the slowest tests of each stage.
  */
-import { existsSync } from "node:fs";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "../tools/bootstrap.mjs";
-import { execute } from "./runner/execute.mjs";
-import { parseTestCounts, parseTestFailures, stageVerdict } from "./runner/stage-verdict.mjs";
+import { chooseStages, notCovered } from "./runner/choose-stages.mjs";
 import { describeUnmetNeed, programNames, programOf } from "./runner/needs.mjs";
+import { runStage } from "./runner/run-stage.mjs";
 import { schedule } from "./runner/schedule.mjs";
-import { chosenStages, findStageSet, notCovered, reportsFolder } from "./runner/stages.mjs";
-import { summaryOf, timesFile } from "./runner/summary.mjs";
+import { reportsFolder, summaryOf, timesFile } from "./runner/summary.mjs";
 
 /** @typedef {import("./runner/stages.mjs").Stage} Stage */
 /** @typedef {import("./runner/stage-verdict.mjs").Verdict} Verdict */
@@ -27,9 +25,6 @@ import { summaryOf, timesFile } from "./runner/summary.mjs";
 const start = performance.now();
 /** @type {Map<string, import("./runner/summary.mjs").Outcome>} */
 const outcomes = new Map();
-/** @type {string[]} */
-const failures = [];
-const maxFailuresShown = 10;
 
 const { set, stages, without } = readArguments();
 await mkdir(reportsFolder, { recursive: true });
@@ -42,8 +37,7 @@ try {
 }
 const whole = { outcomes: [...outcomes.values()], seconds: now() };
 await writeFile(timesFile(set), `${JSON.stringify(whole, undefined, 2)}\n`);
-for (const failure of failures.slice(0, maxFailuresShown)) console.log(`\n${failure}`);
-console.log(`\n${summaryOf(whole, set === "named" ? [] : notCovered[set])}`);
+console.log(`\n${summaryOf(whole, notCovered[set] ?? [])}`);
 if (whole.outcomes.some(({ failed }) => failed > 0)) process.exitCode = 1;
 
 function readArguments() {
@@ -57,14 +51,12 @@ function readArguments() {
     if (unknown !== undefined) {
       throw new Error(`--without takes ${programNames.join(", ")}; not "${unknown}".`);
     }
-    const asked = findStageSet(values.set ?? "test");
-    return names.length > 0
-      ? {
-          set: /** @type {const} */ ("named"),
-          stages: chosenStages(names, asked === "release"),
-          without: leftOut,
-        }
-      : { set: asked, stages: chosenStages(asked), without: leftOut };
+    const asked = values.set ?? "test";
+    return {
+      set: names.length > 0 ? "named" : asked,
+      stages: chooseStages(asked, names),
+      without: leftOut,
+    };
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
     return process.exit(2);
@@ -100,7 +92,7 @@ function unwantedBy({ needs = [] }) {
  * @returns {Promise<Verdict>}
  */
 async function run(stage, node) {
-  const { after = [], needs = [], report } = stage;
+  const { after = [], needs = [] } = stage;
   const unwanted = unwantedBy(stage);
   if (unwanted !== undefined) {
     return { passed: 0, failed: 0, isSkipped: true, note: `skipped: --without ${unwanted}` };
@@ -111,18 +103,7 @@ async function run(stage, node) {
   if (broken !== undefined) {
     return { passed: 0, failed: 1, note: `not run, because ${broken} failed` };
   }
-  if (report === undefined) {
-    const failed = (await execute(stage, node)) === 0 ? 0 : 1;
-    return { passed: 1 - failed, failed };
-  }
-  const file = join(reportsFolder, report);
-  await rm(file, { force: true });
-  const code = await execute(stage, node);
-  const text = existsSync(file) ? await readFile(file, "utf8") : "";
-  failures.push(
-    ...parseTestFailures(text).map((failure) => `── failed in ${stage.name}\n${failure}`),
-  );
-  return stageVerdict(parseTestCounts(text), code);
+  return runStage(stage, node);
 }
 
 /** The seconds since the start, to a tenth. */

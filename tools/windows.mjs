@@ -8,7 +8,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { testsBelow, unitTests } from "../test/runner/test-files.mjs";
+import { testsAt, unitTests } from "../test/runner/test-files.mjs";
 import { root } from "./npm.mjs";
 import { isTapComplete, testsInTap } from "./tap.mjs";
 import { expectedFailures, skippedTestFiles } from "./wine-limits.mjs";
@@ -52,7 +52,7 @@ function chosenRuns() {
   const named = process.argv.slice(2);
   if (named.length > 0) return named.map((file) => [file]);
   const { runtime, editor, pure } = unitTests();
-  const alone = [...runtime, ...testsBelow("test/commands")].map((file) => [file]);
+  const alone = [...runtime, ...testsAt("commands")].map((file) => [file]);
   const together = Array.from({ length: Math.ceil(pure.length / filesTogether) }, (_, at) =>
     pure.slice(at * filesTogether, (at + 1) * filesTogether),
   );

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { root } from "../../tools/npm.mjs";
-import { unitTests } from "./test-files.mjs";
+import { shardsOf, unitTests } from "./test-files.mjs";
 import { relatedTests } from "./related-tests.mjs";
 
 /**
@@ -130,31 +130,25 @@ function tool(name, script, args) {
 function tests(isChosen) {
   const { runtime, editor, pure } = unitTests();
   return [
-    ...inParts("unit:runtime", runtime.filter(isChosen), 15, true),
-    ...inParts("unit:editor", editor.filter(isChosen), Infinity, true),
-    ...inParts("unit:pure", pure.filter(isChosen), 150, false),
+    ...inShards("unit:runtime", runtime.filter(isChosen), 15, true),
+    ...inShards("unit:editor", editor.filter(isChosen), Infinity, true),
+    ...inShards("unit:pure", pure.filter(isChosen), 150, false),
   ];
 }
 
 /**
- * Deals test files out to a few processes, the largest files first, so that the parts take about the same
- * time. A process for each file would cost half a second each.
- *
  * @param {string} name
  * @param {readonly string[]} files
  * @param {number} maxFiles in one process
  * @param {boolean} isWaiting
  * @returns {readonly Step[]}
  */
-function inParts(name, files, maxFiles, isWaiting) {
-  if (files.length === 0) return [];
+function inShards(name, files, maxFiles, isWaiting) {
   const count = Math.max(1, Math.ceil(files.length / maxFiles));
   const flags = ["--test", "--test-isolation=none", "--test-reporter=spec"];
-  const size = (/** @type {string} */ file) => statSync(join(root, file)).size;
-  const dealt = files.toSorted((a, b) => size(b) - size(a));
-  return Array.from({ length: count }, (_, part) => ({
-    name: count === 1 ? name : `${name} ${part + 1}/${count}`,
-    parameters: [...flags, ...dealt.filter((_file, at) => at % count === part).toSorted()],
+  return shardsOf(files, count).map((shard, at) => ({
+    name: count === 1 ? name : `${name} ${at + 1}/${count}`,
+    parameters: [...flags, ...shard],
     isWaiting,
   }));
 }

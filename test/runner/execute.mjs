@@ -5,29 +5,30 @@ import { cleanEnvironment, compileCache, root } from "../../tools/npm.mjs";
 import { lowPriority, setSessionPriority } from "../../tools/priority.mjs";
 
 /**
- * Runs the command of a stage. A timed stage prints as it goes. A computing stage runs beside it with a
- * low priority, and its output is printed at its end.
+ * Runs one process of a stage. A computing stage has a low priority. Its output is printed at its end, as is that
+ * of a stage with several processes, so that the lines do not mix.
  *
  * @param {import("./stages.mjs").Stage} stage
  * @param {string} node the Node that runs the tests
  * @returns {Promise<number | string>} the exit code, or the reason why there is none
  */
-export function execute({ name, kind, parameters, environment }, node) {
-  const isBeside = kind === "computing";
-  const hasSession = isBeside && process.platform === "linux";
+export function execute({ name, kind, parameters, files = [], processes = 1, environment }, node) {
+  const isLow = kind === "computing";
+  const isBuffered = isLow || processes > 1;
+  const hasSession = isLow && process.platform === "linux";
   const inherited = cleanEnvironment();
   // The folder of the user's own Node must keep its place on the path, because it may hold another Go.
   const fetched = node.startsWith(root) ? [dirname(node)] : [];
   const PATH = [...fetched, inherited["PATH"]].join(delimiter);
-  if (!isBeside) console.log(`\n── ${name}`);
-  const child = spawn(node, parameters, {
+  if (!isBuffered) console.log(`\n── ${name}`);
+  const child = spawn(node, [...parameters, ...files], {
     cwd: root,
     env: { ...inherited, ...compileCache, ...environment, PATH },
-    stdio: isBeside ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"],
+    stdio: isBuffered ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"],
     detached: hasSession,
   });
   const { pid } = child;
-  if (isBeside && pid !== undefined) setPriority(pid, lowPriority);
+  if (isLow && pid !== undefined) setPriority(pid, lowPriority);
   if (hasSession && pid !== undefined) {
     setSessionPriority(pid, lowPriority);
     child.on("exit", passOnSignals(pid));
@@ -39,7 +40,7 @@ export function execute({ name, kind, parameters, environment }, node) {
   return new Promise((resolve) => {
     child.on("error", (error) => resolve(error.message));
     child.on("close", (code, signal) => {
-      if (isBeside) console.log(`\n── ${name}\n${printed}── end of ${name}\n`);
+      if (isBuffered) console.log(`\n── ${name}\n${printed}── end of ${name}\n`);
       resolve(code ?? String(signal));
     });
   });

@@ -1,43 +1,43 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { root } from "../../tools/npm.mjs";
-import { testsBelow } from "./test-files.mjs";
+import { testsAt, unitFolderOf } from "./test-files.mjs";
 
 /** These tests read the whole source or all documents, so any change can break them. */
 export const wholeTreeTests = [
-  "architecture",
-  "documents",
-  "hosts/vscode/l10n",
-  "lab-steps",
-  "readme-figures",
-  "reference",
-  "rules/checks-page",
-  "sabotage",
-  "scenario-copies",
-  "views/pictures/style-rules",
-].map((name) => `test/unit/${name}.test.ts`);
+  "test/unit/architecture.test.ts",
+  "test/unit/documents.test.ts",
+  "test/unit/hosts/vscode/l10n.test.ts",
+  "test/unit/lab-steps.test.ts",
+  "test/unit/readme-figures.test.ts",
+  "test/unit/reference.test.ts",
+  "test/unit/rules/checks-page.test.ts",
+  "test/unit/sabotage.test.ts",
+  "test/unit/scenario-copies.test.ts",
+  "test/unit/views/pictures/style-rules.test.ts",
+];
 
 /**
- * The folders of test/unit for files that no test imports.
+ * The folders of unit tests for files that no test imports.
  *
  * @type {Readonly<Record<string, readonly string[]>>}
  */
 const foldersFor = {
-  "package.json": ["hosts/vscode"],
-  media: ["hosts/vscode"],
-  scenarios: ["sources/scenario", "teaching/puzzles"],
-  syntaxes: ["syntaxes"],
+  "package.json": ["test/unit/hosts/vscode"],
+  media: ["test/unit/hosts/vscode"],
+  scenarios: ["test/unit/sources/scenario", "test/unit/teaching/puzzles"],
+  syntaxes: ["test/unit/syntaxes"],
 };
 
 /**
  * The unit tests beside these files: the tests that have changed themselves, the tests that import a
- * changed file, and the tests in the folder of test/unit that mirrors its folder.
+ * changed file, and the tests in the folder that mirrors its folder.
  *
  * @param {readonly string[]} changed paths from the project's folder
  * @returns {readonly string[]}
  */
 export function relatedTests(changed) {
-  const tests = testsBelow("test/unit");
+  const tests = testsAt("unit");
   const withTests = new Set(tests.map((test) => posix.dirname(test)));
   const folders = new Set(changed.flatMap((file) => mirrorsOf(file, withTests)));
   // Nearly every test imports an index, and a change there is one of names, which the types check.
@@ -60,9 +60,9 @@ export function relatedTests(changed) {
  */
 function mirrorsOf(file, withTests) {
   const [top = "", ...rest] = file.split("/");
-  if (top !== "src") return (foldersFor[top] ?? []).map((folder) => `test/unit/${folder}`);
+  if (top !== "src") return foldersFor[top] ?? [];
   for (let depth = rest.length - 1; depth > 0; depth--) {
-    const mirror = ["test/unit", ...rest.slice(0, depth)].join("/");
+    const mirror = unitFolderOf([top, ...rest.slice(0, depth)].join("/"));
     if (withTests.has(mirror)) return [mirror];
   }
   return [];

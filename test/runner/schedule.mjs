@@ -1,8 +1,9 @@
 /**
  * @typedef {object} Job
  * @property {string} name
- * @property {"timed" | "computing"} kind A timed job waits for clocks, sockets or a window, and fails
- *   if it is slowed down too much. A computing job only takes longer then.
+ * @property {"timed" | "computing" | "exclusive"} kind A timed job waits for clocks or sockets, and fails
+ *   if it is slowed down too much. A computing job only takes longer then. An exclusive job, such as one with
+ *   a window of VS Code, needs the whole machine.
  * @property {readonly string[]} [after] the jobs that must have ended before this one begins
  */
 
@@ -10,8 +11,8 @@
  * Runs every job once, in the order of the list as far as the jobs are ready.
  *
  * Only one timed job runs at a time: two would slow each other down, and their clusters would want the same
- * ports. A timed job never waits for a computing one. Computing jobs begin while fewer jobs run than there
- * are cores.
+ * ports. Beside it runs one computing job for each core, with a low priority, to use the time in which the timed
+ * job waits. An exclusive job runs alone, once no other job can begin.
  *
  * @template {Job} Each
  * @param {readonly Each[]} jobs
@@ -34,8 +35,10 @@ export async function schedule(jobs, { cores, prepare, run }) {
   /** @param {Each} job */
   const mayBegin = (job) => {
     if (preparing.has(job) || !(job.after ?? []).every((name) => ended.has(name))) return false;
-    if (job.kind === "computing") return running.size < cores;
-    return [...running.keys()].every(({ kind }) => kind !== "timed");
+    const kinds = [...running.keys()].map(({ kind }) => kind);
+    if (kinds.includes("exclusive")) return false;
+    if (job.kind === "exclusive") return running.size + preparing.size === 0;
+    return kinds.filter((kind) => kind === job.kind).length < (job.kind === "timed" ? 1 : cores);
   };
 
   for (const job of jobs) {
@@ -48,7 +51,7 @@ export async function schedule(jobs, { cores, prepare, run }) {
   await new Promise((wake) => setImmediate(wake));
 
   while (waiting.size + running.size > 0) {
-    for (const kind of ["timed", "computing"]) {
+    for (const kind of ["timed", "computing", "exclusive"]) {
       for (const job of waiting) {
         if (job.kind !== kind || !mayBegin(job)) continue;
         waiting.delete(job);

@@ -1,11 +1,15 @@
-import { testsInTap } from "../../tools/tap.mjs";
+import { isTapComplete, testsInTap } from "../../tools/tap.mjs";
 
 /**
- * @typedef {object} Counts what the report of a stage says
+ * @typedef {{ title: string, millis: number }} TestTime
+ *
+ * @typedef {object} Report what the report of a stage says
  * @property {number} passed
  * @property {number} failed
  * @property {number} skipped
- * @property {number} repeated how many tests ran a second time; see retried-tests.mjs
+ * @property {readonly string[]} failures each failed test with its error
+ * @property {readonly TestTime[]} times
+ * @property {boolean} isComplete false if a process has ended before its last test
  * @property {string | undefined} [obstacle] why no test could run on this machine
  *
  * @typedef {object} Verdict
@@ -14,64 +18,91 @@ import { testsInTap } from "../../tools/tap.mjs";
  * @property {string} [note]
  * @property {string} [obstacle] what this machine lacks, and what to do about it
  * @property {boolean} [isSkipped] the developer has asked to leave the stage out
+ * @property {readonly string[]} [failures]
+ * @property {readonly string[]} [retries] the reason for each second try
+ * @property {readonly TestTime[]} [slowest]
  */
 
 /**
  * Gives a stage its verdict by its report and by its exit code. A stage in which no test ran has failed.
  *
- * @param {Counts} counts
+ * @param {Report} report
  * @param {number | string} code the exit code, or the reason why there is none
  * @returns {Verdict}
  */
-export function stageVerdict({ passed, failed, skipped, repeated, obstacle }, code) {
+export function stageVerdict({ passed, failed, skipped, isComplete, obstacle }, code) {
   if (obstacle !== undefined) return { passed: 0, failed: 1, note: "not run", obstacle };
   if (failed === 0 && passed === 0) return { passed, failed: 1, note: "no test ran" };
   if (failed === 0 && code !== 0) {
     return { passed, failed: 1, note: `all passed, yet it ended with ${code}` };
   }
-  const notes = [
-    ...(skipped > 0 ? [`${skipped} skipped`] : []),
-    ...(repeated > 0 ? [`${repeated} ran a second time`] : []),
-  ];
-  return { passed, failed, ...(notes.length === 0 ? {} : { note: notes.join(", ") }) };
+  if (failed === 0 && !isComplete) return { passed, failed: 1, note: "a process ended early" };
+  return { passed, failed, ...(skipped > 0 && { note: `${skipped} skipped` }) };
 }
 
 /**
- * Counts the tests in a report. It is TAP, or JSON with a list of tests for each of the counts.
- *
- * @param {string} report
- * @returns {Counts}
+ * @param {string} text TAP, or JSON with a list of tests for each of the counts
+ * @returns {Report}
  */
-export function parseTestCounts(report) {
-  if (report.startsWith("{")) {
-    const { passed, failed, skipped, repeated = [], obstacle } = JSON.parse(report);
-    return {
-      passed: passed.length,
-      failed: failed.length,
-      skipped: skipped.length,
-      repeated: repeated.length,
-      obstacle,
-    };
-  }
+export function parseReport(text) {
+  return text.startsWith("{") ? parseJson(text) : parseTap(text);
+}
+
+/**
+ * @param {readonly Report[]} reports of the processes of one stage
+ * @returns {Report}
+ */
+export function mergeReports(reports) {
+  return reports.reduce((a, b) => ({
+    passed: a.passed + b.passed,
+    failed: a.failed + b.failed,
+    skipped: a.skipped + b.skipped,
+    failures: [...a.failures, ...b.failures],
+    times: [...a.times, ...b.times],
+    isComplete: a.isComplete && b.isComplete,
+    obstacle: a.obstacle ?? b.obstacle,
+  }));
+}
+
+/** @param {string} tap */
+function parseTap(tap) {
   // The counts of the run stand at the end. A test may have printed such a line before.
   const count = (/** @type {string} */ what) =>
-    Number([...report.matchAll(new RegExp(`^# ${what} (\\d+)$`, "gm"))].at(-1)?.[1] ?? 0);
-  const failed = count("fail") + count("cancelled");
-  return { passed: count("pass"), failed, skipped: count("skipped"), repeated: 0 };
+    Number([...tap.matchAll(new RegExp(`^# ${what} (\\d+)$`, "gm"))].at(-1)?.[1] ?? 0);
+  const tests = testsInTap(tap).filter(({ ending }) => ending !== "skipped");
+  return {
+    passed: count("pass"),
+    failed: count("fail") + count("cancelled"),
+    skipped: count("skipped"),
+    failures: tests.flatMap(({ ending, text }) => (ending === "failed" ? text : [])),
+    times: tests.map(({ name, text }) => ({
+      title: name,
+      millis: Number(/duration_ms: (\d+)/.exec(text)?.[1] ?? 0),
+    })),
+    isComplete: isTapComplete(tap),
+  };
 }
 
-/**
- * The failed tests of a report, each with its error. A long run prints them again at its end, because a
- * reader may get only the end of the output.
- *
- * @param {string} report TAP or JSON
- * @returns {readonly string[]}
- */
-export function parseTestFailures(report) {
-  if (!report.startsWith("{")) {
-    return testsInTap(report).flatMap(({ ending, text }) => (ending === "failed" ? text : []));
-  }
-  /** @type {{ failed: readonly (string | { title: string, stack: string })[] }} */
-  const { failed } = JSON.parse(report);
-  return failed.map((each) => (typeof each === "string" ? each : `${each.title}\n${each.stack}`));
+/** @param {string} json */
+function parseJson(json) {
+  /**
+   * @type {{
+   *   passed: readonly (string | TestTime)[],
+   *   failed: readonly (string | { title: string, stack: string })[],
+   *   skipped: readonly unknown[],
+   *   obstacle?: string,
+   * }}
+   */
+  const { passed, failed, skipped, obstacle } = JSON.parse(json);
+  return {
+    passed: passed.length,
+    failed: failed.length,
+    skipped: skipped.length,
+    failures: failed.map((each) =>
+      typeof each === "string" ? each : `${each.title}\n${each.stack}`,
+    ),
+    times: passed.filter((each) => typeof each !== "string"),
+    isComplete: true,
+    obstacle,
+  };
 }

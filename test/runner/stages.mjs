@@ -1,7 +1,5 @@
-import { join } from "node:path";
-import { root } from "../../tools/npm.mjs";
 import { checksOfAllFiles, relaxedGoGcEnvironment } from "./check-steps.mjs";
-import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
+import { testsAt, testsImporting, unitTests } from "./test-files.mjs";
 
 /**
  * @typedef {import("./needs.mjs").Need} Need
@@ -11,17 +9,17 @@ import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
  *
  * @typedef {object} Work
  * @property {readonly string[]} parameters of Node
+ * @property {readonly string[]} [files] its test files, which follow the parameters
+ * @property {number} [processes] how many processes share the files, and run at the same time
+ * @property {boolean} [isMainPath] it has no test files, and `npm test -- main` runs it
  * @property {Readonly<Record<string, string>>} [environment]
  * @property {readonly Need[]} [needs] without one of them, the stage fails
- * @property {string} [report] the file in `reportsFolder` that says which tests ran; without one, the stage
+ * @property {string} [report] the file in out/results that says which tests ran; without one, the stage
  *   as a whole is one test
  */
 
-export const reportsFolder = join(root, "out", "results");
-
 const unit = unitTests();
 const oneByOne = "--test-concurrency=1";
-const oneProcess = "--test-isolation=none";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
 const withDelve = [
@@ -34,80 +32,73 @@ const goJourneys = [
   "test/window/go-folder.test.ts",
   "test/window/seed.test.ts",
 ];
-const webTests = testsBelow("test/panel/web");
+const goSuite = "test/vscode/suite/recording.test.ts";
+const webTests = testsAt("panel/web");
 /** They install the package, and imitate the file events of laptops. */
 const newUserJourneys = ["test/window/new-user.test.ts", "test/window/random-user.test.ts"];
 const pythonJourney = "test/window/own-nodes.test.ts";
 /** This test packs the extension and the library, which takes too long for `npm test`. */
 const shipped = "test/commands/package/shipped.test.ts";
-const goSuite = "recording a student's own Raft";
+const commands = testsWithout("commands", [shipped]);
+const testsWithSeries = testsImporting("case-count.ts", ["commands", "unit"].flatMap(testsAt));
+/** The stage `packaged` runs these. */
+const vsixTests = testsAt("vscode/suite-vsix");
 
 /**
- * A stage that reads or writes dist/, or starts a cluster, must be timed: only then does it have dist/ and
- * the ports from 8000 on to itself.
+ * The stages of `npm test`. They need only Node.
  *
- * @type {Stage}
- */
-const build = { name: "build", kind: "timed", parameters: ["build.ts", "--tests"] };
-
-/**
- * The stages of `npm test`. They need only Node, and must end within five minutes on two cores.
+ * A stage that starts a cluster must not be computing, because it needs the ports from 8000 on. A stage that
+ * reads dist/ comes after `build`, and one that writes it again must be exclusive.
  *
  * @type {readonly Stage[]}
  */
-const forTest = [
-  // The longest comes first, so that the others fill the second core meanwhile.
-  pureTests("unit:pure", "none"),
-  nodeTests("commands", "computing", [oneProcess, ...testsWithout("test/commands", [shipped])]),
+export const forTest = [
+  { name: "build", kind: "timed", parameters: ["build.ts", "--tests"] },
+  shortTests(inProcesses(2, nodeTests("unit:pure", "computing", unit.pure))),
+  seeds("seeds", 1, 30),
+  // These tests spend much of their time waiting, so more run at once than there are cores.
+  shortTests(inProcesses(4, nodeTests("unit:runtime", "timed", unit.runtime))),
+  shortTests(withBundles("unit:editor", unit.editor)),
+  shortTests(withBundles("commands", commands)),
+];
+
+/**
+ * The stages of `npm run test:all`. They test each behaviour once, and leave its repetitions to the release
+ * (test/support/case-count.ts).
+ *
+ * @type {readonly Stage[]}
+ */
+export const forAll = [
+  longTests(inProcesses(1, nodeTests("unit:pure:long", "computing", unit.pure))),
+  nodeTests("shipped", "computing", [shipped]),
+  // The pages are two stages, so that they can use both cores.
+  inChromium("page", testsWithout("panel", webTests)),
+  inChromium("page:web", webTests),
+  // The short computing stages come last, so that all cores have work until the end.
+  seeds("seeds:more", 31, 150),
   ...checksOfAllFiles().map(({ name, parameters }) => ({
     ...computing(name, parameters),
     environment: relaxedGoGcEnvironment,
   })),
-  // This comes last, because it can use every core that is left.
-  seeds("seeds", 150),
 
-  build,
-  // The tool that checks the expressions has a time limit.
-  { name: "regexes", kind: "timed", parameters: ["test/regexes/check-regexes.ts"] },
-  // These tests spend much of their time waiting, so many run at once.
-  nodeTests("unit:runtime", "timed", ["--test-concurrency=6", ...unit.runtime]),
-  nodeTests("unit:editor", "timed", [oneProcess, ...unit.editor]),
-  nodeTests("environments", "timed", testsBelow("test/environments")),
-];
-
-/**
- * The stages of `npm run test:all`. Together with `npm test` they must end within 20 minutes on two cores.
- * They test each behaviour once, and leave its repetitions to the release (test/support/case-count.ts).
- *
- * @type {readonly Stage[]}
- */
-const forAll = [
-  // The pages are two stages, so that they can use both cores when the windows are done.
-  inChromium("page", testsWithout("test/panel", webTests)),
-  inChromium("page:web", webTests),
-  pureTests("unit:long", "only"),
-  nodeTests("shipped", "computing", [shipped]),
   {
-    ...nodeTests("recorder", "timed", [oneProcess, ...testsWithout("test/recorder", withDelve)]),
+    ...inProcesses(1, nodeTests("recorder", "timed", testsWithout("recorder", withDelve))),
     needs: ["go"],
   },
   {
-    ...nodeTests("debugger", "timed", [oneByOne, ...withDelve]),
+    ...nodeTests("debugger", "timed", withDelve, [oneByOne]),
     needs: ["go", "delve"],
   },
   {
-    ...nodeTests("own-nodes", "timed", ["--test-concurrency=2", ...testsBelow("test/own-nodes")]),
+    ...nodeTests("python", "timed", testsAt("own-nodes"), ["--test-concurrency=2"]),
     needs: ["python", "grpc"],
   },
-  inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
-  inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
-  journey(
-    "journey",
-    "newest",
-    testsWithout("test/window", [...goJourneys, pythonJourney, ...newUserJourneys]),
-  ),
-  journey("journey:go", "newest", goJourneys, ["go", "delve"]),
-  journey("journey:python", "newest", [pythonJourney], ["python"]),
+  longTests(inProcesses(4, nodeTests("unit:runtime:long", "timed", unit.runtime))),
+  longTests(withBundles("unit:editor:long", unit.editor)),
+  longTests(withBundles("commands:long", commands)),
+  nodeTests("environments", "timed", testsAt("environments")),
+  // The tool that checks the expressions has a time limit.
+  { name: "regexes", kind: "timed", parameters: ["test/regexes/check-regexes.ts"] },
   {
     name: "released",
     kind: "timed",
@@ -115,9 +106,20 @@ const forAll = [
     needs: ["go", "python"],
     after: ["build"],
   },
+
+  { ...inVsCode("vscode", "newest", []), files: testsWithout("vscode", [goSuite, ...vsixTests]) },
+  { ...inVsCode("vscode:go", "newest", [], ["go"]), files: [goSuite] },
+  journey(
+    "journey",
+    "newest",
+    testsWithout("window", [...goJourneys, pythonJourney, ...newUserJourneys]),
+  ),
+  journey("journey:go", "newest", goJourneys, ["go", "delve"]),
+  journey("journey:python", "newest", [pythonJourney], ["python"]),
   {
     name: "start",
-    kind: "timed",
+    kind: "exclusive",
+    isMainPath: true,
     parameters: ["tools/start.mjs", "--check"],
     needs: ["chromium", "server newest"],
     after: ["build"],
@@ -131,11 +133,11 @@ const forAll = [
  *
  * @type {readonly Stage[]}
  */
-const forRelease = [
-  whole(nodeTests("series", "timed", [oneByOne, ...testsWithSeries()])),
-  seeds("seeds:1000", 1000),
-  whole(nodeTests("environments:100", "timed", testsBelow("test/environments"))),
-  { name: "package", kind: "timed", parameters: ["tools/package.mjs"], after: ["build"] },
+export const forRelease = [
+  whole(nodeTests("series", "timed", testsWithSeries, [oneByOne])),
+  seeds("seeds:1000", 1, 1000),
+  whole(nodeTests("environments:100", "timed", testsAt("environments"))),
+  { name: "package", kind: "exclusive", parameters: ["tools/package.mjs"], after: ["build"] },
   {
     ...inVsCode("packaged", "newest", ["--vsix"]),
     report: "vsix.json",
@@ -149,12 +151,7 @@ const forRelease = [
   whole(inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"])),
   {
     ...whole(
-      journey("journey:1.100", "1.100", testsBelow("test/window"), [
-        "go",
-        "delve",
-        "python",
-        "patchelf",
-      ]),
+      journey("journey:1.100", "1.100", testsAt("window"), ["go", "delve", "python", "patchelf"]),
     ),
     after: ["package"],
   },
@@ -166,77 +163,12 @@ const forRelease = [
     needs: ["wine"],
   },
   {
-    ...nodeTests("engines", "timed", testsBelow("test/engines")),
+    ...nodeTests("engines", "timed", testsAt("engines")),
     needs: ["engines"],
     after: ["build"],
   },
   { name: "soak", kind: "timed", parameters: ["bench/soak.ts", "--minutes", "2"] },
 ];
-
-const everyStage = [...forTest, ...forAll, ...forRelease];
-
-/** Each of these runs a part of a stage that the release runs whole. */
-const parts = ["seeds", "regexes", "environments"];
-
-const sets = {
-  test: forTest,
-  all: forAll,
-  release: everyStage.filter(({ name }) => !parts.includes(name)),
-};
-
-/** @typedef {keyof typeof sets} SetName */
-
-/**
- * The last lines of each set's summary.
- *
- * @type {Readonly<Record<SetName, readonly string[]>>}
- */
-export const notCovered = {
-  test: [
-    "Not covered: a real VS Code, the pages in a browser, Go, own nodes, packaging,",
-    "the promises of earlier releases, and the unit tests that compute for long.",
-    "Run them with: npm run test:all",
-  ],
-  all: [
-    "Not covered: the stages of npm test, whole series, other sizes, themes and origins,",
-    "Wine, Firefox, WebKit and VS Code 1.100.",
-    "Run everything with: npm run test:release",
-  ],
-  release: [],
-};
-
-/**
- * @param {string} name
- * @returns {SetName}
- */
-export function findStageSet(name) {
-  if (name === "test" || name === "all" || name === "release") return name;
-  throw new Error(`There is no set ${name}. The sets are: ${Object.keys(sets).join(", ")}.`);
-}
-
-/**
- * The stages of a run, with the stages that they need.
- *
- * @param {SetName | readonly string[]} choice a list holds names of stages
- * @param {boolean} isRelease whether the stages include their repetitions
- * @returns {readonly Stage[]}
- */
-export function chosenStages(choice, isRelease = choice === "release") {
-  /** @type {(name: string) => readonly Stage[]} */
-  const withEarlier = (name) => {
-    const stage = everyStage.find((each) => each.name === name);
-    if (stage !== undefined) return [stage, ...(stage.after ?? []).flatMap(withEarlier)];
-    throw new Error(
-      `There is no stage ${name}. The stages are: ${namesOf(everyStage).join(", ")}.`,
-    );
-  };
-  const names = typeof choice === "string" ? namesOf(sets[choice]) : choice;
-  const chosen = new Set(names.flatMap(withEarlier));
-  const stages = everyStage.filter((stage) => chosen.has(stage));
-  if (!isRelease) return stages;
-  // The tests that need only Node run whole in the stage `series`.
-  return stages.map((stage) => (stage.needs === undefined ? stage : whole(stage)));
-}
 
 /**
  * The same stage with all its repetitions, and with each series to its end.
@@ -244,21 +176,16 @@ export function chosenStages(choice, isRelease = choice === "release") {
  * @param {Stage} stage
  * @returns {Stage}
  */
-function whole(stage) {
+export function whole(stage) {
   return { ...stage, environment: { ...stage.environment, RAFT_LAB_TESTS: "whole" } };
 }
 
 /**
- * @param {string} folder
+ * @param {string} level
  * @param {readonly string[]} files that another stage runs
  */
-function testsWithout(folder, files) {
-  return testsBelow(folder).filter((file) => !files.includes(file));
-}
-
-/** @param {readonly Stage[]} stages */
-function namesOf(stages) {
-  return stages.map(({ name }) => name);
+function testsWithout(level, files) {
+  return testsAt(level).filter((file) => !files.includes(file));
 }
 
 /**
@@ -273,38 +200,75 @@ function computing(name, parameters) {
 /**
  * @param {string} name
  * @param {Stage["kind"]} kind
- * @param {readonly string[]} parameters of `node --test`
+ * @param {readonly string[]} files
+ * @param {readonly string[]} [flags] of `node --test`
  * @returns {Stage}
  */
-function nodeTests(name, kind, parameters) {
+function nodeTests(name, kind, files, flags = []) {
   const report = `${name.replaceAll(":", "-")}.tap`;
-  const reporters = [
-    ...["spec", "tap"].map((reporter) => `--test-reporter=${reporter}`),
-    ...["stdout", join(reportsFolder, report)].map((to) => `--test-reporter-destination=${to}`),
-  ];
   // test/support/case-count.ts reads this variable.
   const environment = { RAFT_LAB_TESTS: "fewer" };
-  return { name, kind, parameters: ["--test", ...reporters, ...parameters], report, environment };
+  return { name, kind, parameters: ["--test", ...flags], files, report, environment };
 }
 
 /**
- * @param {string} name
- * @param {"none" | "only"} longTests test/support/long-test.ts reads this
+ * The same tests in a few processes, instead of one for each file.
+ *
+ * @param {number} processes
+ * @param {Stage} stage
  * @returns {Stage}
  */
-function pureTests(name, longTests) {
-  const flags = longTests === "only" ? ["--test-only"] : [];
-  const tests = nodeTests(name, "computing", [oneProcess, ...flags, ...unit.pure]);
-  return { ...tests, environment: { ...tests.environment, RAFT_LAB_LONG_TESTS: longTests } };
+function inProcesses(processes, stage) {
+  return { ...stage, processes, parameters: [...stage.parameters, "--test-isolation=none"] };
 }
 
 /**
+ * Tests that start the built command, or threads of the built extension.
+ *
  * @param {string} name
- * @param {number} count how many seeds of each profile run
+ * @param {readonly string[]} files
  * @returns {Stage}
  */
-function seeds(name, count) {
-  return computing(name, ["tools/fuzz/seeds.ts", String(count), "--profile", "all"]);
+function withBundles(name, files) {
+  return { ...inProcesses(1, nodeTests(name, "timed", files)), after: ["build"] };
+}
+
+/**
+ * The same stage without its long tests (test/support/long-test.ts).
+ *
+ * @param {Stage} stage
+ * @returns {Stage}
+ */
+function shortTests(stage) {
+  return { ...stage, environment: { ...stage.environment, RAFT_LAB_LONG_TESTS: "none" } };
+}
+
+/**
+ * The same stage with only its long tests.
+ *
+ * @param {Stage} stage
+ * @returns {Stage}
+ */
+function longTests(stage) {
+  return {
+    ...stage,
+    parameters: [...stage.parameters, "--test-only"],
+    files: testsImporting("long-test.ts", stage.files ?? []),
+    environment: { ...stage.environment, RAFT_LAB_LONG_TESTS: "only" },
+  };
+}
+
+/**
+ * Runs the seeds from `first` to `last` in each profile. A second thread would compile all code again.
+ *
+ * @param {string} name
+ * @param {number} first
+ * @param {number} last
+ * @returns {Stage}
+ */
+function seeds(name, first, last) {
+  const words = [`${last - first + 1}`, `--seed=${first}`, "--profile=all", "--threads=1"];
+  return { ...computing(name, ["tools/fuzz/seeds.ts", ...words]), isMainPath: true };
 }
 
 /**
@@ -312,12 +276,12 @@ function seeds(name, count) {
  *
  * @param {string} name
  * @param {import("../../tools/vscode-server.mjs").VersionName} version
- * @param {readonly string[]} parameters of `node --test`
+ * @param {readonly string[]} files
  * @param {readonly Need[]} [needs] beside the window
  * @returns {Stage}
  */
-function journey(name, version, parameters, needs = []) {
-  const tests = nodeTests(name, "timed", [oneByOne, ...parameters]);
+function journey(name, version, files, needs = []) {
+  const tests = nodeTests(name, "exclusive", files, [oneByOne]);
   return {
     ...tests,
     environment: { ...tests.environment, RAFT_LAB_VSCODE_VERSION: version },
@@ -340,7 +304,7 @@ function inVsCode(name, version, flags, needs = []) {
   const isDesktop = process.env["RAFT_LAB_VSCODE"] !== undefined && version === "newest";
   return {
     name,
-    kind: "timed",
+    kind: "exclusive",
     parameters: ["test/vscode/run.ts", "--version", version, ...flags],
     environment: { RAFT_LAB_TESTS: "fewer" },
     report: `${version}.json`,
@@ -355,5 +319,5 @@ function inVsCode(name, version, flags, needs = []) {
  * @returns {Stage}
  */
 function inChromium(name, files) {
-  return { ...nodeTests(name, "computing", [oneProcess, ...files]), needs: ["chromium"] };
+  return { ...inProcesses(1, nodeTests(name, "computing", files)), needs: ["chromium"] };
 }

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { reportsFolder } from "./stages.mjs";
+import { root } from "../../tools/npm.mjs";
 
 /**
  * @typedef {import("./stage-verdict.mjs").Verdict & { name: string, began: number, seconds: number }} Outcome
@@ -10,9 +10,14 @@ import { reportsFolder } from "./stages.mjs";
  * @property {number} seconds
  */
 
+export const reportsFolder = join(root, "out", "results");
+
+const maxTestsShown = 10;
+
 /**
- * A line for each stage in the order in which they began, then what to install, and the remarks. The last
- * line is `N passed, N failed`, with `N skipped` if the developer has left stages out.
+ * The failed tests, because a reader may get only the end of the output. Then the slowest tests, a line for each
+ * stage in the order in which they began, the second tries, what to install, and the remarks. The last line is
+ * `N passed, N failed`, with `N skipped` if the developer has left stages out.
  *
  * @param {WholeRun} run
  * @param {readonly string[]} remarks
@@ -21,10 +26,17 @@ export function summaryOf({ outcomes, seconds }, remarks) {
   const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
   const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
   const skipped = outcomes.filter(({ isSkipped }) => isSkipped).length;
+  const retryLines = outcomes.flatMap(({ name, retries = [] }) =>
+    retries.map((reason) => `  ${name}: ${reason}`),
+  );
   return [
+    ...failureLines(outcomes),
+    ...slowestLines(outcomes),
     row(["stage", "passed", "failed", "began", "took"]),
     ...outcomes.toSorted((a, b) => a.began - b.began).map(rowOf),
     row(["all", "", "", "", clock(seconds)]),
+    `Second tries: ${retryLines.length}`,
+    ...retryLines,
     ...new Set(outcomes.flatMap(({ obstacle }) => obstacle ?? [])),
     ...remarks,
     `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`,
@@ -54,6 +66,29 @@ export function mergeRuns(first, second) {
  */
 export function timesFile(set) {
   return join(reportsFolder, `stages-${set}.json`);
+}
+
+/** @param {readonly import("./stage-verdict.mjs").TestTime[]} times */
+export function slowestOf(times) {
+  return times.toSorted((a, b) => b.millis - a.millis).slice(0, maxTestsShown);
+}
+
+/** @param {readonly Outcome[]} outcomes */
+function failureLines(outcomes) {
+  return outcomes
+    .flatMap(({ name, failures = [] }) => failures.map((text) => `── failed in ${name}\n${text}\n`))
+    .slice(0, maxTestsShown);
+}
+
+/** @param {readonly Outcome[]} outcomes */
+function slowestLines(outcomes) {
+  const times = outcomes.flatMap(({ name, slowest = [] }) =>
+    slowest.map(({ title, millis }) => ({ title: `${name}: ${title}`, millis })),
+  );
+  const lines = slowestOf(times).map(
+    ({ title, millis }) => `${(millis / 1000).toFixed(1).padStart(7)} s  ${title}`,
+  );
+  return lines.length === 0 ? [] : ["The slowest tests:", ...lines, ""];
 }
 
 /** @param {Outcome} outcome */

@@ -1,13 +1,13 @@
 import { test, type TestContext } from "node:test";
 import { isQuick } from "./case-count.ts";
 
-/** Two stages share the unit tests that only compute: one gets `none` of the long ones, the other `only` them. */
+/** Two stages share the same test files: one gets `none` of the long ones, the other `only` them. */
 const share = process.env["RAFT_LAB_LONG_TESTS"];
 
 /**
- * A test that `npm run check` leaves out. This is for tests that compute for a fifth of a second or more, or
- * wait for seconds. Their subject must change rarely, or a shorter test must cover it, too. In a folder whose
- * tests only compute, `npm test` leaves it to `npm run test:all`.
+ * A test that `npm test` and `npm run check` leave to `npm run test:all`. This is for tests that compute for a
+ * fifth of a second or more, or wait for seconds. Their subject must change rarely, or a shorter test must cover
+ * it, too. Only a test file may import this: the runner finds the long tests by that import.
  */
 export function longTest(name: string, run: (context: TestContext) => void | Promise<void>): void {
   const skip = (isQuick || share === "none") && "it takes long";

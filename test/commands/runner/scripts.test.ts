@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { namedPrograms } from "../../../tools/named-programs.mjs";
+import { missingSentence } from "../../../tools/programs.mjs";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -19,16 +20,18 @@ function withOnlyNode(...args: readonly string[]) {
   return { status, printed: stdout + stderr, lastLine: stdout.trimEnd().split("\n").at(-1) };
 }
 
+// These tests name a stage that needs no build, because other tests are using dist/.
 test("a missing program fails its stage, and the summary says how to install it", () => {
-  const { status, printed, lastLine } = withOnlyNode("test/run.mjs", "recorder");
-  assert.match(printed, /^Go is missing\. Install it.* install .*\n.*--without go$/m);
+  const { status, printed, lastLine } = withOnlyNode("test/run.mjs", "windows");
+  assert.match(printed, /^Wine .* is missing\..*\n.*--without wine$/m);
+  assert(printed.includes(missingSentence("wine")));
   assert.deepEqual([status, lastLine], [1, "0 passed, 1 failed"]);
 });
 
 test("stages that are left out on request are counted in the last line", () => {
-  const args = ["recorder", "debugger", "windows", "--without", "go,wine"];
+  const args = ["windows", "--without", "go,wine"];
   const { status, lastLine } = withOnlyNode("test/run.mjs", ...args);
-  assert.deepEqual([status, lastLine], [0, "0 passed, 0 failed, 3 skipped"]);
+  assert.deepEqual([status, lastLine], [0, "0 passed, 0 failed, 1 skipped"]);
 });
 
 test("an unknown program, benchmark or trial is refused with the names that there are", () => {

@@ -50,7 +50,7 @@ test("the tests beside a file are those of its mirrored folder, or of the neares
 test("a changed test runs, and so does a test that imports a changed file", () => {
   const stages = "test/unit/runner/stages.test.ts";
   assert.deepEqual(beside(stages), [stages]);
-  assert.deepEqual(beside("test/runner/stages.mjs"), [stages]);
+  assert.deepEqual(beside("test/runner/choose-stages.mjs"), [stages]);
 });
 
 /** A repository with two commits: the first adds a and b, and the second adds c. */

@@ -5,6 +5,7 @@ import { schedule, type Job } from "../../runner/schedule.mjs";
 
 const timed = (name: string, ...after: readonly string[]): Job => ({ name, kind: "timed", after });
 const computing = (name: string): Job => ({ name, kind: "computing" });
+const exclusive = (name: string): Job => ({ name, kind: "exclusive" });
 
 /**
  * Schedules the jobs on two cores. Then it ends the named jobs one by one, and returns which jobs ran at the
@@ -40,16 +41,26 @@ test("timed jobs run one after the other, in the order of the list", async () =>
   assert.deepEqual(await runningAfter([timed("a"), timed("b")], "a", "b"), ["a", "b", ""]);
 });
 
-test("a computing job runs beside a timed one, and two run once no timed job is left", async () => {
+test("one computing job for each core runs beside a timed one", async () => {
   const jobs = [computing("x"), computing("y"), computing("z"), timed("a")];
   const seen = await runningAfter(jobs, "x", "a", "y", "z");
-  assert.deepEqual(seen, ["a x", "a y", "y z", "z", ""]);
+  assert.deepEqual(seen, ["a x y", "a y z", "y z", "z", ""]);
+});
+
+test("an exclusive job runs alone, after the others", async () => {
+  const jobs = [exclusive("v"), exclusive("w"), computing("x"), timed("a")];
+  assert.deepEqual(await runningAfter(jobs, "a", "x", "v", "w"), ["a x", "x", "v", "w", ""]);
+});
+
+test("no download runs beside an exclusive job", async () => {
+  const jobs = [exclusive("v"), timed("a")];
+  assert.deepEqual(await runningAfter(jobs, "prepare a", "a", "v"), ["", "a", "v", ""]);
 });
 
 test("other jobs run while a job is prepared, and a timed job does not wait for computing ones", async () => {
   const jobs = [timed("a"), computing("x"), computing("y"), computing("z")];
   const seen = await runningAfter(jobs, "prepare a", "x", "y", "a", "z");
-  assert.deepEqual(seen, ["x y", "x y a", "y a", "a z", "z", ""]);
+  assert.deepEqual(seen, ["x y", "x y a", "y a z", "a z", "z", ""]);
 });
 
 test("a job begins only when the jobs that it comes after have ended", async () => {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseTestCounts, parseTestFailures, stageVerdict } from "../../runner/stage-verdict.mjs";
+import { parseReport, stageVerdict } from "../../runner/stage-verdict.mjs";
 
 const verdict = (report: string, code: number | string = 0) =>
-  stageVerdict(parseTestCounts(report), code);
+  stageVerdict(parseReport(report), code);
 
 const tap = ({ pass = 0, fail = 0, cancelled = 0, skipped = 0 }) =>
   `1..9\n# tests 9\n# pass ${pass}\n# fail ${fail}\n# cancelled ${cancelled}\n# skipped ${skipped}\n`;
@@ -35,9 +35,8 @@ test("a stage that ends badly has failed, though all its tests passed", () => {
   assert.match(verdict(tap({ pass: 7 }), "SIGKILL").note ?? "", /ended with SIGKILL/);
 });
 
-test("tests that were skipped or ran a second time are mentioned", () => {
+test("tests that were skipped are mentioned", () => {
   assert.equal(verdict(tap({ pass: 1, skipped: 2 })).note, "2 skipped");
-  assert.equal(verdict(json({ passed: ["a"], repeated: ["a"] })).note, "1 ran a second time");
 });
 
 test("a stage that cannot run has failed, and keeps its reason", () => {
@@ -58,6 +57,8 @@ test("the end of a run repeats each failed test with its error, and not its suit
     "  failureType: 'subtestsFailed'",
     "  ...",
   ];
-  assert.deepEqual(parseTestFailures(lines.join("\n")), [lines.slice(1, 5).join("\n")]);
-  assert.deepEqual(parseTestFailures('{"failed":[{"title":"b","stack":"Error"}]}'), ["b\nError"]);
+  assert.deepEqual(parseReport(lines.join("\n")).failures, [lines.slice(1, 5).join("\n")]);
+  assert.deepEqual(parseReport(json({ failed: [{ title: "b", stack: "Error" }] })).failures, [
+    "b\nError",
+  ]);
 });

@@ -1,53 +1,105 @@
 import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stepsForAll } from "../../runner/check-steps.mjs";
 import type { Need } from "../../runner/needs.mjs";
-import { chosenStages } from "../../runner/stages.mjs";
-import { testsBelow } from "../../runner/test-files.mjs";
+import { chooseStages } from "../../runner/choose-stages.mjs";
+import type { Stage } from "../../runner/stages.mjs";
+import {
+  featureNames,
+  featureOf,
+  testsAt,
+  testsBelow,
+  testsImporting,
+  unitFolderOf,
+  unitTests,
+} from "../../runner/test-files.mjs";
 
 /** The test files that the commands name, in order and as often as they are named. */
-function filesIn(stages: readonly { readonly parameters: readonly string[] }[]): readonly string[] {
-  const words = stages.flatMap(({ parameters }) => parameters);
+function filesIn(stages: readonly Pick<Stage, "parameters" | "files">[]): readonly string[] {
+  const words = stages.flatMap(({ parameters, files = [] }) => [...parameters, ...files]);
   return words.filter((word) => word.endsWith(".test.ts")).toSorted();
 }
 
-const namesOf = (choice: Parameters<typeof chosenStages>[0]) =>
-  chosenStages(choice).map(({ name }) => name);
+const namesOf = (set: string, ...names: readonly string[]) =>
+  chooseStages(set, names).map(({ name }) => name);
+
+const inCi = [...chooseStages("test"), ...chooseStages("all")];
 
 test("npm test and test:all together run every test file, but for the journey in other browsers", () => {
-  // The tests in test/vscode have a runner of their own, which takes its whole folder.
-  const tests = testsBelow("test").filter((file) => !file.startsWith("test/vscode/"));
+  // The stage `packaged` takes this whole folder.
+  const tests = testsBelow("test").filter((file) => !file.includes("/suite-vsix/"));
   assert.deepEqual(
-    [...new Set(filesIn([...chosenStages("test"), ...chosenStages("all")]))],
-    tests.filter((file) => !file.startsWith("test/engines/")),
+    [...new Set(filesIn(inCi))],
+    tests.filter((file) => !file.includes("/engines/")),
   );
-  assert.deepEqual([...new Set(filesIn(chosenStages("release")))], tests);
+  assert.deepEqual([...new Set(filesIn(chooseStages("release")))], tests);
 });
 
-test("npm test needs no program but Node, and has all unit tests, commands and environments", () => {
+test("npm test needs no program but Node, and has all files of unit tests and commands", () => {
   assert.deepEqual(
-    chosenStages("test").flatMap(({ needs = [] }) => needs),
+    chooseStages("test").flatMap(({ needs = [] }) => needs),
     [],
   );
   assert.deepEqual(
-    filesIn(chosenStages("test")),
-    ["test/commands", "test/environments", "test/unit"]
-      .flatMap(testsBelow)
-      .filter((file) => !file.includes("/package/")),
+    filesIn(chooseStages("test")),
+    ["commands", "unit"]
+      .flatMap(testsAt)
+      .filter((file) => !file.includes("/package/"))
+      .toSorted(),
   );
+});
+
+test("the jobs on GitHub together run each stage of test:all once", () => {
+  const workflow = readFileSync(
+    new URL("../../../.github/workflows/tests.yml", import.meta.url),
+    "utf8",
+  );
+  const jobs = /^ +set: \[(.*)\]/m.exec(workflow)?.[1]?.split(", ") ?? [];
+  const ownStages = (set: string) => namesOf(set).filter((name) => !namesOf("test").includes(name));
+  assert.deepEqual(jobs.flatMap(ownStages).toSorted(), ownStages("all").toSorted());
+  assert.match(workflow, /- run: npm test$[^]*- run: bash \.ci\/run \$\{\{ matrix\.set \}\}$/m);
+});
+
+test("the name of a feature runs its tests at every level, and no others", () => {
+  for (const name of ["main", ...featureNames]) {
+    const stages = chooseStages("test", [name]);
+    assert.deepEqual(
+      filesIn(stages),
+      filesIn(inCi).filter((file) => featureOf(file) === name),
+    );
+    assert(
+      stages.every(({ files }) => files?.length !== 0),
+      name,
+    );
+    assert.equal(namesOf("test", name).includes("seeds"), name === "main");
+    assert(!namesOf("release").includes(name), `${name} is also a stage`);
+  }
+});
+
+test("the unit tests of a feature mirror its source, and have the groups of the main path", () => {
+  assert.equal(unitFolderOf("src/raft"), "test/unit/raft");
+  assert.equal(unitFolderOf("src/features/a/view"), "test/features/a/unit/view");
+  const testIn = (folder: string) => `test/features/a/unit/${folder}/b.test.ts`;
+  assert.equal(featureOf(testIn("view")), "a");
+  assert.deepEqual(unitTests(["view", "vscode", "wires"].map(testIn)), {
+    pure: [testIn("view")],
+    editor: [testIn("vscode")],
+    runtime: [testIn("wires")],
+  });
 });
 
 test("a missing Python, gRPC, Go or Delve costs only the stages that use it", () => {
   const needing = (need: Need) =>
-    chosenStages("all").flatMap(({ name, needs }) => (needs?.includes(need) ? [name] : []));
-  assert.deepEqual(needing("grpc"), ["own-nodes"]);
-  assert.deepEqual(needing("python"), ["own-nodes", "journey:python", "released"]);
+    chooseStages("all").flatMap(({ name, needs }) => (needs?.includes(need) ? [name] : []));
+  assert.deepEqual(needing("grpc"), ["python"]);
+  assert.deepEqual(needing("python"), ["python", "released", "journey:python"]);
   assert.deepEqual(needing("delve"), ["debugger", "journey:go"]);
-  assert.deepEqual(needing("go"), ["recorder", "debugger", "vscode:go", "journey:go", "released"]);
+  assert.deepEqual(needing("go"), ["recorder", "debugger", "released", "vscode:go", "journey:go"]);
 });
 
 test("npm run check:all runs every file of unit tests, once", () => {
-  assert.deepEqual(filesIn(stepsForAll()), testsBelow("test/unit"));
+  assert.deepEqual(filesIn(stepsForAll()), testsAt("unit"));
 });
 
 test("a release runs the stages of npm test, those of test:all, and eleven more in place of their parts", () => {
@@ -64,7 +116,7 @@ test("a release runs the stages of npm test, those of test:all, and eleven more 
     "engines",
     "soak",
   ];
-  const parts = ["seeds", "regexes", "environments"];
+  const parts = ["seeds", "seeds:more", "regexes", "environments"];
   const earlier = new Set([...namesOf("test"), ...namesOf("all")]);
   assert.deepEqual(
     namesOf("release"),
@@ -74,8 +126,8 @@ test("a release runs the stages of npm test, those of test:all, and eleven more 
 
 test("a series that other runs cut short runs whole in a release", () => {
   const modesOf = (file: string, choice: "test" | "all" | "release") =>
-    chosenStages(choice)
-      .filter(({ parameters }) => parameters.includes(file))
+    chooseStages(choice)
+      .filter(({ files }) => files?.includes(file))
       .map(({ environment }) => environment?.["RAFT_LAB_TESTS"]);
   for (const [file, set] of [
     ["test/unit/fuzz/seeds.test.ts", "test"],
@@ -87,38 +139,57 @@ test("a series that other runs cut short runs whole in a release", () => {
 });
 
 test("a release runs every repetition that a slow stage of test:all leaves out", () => {
-  const cutShort = chosenStages("release").filter(
+  const cutShort = chooseStages("release").filter(
     ({ needs, environment }) => needs !== undefined && environment?.["RAFT_LAB_TESTS"] !== "whole",
   );
   assert.deepEqual(cutShort, []);
 });
 
 test("a stage that is named runs with the stages that it needs, and with no other", () => {
-  assert.deepEqual(namesOf(["packaged", "lint"]), ["lint", "build", "package", "packaged"]);
+  assert.deepEqual(namesOf("test", "packaged", "lint"), ["build", "lint", "package", "packaged"]);
 });
 
 test("a name that no stage has is refused with the names that there are", () => {
-  assert.throws(() => namesOf(["lint", "jorney"]), /no stage jorney\. .* journey,/);
+  assert.throws(
+    () => namesOf("test", "lint", "jorney"),
+    /no feature or stage jorney\. .* main\b.* journey,/,
+  );
 });
 
-test("the stages that use dist/ never run at the same time", () => {
-  const users = chosenStages("release").filter(({ after }) => after !== undefined);
-  for (const { name, kind } of [...chosenStages(["build"]), ...users]) {
-    assert.equal(kind, "timed", name);
+test("nothing runs beside a window of VS Code, or while dist/ is built again", () => {
+  for (const { name, kind, needs = [] } of chooseStages("release")) {
+    const hasWindow = needs.some((need) => need.startsWith("server "));
+    if (hasWindow || name === "package") assert.equal(kind, "exclusive", name);
   }
 });
 
 test("the long tests that npm test leaves out are those that test:all runs", () => {
   const filesWith = (set: "test" | "all", share: string) =>
     filesIn(
-      chosenStages(set).filter((each) => each.environment?.["RAFT_LAB_LONG_TESTS"] === share),
+      chooseStages(set).filter((each) => each.environment?.["RAFT_LAB_LONG_TESTS"] === share),
     );
   assert(filesWith("test", "none").length > 0);
-  assert.deepEqual(filesWith("all", "only"), filesWith("test", "none"));
+  assert.deepEqual(
+    filesWith("all", "only"),
+    testsImporting("long-test.ts", filesWith("test", "none")),
+  );
+});
+
+test("only test files declare long tests, because the runner would miss the others", () => {
+  const files = readdirSync(new URL("../..", import.meta.url), {
+    recursive: true,
+    encoding: "utf8",
+  });
+  const others = files
+    .filter((file) => /(?<!\.test)\.ts$/.test(file))
+    .map((file) => `test/${file}`);
+  assert.deepEqual(testsImporting("long-test.ts", others), []);
 });
 
 test("a part of a release runs its stages as the whole release does", () => {
-  const inRelease = chosenStages("release").filter(({ name }) => name === "recorder");
-  assert.deepEqual(chosenStages(["recorder"], true), inRelease);
-  assert.notDeepEqual(chosenStages(["recorder"]), inRelease);
+  const inRelease = chooseStages("release").filter(
+    ({ name }) => name === "journey" || name === "build",
+  );
+  assert.deepEqual(chooseStages("release", ["journey"]), inRelease);
+  assert.notDeepEqual(chooseStages("test", ["journey"]), inRelease);
 });

@@ -21,8 +21,37 @@ test("the summary names each stage with its times and its note, and ends with th
     "unit 120 2 0:03 2:00",
     "recorder 0 1 1:05 0:00 not run",
     "all 10:05",
+    "Second tries: 0",
     "120 passed, 3 failed",
   ]);
+});
+
+test("the summary counts the second tries, and gives their reasons", () => {
+  const outcomes = [
+    stage("vscode", { retries: ["late focus"] }),
+    stage("journey", { retries: ["no list"] }),
+  ];
+  assert.deepEqual(linesOf({ outcomes, seconds: 1 }).slice(-4, -1), [
+    "Second tries: 2",
+    " vscode: late focus",
+    " journey: no list",
+  ]);
+});
+
+test("the summary begins with the failed tests, and the ten slowest tests of all stages", () => {
+  const slowest = Array.from({ length: 10 }, (_, at) => ({ title: `t${at}`, millis: at * 1000 }));
+  const outcomes = [
+    stage("unit", { slowest }),
+    stage("page", { failures: ["clicks"], slowest: [{ title: "drags", millis: 8500 }] }),
+  ];
+  const lines = linesOf({ outcomes, seconds: 1 });
+  assert.deepEqual(lines.slice(0, 2), ["── failed in page", "clicks"]);
+  assert.deepEqual(lines.slice(3, 6), [
+    "The slowest tests:",
+    " 9.0 s unit: t9",
+    " 8.5 s page: drags",
+  ]);
+  assert.deepEqual(lines.slice(13, 15), [" 1.0 s unit: t1", ""]);
 });
 
 test("a missing program is named once, before the remarks and the sums", () => {
@@ -30,6 +59,7 @@ test("a missing program is named once, before the remarks and the sums", () => {
   const outcomes = [stage("recorder", lacking), stage("debugger", lacking)];
   assert.deepEqual(linesOf({ outcomes, seconds: 1 }, ["Not covered: Wine."]).slice(3), [
     "all 0:01",
+    "Second tries: 0",
     "Go is missing.",
     "Not covered: Wine.",
     "0 passed, 2 failed",
@@ -46,6 +76,7 @@ test("two runs give one total, in which a stage of both passes once but may fail
     "build 0 0 1:00 0:00 counted above",
     "page 5 0 1:10 0:00",
     "all 1:30",
+    "Second tries: 0",
     "6 passed, 0 failed",
   ]);
   assert.equal(after({ failed: 1 }).at(-1), "6 passed, 1 failed");

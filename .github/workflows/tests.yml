@@ -33,11 +33,16 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm test
 
+  # Together these jobs are `npm run test:all`. test/unit/runner/stages.test.ts checks that no stage is missing.
   all:
-    name: .ci/run
+    name: .ci/run ${{ matrix.set }}
+    strategy:
+      fail-fast: false
+      matrix:
+        set: [all-node, all-pages, all-programs, all-vscode]
     runs-on: ubuntu-latest
-    # It takes up to 28 minutes on two slow cores.
-    timeout-minutes: 45
+    # This is over twice the time on two slow cores, so that it ends only a job that hangs.
+    timeout-minutes: ${{ matrix.set == 'all-vscode' && 40 || 25 }}
     # .ci/run installs Debian's packages. Without --init, a process that a test has killed stays a zombie.
     container:
       image: node:24-bookworm
@@ -46,12 +51,12 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.set }}
       - name: Keep the reports, the times of the stages and the pictures
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6
         with:
-          name: results
+          name: results-${{ matrix.set }}
           path: |
             out/results
             out/pictures

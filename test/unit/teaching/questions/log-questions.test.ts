@@ -1,25 +1,16 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import {
-  generateQuestion,
-  type Question,
-} from "../../../../src/features/teaching/questions/index.ts";
+import type { Question } from "../../../../src/features/teaching/questions/index.ts";
 import type {
   Board,
   BoardFrame,
   BoardSpot,
 } from "../../../../src/features/teaching/pages/practice/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { firstQuestions } from "./first-questions.ts";
 import { wholeProof } from "./whole-proof.ts";
 
 const kinds = ["together", "safe", "lost"] as const;
-
-function questionsOf(kind: (typeof kinds)[number], count: number): readonly Question[] {
-  return Array.from({ length: count }, (_, seed) =>
-    generateQuestion(kind, seed, createTranslator({})),
-  );
-}
 
 /** Each log as one digit for each term. */
 function logsOf({ nodes }: Board): readonly string[] {
@@ -35,7 +26,7 @@ function filmOf(question: Question): { frames: readonly BoardFrame[]; end: Board
 
 longTest("boards are varied, no fixed guess pays, and a seed keeps its question", () => {
   const hashes = kinds.map((kind) => {
-    const questions = questionsOf(kind, 300);
+    const questions = firstQuestions(kind, 300);
     assert.ok(new Set(questions.map(({ board }) => logsOf(board).join())).size > 250, kind);
     const answers = questions.map(({ parts }) => parts.map(({ right }) => right).join(";"));
     const commonest = Math.max(
@@ -55,7 +46,7 @@ longTest("boards are varied, no fixed guess pays, and a seed keeps its question"
 });
 
 longTest("the length of the longest log does not tell whether logs can occur together", () => {
-  const questions = questionsOf("together", 300);
+  const questions = firstQuestions("together", 300);
   const answersFor = (length: number) =>
     questions
       .filter(({ board }) => Math.max(...board.nodes.map(({ log }) => log.length)) === length)
@@ -68,14 +59,14 @@ longTest("the length of the longest log does not tell whether logs can occur tog
 });
 
 longTest("on most boards, the safe entries are not just the committed ones", () => {
-  const differing = questionsOf("safe", 300).filter(
+  const differing = firstQuestions("safe", 300).filter(
     ({ parts: [committed, safe] }) => committed?.right.join() !== safe?.right.join(),
   );
   assert.ok(differing.length > 150, `${differing.length} of 300`);
 });
 
 longTest("a film that does not begin with the question's logs says so", () => {
-  for (const question of kinds.flatMap((kind) => questionsOf(kind, 6))) {
+  for (const question of kinds.flatMap((kind) => firstQuestions(kind, 6))) {
     const [first] = filmOf(question).frames;
     assert.ok(first !== undefined);
     if (logsOf(first.board).join() === logsOf(question.board).join()) continue;
@@ -84,7 +75,7 @@ longTest("a film that does not begin with the question's logs says so", () => {
 });
 
 longTest("real nodes reach the logs that can occur together, and refuse the others", () => {
-  for (const question of questionsOf("together", 30)) {
+  for (const question of firstQuestions("together", 30)) {
     const { frames, end } = filmOf(question);
     if (question.parts[0]?.right[0] === "yes") {
       assert.deepEqual(logsOf(end), logsOf(question.board));
@@ -100,7 +91,7 @@ longTest("real nodes reach the logs that can occur together, and refuse the othe
 });
 
 longTest("a real leader commits the committed entries, and only the safe ones survive", () => {
-  for (const question of questionsOf("safe", 20)) {
+  for (const question of firstQuestions("safe", 20)) {
     const { frames, end } = filmOf(question);
     const [committed, safe] = question.parts.map(({ right }) => {
       return right.filter((id) => id !== "none").length;
@@ -123,7 +114,7 @@ longTest("a real leader commits the committed entries, and only the safe ones su
 });
 
 longTest("a real rival overwrites the entry that can be lost, and is refused otherwise", () => {
-  for (const question of questionsOf("lost", 20)) {
+  for (const question of firstQuestions("lost", 20)) {
     const { frames, end } = filmOf(question);
     const { right = [], marked: [spot] = [] } = question.parts[0] ?? {};
     assert.ok(spot?.kind === "entry");

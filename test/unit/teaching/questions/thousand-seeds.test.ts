@@ -1,13 +1,11 @@
 import assert from "node:assert/strict";
 import {
-  generateQuestion,
   questionKinds,
   type PartWithAnswer,
-  type Question,
 } from "../../../../src/features/teaching/questions/index.ts";
 import type { AnswerOption } from "../../../../src/features/teaching/pages/practice/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { firstQuestions } from "./first-questions.ts";
 import { answerOracles } from "./answer-oracle.ts";
 
 const seeds = 1000;
@@ -31,14 +29,8 @@ const blindGuesses: Readonly<Record<string, Guess>> = {
 const maxAdvantage = 0.15;
 
 for (const kind of questionKinds) {
-  let made: readonly Question[] | undefined;
-  const questions = () =>
-    (made ??= Array.from({ length: seeds }, (_, seed) =>
-      generateQuestion(kind, seed, createTranslator({})),
-    ));
-
   longTest(`${kind}: a plain search gives the same answer, and no other, for 1,000 seeds`, () => {
-    for (const [seed, { board, parts }] of questions().entries()) {
+    for (const [seed, { board, parts }] of firstQuestions(kind, seeds).entries()) {
       const found = answerOracles[kind](board, parts).map((ids) => ids.toSorted());
       const stated = parts.map(({ right }) => right.toSorted());
       assert.deepEqual({ seed, right: stated }, { seed, right: found });
@@ -46,7 +38,9 @@ for (const kind of questionKinds) {
   });
 
   longTest(`${kind}: the right answer can be picked, and no two options look alike`, () => {
-    for (const { options, right, picks, mistakes } of questions().flatMap(({ parts }) => parts)) {
+    for (const { options, right, picks, mistakes } of firstQuestions(kind, seeds).flatMap(
+      ({ parts }) => parts,
+    )) {
       const ids = options.map(({ id }) => id);
       assert(ids.length > 1 && new Set(ids).size === ids.length);
       assert.equal(new Set(options.map(({ label }) => label)).size, ids.length);
@@ -58,7 +52,7 @@ for (const kind of questionKinds) {
 
   longTest(`${kind}: neither its position nor its length tells the right choice`, (context) => {
     for (const at of [0, 1]) {
-      const parts = questions().flatMap((question) => question.parts[at] ?? []);
+      const parts = firstQuestions(kind, seeds).flatMap((question) => question.parts[at] ?? []);
       if (parts.length === 0) continue;
       const chance = meanOf(parts, ({ options }) => 1 / options.length);
       const shares = Object.entries(blindGuesses).map(([name, guess]) => {

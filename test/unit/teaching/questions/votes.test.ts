@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import {
-  generateQuestion,
-  type PartWithAnswer,
-  type Question,
+import type {
+  PartWithAnswer,
+  Question,
 } from "../../../../src/features/teaching/questions/index.ts";
 import type {
   AnswerOption,
@@ -12,24 +11,15 @@ import type {
   BoardNode,
   BoardSpot,
 } from "../../../../src/features/teaching/pages/practice/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { firstQuestions } from "./first-questions.ts";
 import { wholeProof } from "./whole-proof.ts";
 
 // The questions about votes and requests: election, reply and repair.
 
 const kinds = ["election", "reply", "repair"] as const;
 type Kind = (typeof kinds)[number];
-
-const made: Record<Kind, Question[]> = { election: [], reply: [], repair: [] };
-
-function questions(kind: Kind, count = 1000): readonly Question[] {
-  const known = made[kind];
-  while (known.length < count)
-    known.push(generateQuestion(kind, known.length, createTranslator({})));
-  return known.slice(0, count);
-}
 
 const termsOf = ({ log }: BoardNode) => log.map(({ term }) => term);
 
@@ -96,7 +86,7 @@ for (const kind of kinds) {
     `${kind}: a seed gives the same question for ever, because stored answers are marked later`,
     () => {
       const hash = createHash("sha256");
-      for (const { board, parts } of questions(kind)) {
+      for (const { board, parts } of firstQuestions(kind)) {
         hash.update(factsOf(board));
         hash.update(
           JSON.stringify(
@@ -115,7 +105,7 @@ for (const kind of kinds) {
   longTest(
     `${kind}: most boards are different, and on most a known mistake gives another answer`,
     () => {
-      const all = questions(kind);
+      const all = firstQuestions(kind);
       assert(new Set(all.map(({ board }) => factsOf(board))).size > 800);
       assert(all.filter(({ parts }) => parts[0]?.mistakes.length !== 0).length > 750);
     },
@@ -124,7 +114,7 @@ for (const kind of kinds) {
   longTest(
     `${kind}: the board is small, every option is on it, and every answer can be picked`,
     () => {
-      for (const { board, parts } of questions(kind)) {
+      for (const { board, parts } of firstQuestions(kind)) {
         assert(board.nodes.every(({ log }) => log.length <= 7));
         for (const { options, marked, picks, right, mistakes } of parts) {
           const ids = options.map(({ id }) => id);
@@ -147,7 +137,7 @@ for (const kind of kinds) {
   );
 
   longTest(`${kind}: the right answer is not told by its id, its position or its length`, () => {
-    const parts = questions(kind).flatMap((question) => question.parts);
+    const parts = firstQuestions(kind).flatMap((question) => question.parts);
     const alike = grouped(parts, ({ prompt }) => prompt.replaceAll(/\d/g, ""));
     for (const [prompt, group] of alike) {
       const positionsOf = (order: (options: readonly AnswerOption[]) => readonly AnswerOption[]) =>
@@ -169,7 +159,7 @@ for (const kind of kinds) {
 
 /** The frames of the first proofs, each of which starts from its question's board and is short. */
 function proofs(kind: Kind): readonly (Question & { boards: readonly Board[]; last: Board })[] {
-  return questions(kind, caseCount(48)).map((question) => {
+  return firstQuestions(kind, caseCount(48)).map((question) => {
     const boards = wholeProof(question).frames.map(({ board }) => board);
     assert.deepEqual(boards[0], question.board);
     // A repair takes two frames for each request.
@@ -263,7 +253,7 @@ longTest(
   "a request is refused by exactly one rule, which the board shows, and every rule occurs",
   () => {
     const seen = new Set<string>();
-    for (const { board, parts } of questions("reply")) {
+    for (const { board, parts } of firstQuestions("reply")) {
       const isRefused = parts[0]?.right[0]?.startsWith("no:") === true;
       const objections = objectionsOn(board);
       assert.deepEqual(objections, isRefused ? parts[1]?.right : []);

@@ -128,7 +128,7 @@ test("what only Oniguruma has is not checked as if it were something else", asyn
   assert.equal((await checkPattern(pattern("a++", "Oniguruma"))).kind, "unknown");
 });
 
-test("the tool tells what would run for ever from what does not", async () => {
+longTest("the tool tells what would run for ever from what does not", async () => {
   for (const engine of ["JavaScript", "Oniguruma"] as const) {
     const verdict = await checkPattern(pattern(planted, engine));
     assert(verdict.kind === "vulnerable" && verdict.complexity === "exponential");

@@ -11,6 +11,7 @@ import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 import { folderWith, fullMarks, prefixed } from "../../marking/class-fixtures.ts";
 import { commandFile } from "../../support/entry-points.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const node = [process.execPath, join(import.meta.dirname, "fixed-leader.ts"), "unelected"];
 
@@ -41,17 +42,20 @@ function stopReading({ stdout, stderr }: ChildProcessWithoutNullStreams): void {
   stderr.destroy();
 }
 
-test("mark writes its file and has its exit code although nobody reads its output", async (t) => {
-  const folder = await folderWith(t, {
-    ...prefixed("class/anna/", fullMarks),
-    "class/bo/a.log": "",
-  });
-  const { code } = await raftLab(folder, ["mark", "class", "--out", "m.csv"], stopReading);
-  assert.equal(code, 1);
-  assert.match(await readFile(join(folder, "m.csv"), "utf8"), /anna/);
-});
+longTest(
+  "mark writes its file and has its exit code although nobody reads its output",
+  async (t) => {
+    const folder = await folderWith(t, {
+      ...prefixed("class/anna/", fullMarks),
+      "class/bo/a.log": "",
+    });
+    const { code } = await raftLab(folder, ["mark", "class", "--out", "m.csv"], stopReading);
+    assert.equal(code, 1);
+    assert.match(await readFile(join(folder, "m.csv"), "utf8"), /anna/);
+  },
+);
 
-test("run saves its run and has its exit code although nobody reads its output", async (t) => {
+longTest("run saves its run and has its exit code although nobody reads its output", async (t) => {
   const folder = await folderWith(t, {});
   const { code } = await raftLab(folder, brokenRun("--out", "a.rafttrace"), stopReading);
   assert.deepEqual([code, await readdir(folder)], [1, ["a.rafttrace"]]);
@@ -105,7 +109,7 @@ test("a folder without the right to write is refused", withModes, async (t) => {
   assert.equal(stdout, "a.csv cannot be written: you have no permission to write there\n");
 });
 
-test("a run whose folder is removed meanwhile is reported, and saved elsewhere", async (t) => {
+longTest("a run whose folder is removed meanwhile is reported, and saved elsewhere", async (t) => {
   const folder = await folderWith(t, {});
   await mkdir(join(folder, "runs"));
   const args = [...brokenRun("--out", "runs/a.rafttrace"), "removing", join(folder, "runs")];
@@ -117,7 +121,7 @@ test("a run whose folder is removed meanwhile is reported, and saved elsewhere",
   assert.equal((await openRun(other)).kind, "run");
 });
 
-test("run says that the folder for temporary files is missing", async (t) => {
+longTest("run says that the folder for temporary files is missing", async (t) => {
   const folder = await folderWith(t, {});
   const { code, err } = await raftLab(folder, brokenRun(), undefined, join(folder, "none"));
   assert.equal(code, 2);
@@ -126,14 +130,17 @@ test("run says that the folder for temporary files is missing", async (t) => {
 
 const controls = "\u009b2J\u007f\u202e\u2066";
 
-test("the JSON of run has no character that controls a terminal, and the same value", async (t) => {
-  const folder = await folderWith(t, {
-    [`node${controls}.py`]: "import raftos\nraftos.register()\n",
-  });
-  const { out } = await raftLab(folder, [...brokenRun("--format", "json"), controls]);
-  const { out: proposal } = await raftLab(folder, ["run"]);
-  for (const text of [out, proposal]) {
-    assert.doesNotMatch(text, /[\u007f-\u009f\u202e\u2066]/);
-    assert(JSON.stringify(parse(text)).includes(controls), text);
-  }
-});
+longTest(
+  "the JSON of run has no character that controls a terminal, and the same value",
+  async (t) => {
+    const folder = await folderWith(t, {
+      [`node${controls}.py`]: "import raftos\nraftos.register()\n",
+    });
+    const { out } = await raftLab(folder, [...brokenRun("--format", "json"), controls]);
+    const { out: proposal } = await raftLab(folder, ["run"]);
+    for (const text of [out, proposal]) {
+      assert.doesNotMatch(text, /[\u007f-\u009f\u202e\u2066]/);
+      assert(JSON.stringify(parse(text)).includes(controls), text);
+    }
+  },
+);

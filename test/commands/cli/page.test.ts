@@ -7,6 +7,7 @@ import { after, test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const released = join(import.meta.dirname, "../../released");
 const failure = join(released, "01388a2/1-traces/virtual.rafttrace");
@@ -68,20 +69,23 @@ test("the command says what the page shows of a program before it writes the pag
   assert.equal((await page("simulation.html", simulation)).first, "");
 });
 
-test("a page gives back the run of each release, of a report, and of another page", async () => {
-  const runs = [
-    "e9fd98e/traces/live",
-    "225f3d1/2-traces/moment",
-    "225f3d1/2-traces/recording",
-    "01388a2/1-traces/own-nodes",
-    "01388a2/1-traces/played-log",
-  ].map((name) => join(released, `${name}.rafttrace`));
-  for (const source of [...runs, report, failure, at("back.html")]) {
-    const before = await runIn(source);
-    assert.equal((await page("back.html", source, "--force")).code, 0, source);
-    assert.deepEqual(await runIn(at("back.html")), before, source);
-  }
-});
+longTest(
+  "a page gives back the run of each release, of a report, and of another page",
+  async () => {
+    const runs = [
+      "e9fd98e/traces/live",
+      "225f3d1/2-traces/moment",
+      "225f3d1/2-traces/recording",
+      "01388a2/1-traces/own-nodes",
+      "01388a2/1-traces/played-log",
+    ].map((name) => join(released, `${name}.rafttrace`));
+    for (const source of [...runs, report, failure, at("back.html")]) {
+      const before = await runIn(source);
+      assert.equal((await page("back.html", source, "--force")).code, 0, source);
+      assert.deepEqual(await runIn(at("back.html")), before, source);
+    }
+  },
+);
 
 test("logs are played, as a folder or as files, and the page names no folder above them", async () => {
   const logs = at("logs");

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { typedIn } from "../../../src/features/teaching/report/index.ts";
 import { labStudent } from "../../unit/teaching/checklist/lab-student.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures");
 const savedRun = join(fixtures, "runs/version-2.rafttrace");
@@ -54,16 +55,19 @@ test("files of raftos become Markdown, with its pictures in a folder beside it",
   assert.match(svg, /^<svg [\s\S]*data_id=901[\s\S]*<\/svg>\s*$/);
 });
 
-test("a report that is replaced by a worse one is kept, even if it has no answers", async () => {
-  const student = await labStudent();
-  const { folder: lab, report: file } = student.paths;
-  await student.does('submit "x=1"', "crash n1", "restart n1");
-  await student.writesReport();
-  const finished = await readFile(file, "utf8");
-  await student.does();
-  assert.match((await report(lab, "--out", file, "--force")).out, /kept as .*\.html\.bak\.$/m);
-  assert.equal(await readFile(`${file}.bak`, "utf8"), finished);
-});
+longTest(
+  "a report that is replaced by a worse one is kept, even if it has no answers",
+  async () => {
+    const student = await labStudent();
+    const { folder: lab, report: file } = student.paths;
+    await student.does('submit "x=1"', "crash n1", "restart n1");
+    await student.writesReport();
+    const finished = await readFile(file, "utf8");
+    await student.does();
+    assert.match((await report(lab, "--out", file, "--force")).out, /kept as .*\.html\.bak\.$/m);
+    assert.equal(await readFile(`${file}.bak`, "utf8"), finished);
+  },
+);
 
 test("what somebody may have worked on is only replaced by force", async () => {
   const file = join(folder, "mine.md");

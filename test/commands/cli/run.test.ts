@@ -9,6 +9,7 @@ import * as v from "valibot";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 import { commandFile } from "../../support/entry-points.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const node = [process.execPath, join(import.meta.dirname, "fixed-leader.ts")];
 
@@ -80,14 +81,20 @@ test("a broken rule ends with 1, and stdout has only JSON", async (t) => {
   assert.match(err, /^Starting 3 nodes/);
 });
 
-test("a win on refusals alone is a hint that shows its guess, because the flag may be inverted", async (t) => {
-  const flags = "run --wire maelstrom --seconds 0.5 --format json --".split(" ");
-  const { code, out } = await raftLab(await emptyFolder(t), [...flags, ...node, "refused"]);
-  const { findings } = v.parse(v.object({ findings: v.array(v.looseObject({})) }), JSON.parse(out));
-  const found = findings.find(({ check }) => check === "leader-has-majority");
-  assert.deepEqual([code, found?.["isHint"]], [0, true], out);
-  assert.match(JSON.stringify(found), /with 1 vote.*This depends on a guess/);
-});
+longTest(
+  "a win on refusals alone is a hint that shows its guess, because the flag may be inverted",
+  async (t) => {
+    const flags = "run --wire maelstrom --seconds 0.5 --format json --".split(" ");
+    const { code, out } = await raftLab(await emptyFolder(t), [...flags, ...node, "refused"]);
+    const { findings } = v.parse(
+      v.object({ findings: v.array(v.looseObject({})) }),
+      JSON.parse(out),
+    );
+    const found = findings.find(({ check }) => check === "leader-has-majority");
+    assert.deepEqual([code, found?.["isHint"]], [0, true], out);
+    assert.match(JSON.stringify(found), /with 1 vote.*This depends on a guess/);
+  },
+);
 
 test(
   "Ctrl+C ends all nodes, and the run is reported and saved with its steps",
@@ -180,7 +187,7 @@ test("without the file, a proposal is printed, and nothing is written", async (t
   assert.match(out, /"command":/);
 });
 
-test("the course's lab keeps its files, and check, report and mark read them", async (t) => {
+longTest("the course's lab keeps its files, and check, report and mark read them", async (t) => {
   const folder = await emptyFolder(t);
   const command = [process.execPath, join(import.meta.dirname, "lab-script.ts"), "{number}"];
   const setup = { wire: "raftos", command, copy: true, address: "127.0.0.1:{index+8001}" };

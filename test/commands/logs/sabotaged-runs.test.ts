@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { bugs } from "../../sabotage/bugs.ts";
 import { SourceCopy } from "../../sabotage/source-copy.ts";
+import { longTest } from "../../support/long-test.ts";
 
 // Two of the bugs that `npm run trial -- logs:sabotage` plants, in the first seeds only.
 
@@ -10,7 +10,7 @@ const shown = [
   ["a follower's commit index may fall", "committed-overwritten"],
 ] as const;
 
-test("what a node with a bug writes shows the bug", async () => {
+longTest("what a node with a bug writes shows the bug", async () => {
   await Promise.all(
     shown.map(async ([name, code]) => {
       const bug = bugs.find((each) => each.name === name);

@@ -10,6 +10,7 @@ import { readSavedRealRun } from "../../logs/real-cluster/saved-run.ts";
 import { operatorForms } from "../../logs/real-cluster/operator-forms.ts";
 import { runLeadersCommand } from "../../logs/real-cluster/leaders-output.ts";
 import { trueRunOf } from "../../logs/real-cluster/true-run.ts";
+import { longTest } from "../../support/long-test.ts";
 
 // Logs of three real nodes each. `truth.txt` says what was done to them.
 const fixtures = join(import.meta.dirname, "../../fixtures/real-clusters");
@@ -40,21 +41,24 @@ function unpacked(t: TestContext, program: string): string {
 }
 
 for (const [program, [kinds, longest]] of Object.entries(runs)) {
-  test(`each span contains the truth about a real cluster of ${program}, and each kind of end is right`, async (t) => {
-    const folder = unpacked(t, program);
-    const reported = await runLeadersCommand(folder);
-    const verdict = checkRun(trueRunOf(readSavedRealRun(folder)), reported);
-    assert.deepEqual(verdict.mistakes, []);
-    const endings = reported.analyses.flatMap((account) =>
-      account.endings.flatMap((each) => each ?? []),
-    );
-    assert.equal(endings.map(({ kind }) => kind).join(" "), kinds);
-    assert.match(verdict.longest, longest);
-    assert.match(
-      reported.printed,
-      /^Stands out: (?:n\d ended without a stop|n\d lost the majority|a new leadership) /m,
-    );
-  });
+  longTest(
+    `each span contains the truth about a real cluster of ${program}, and each kind of end is right`,
+    async (t) => {
+      const folder = unpacked(t, program);
+      const reported = await runLeadersCommand(folder);
+      const verdict = checkRun(trueRunOf(readSavedRealRun(folder)), reported);
+      assert.deepEqual(verdict.mistakes, []);
+      const endings = reported.analyses.flatMap((account) =>
+        account.endings.flatMap((each) => each ?? []),
+      );
+      assert.equal(endings.map(({ kind }) => kind).join(" "), kinds);
+      assert.match(verdict.longest, longest);
+      assert.match(
+        reported.printed,
+        /^Stands out: (?:n\d ended without a stop|n\d lost the majority|a new leadership) /m,
+      );
+    },
+  );
 }
 
 const lossyCases = [

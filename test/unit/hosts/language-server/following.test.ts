@@ -126,7 +126,7 @@ longTest(
   },
 );
 
-test("the same goes for a document that the editor loads again", async (t) => {
+longTest("the same goes for a document that the editor loads again", async (t) => {
   const lab = await Lab.at(unhurried, t, [good, good, good]);
   await waitUntilQuiet();
   const before = lab.editor.published.length;

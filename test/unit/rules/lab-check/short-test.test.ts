@@ -14,6 +14,7 @@ import {
   type LabCheck,
   type ShortTestRun,
 } from "../../../../src/features/go-lab/lab-check/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { causeIn, checkOf, failedShortRun, failing, passing, shortRecordOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
 
@@ -98,7 +99,7 @@ const randomShortRun = fc.oneof(
     .map((about) => failedShortRun(...about)),
 );
 
-test("no order of results removes a proven failure, and the counts add up", () => {
+longTest("no order of results removes a proven failure, and the counts add up", () => {
   const results = fc
     .tuple(randomRuns, fc.array(randomShortRun, { maxLength: 20, size: "max" }))
     .chain((both) => {

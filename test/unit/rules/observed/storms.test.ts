@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { RuleId } from "../../../../src/raft/index.ts";
 import type { Finding } from "../../../../src/rules/index.ts";
 import { runSeed } from "../../../../tools/fuzz/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { findingsOf, replicationRules } from "./replication-rules.ts";
 import { stormFacts } from "./storm-facts.ts";
 
@@ -36,7 +37,7 @@ const noticed = [
 ] as const;
 
 for (const [ignored, rule] of noticed) {
-  test(`if our own nodes ignore ${ignored}, a storm shows it as ${rule}`, () => {
+  longTest(`if our own nodes ignore ${ignored}, a storm shows it as ${rule}`, () => {
     assert(seeds.some((seed) => foundIn(seed, [ignored]).some((each) => each.rule === rule)));
   });
 }

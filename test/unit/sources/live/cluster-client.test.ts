@@ -45,7 +45,7 @@ longTest(
   },
 );
 
-test("a node that does not answer in time is let go", async (t) => {
+longTest("a node that does not answer in time is let go", async (t) => {
   const { server, closed } = await serve(t);
   const client = new ClusterClient({ ports: () => [server.port], token });
   t.after(() => client.close());

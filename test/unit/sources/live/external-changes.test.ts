@@ -3,6 +3,7 @@ import { rmSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { longTest } from "../../../support/long-test.ts";
 import { watchDisk, type DiskStep } from "./disk-steps.ts";
 import { saveModes } from "./editors.ts";
 import { folderFor } from "./folders.ts";
@@ -61,43 +62,50 @@ async function nodeWhere(t: TestContext, isRefused: (step: DiskStep) => boolean)
   return { folder, failed, told, store };
 }
 
-test("a log file that cannot be written for a while is completed with the next entry", async (t) => {
-  let isReadOnly = false;
-  const { folder, failed, told, store } = await nodeWhere(
-    t,
-    (step) => isReadOnly && "file" in step && step.file === `${stem}.log` && step.kind !== "rename",
-  );
-  await store();
-  isReadOnly = true;
-  await store();
-  await store();
-  assert.deepEqual(failed, [`${stem}.log`]);
-  isReadOnly = false;
-  await store();
-  assert.equal(await content(folder, "log"), lines("1a=1 1a=2 1a=3 1a=4"));
-  assert.deepEqual(told, [{ kind: "fileCompleted", file: `${stem}.log` }]);
-  assert.deepEqual(await differencesIn(folder), []);
-});
+longTest(
+  "a log file that cannot be written for a while is completed with the next entry",
+  async (t) => {
+    let isReadOnly = false;
+    const { folder, failed, told, store } = await nodeWhere(
+      t,
+      (step) =>
+        isReadOnly && "file" in step && step.file === `${stem}.log` && step.kind !== "rename",
+    );
+    await store();
+    isReadOnly = true;
+    await store();
+    await store();
+    assert.deepEqual(failed, [`${stem}.log`]);
+    isReadOnly = false;
+    await store();
+    assert.equal(await content(folder, "log"), lines("1a=1 1a=2 1a=3 1a=4"));
+    assert.deepEqual(told, [{ kind: "fileCompleted", file: `${stem}.log` }]);
+    assert.deepEqual(await differencesIn(folder), []);
+  },
+);
 
-test("a version that is kept aside is told, though the file cannot be written anew yet", async (t) => {
-  let refused: readonly DiskStep["kind"][] = [];
-  const { folder, told, store } = await nodeWhere(
-    t,
-    (step) => refused.includes(step.kind) && "file" in step && step.file === `${stem}.log`,
-  );
-  await store();
-  refused = ["write"];
-  await store();
-  await put(folder, "log", "mine");
-  refused = ["create"];
-  await store();
-  assert.deepEqual(told, [
-    { kind: "fileDiffers", file: `${stem}.log`, keptAs: `${stem}.log.differs` },
-  ]);
-  refused = [];
-  await store();
-  assert.equal(await content(folder, "log"), lines("1a=1 1a=2 1a=3 1a=4"));
-});
+longTest(
+  "a version that is kept aside is told, though the file cannot be written anew yet",
+  async (t) => {
+    let refused: readonly DiskStep["kind"][] = [];
+    const { folder, told, store } = await nodeWhere(
+      t,
+      (step) => refused.includes(step.kind) && "file" in step && step.file === `${stem}.log`,
+    );
+    await store();
+    refused = ["write"];
+    await store();
+    await put(folder, "log", "mine");
+    refused = ["create"];
+    await store();
+    assert.deepEqual(told, [
+      { kind: "fileDiffers", file: `${stem}.log`, keptAs: `${stem}.log.differs` },
+    ]);
+    refused = [];
+    await store();
+    assert.equal(await content(folder, "log"), lines("1a=1 1a=2 1a=3 1a=4"));
+  },
+);
 
 test("a log file that is saved, then deleted while its node looks, is written anew", async (t) => {
   let opens = Number.NaN;
@@ -148,14 +156,17 @@ test("a file that another program follows is written all the same", async (t) =>
   assert.deepEqual(await differencesIn(folder), []);
 });
 
-test("where a file can be neither replaced nor written, whoever writes it is told so", async (t) => {
-  const folder = await folderFor(t);
-  watchDisk(t, folder, {
-    before({ kind }) {
-      if (kind === "rename") throw failure("EPERM");
-    },
-  });
-  // The file does not exist, so it cannot be overwritten either.
-  await assert.rejects(replaceFileText(join(folder, "n1.storage"), "{}"), /EPERM/);
-  assert.deepEqual(await readdir(folder), []);
-});
+longTest(
+  "where a file can be neither replaced nor written, whoever writes it is told so",
+  async (t) => {
+    const folder = await folderFor(t);
+    watchDisk(t, folder, {
+      before({ kind }) {
+        if (kind === "rename") throw failure("EPERM");
+      },
+    });
+    // The file does not exist, so it cannot be overwritten either.
+    await assert.rejects(replaceFileText(join(folder, "n1.storage"), "{}"), /EPERM/);
+    assert.deepEqual(await readdir(folder), []);
+  },
+);

@@ -211,7 +211,7 @@ test("when a port is taken, only the socket moves, and the user is told", async 
   assertSame(await after.files("log"));
 });
 
-test("a torn end of the wal is cut off and told", async (context) => {
+longTest("a torn end of the wal is cut off and told", async (context) => {
   const folder = await folderOf(context);
   const before = await Lab.open(context, folder, { size: 1 });
   await before.write('{"x": 1}');
@@ -569,7 +569,7 @@ test("a folder with raftos's files only is imported and goes on from there", asy
   assert.equal(assertSame(await lab.files("stateMachine")), '{"data_id": 4}');
 });
 
-test("nodes that raftos knew as localhost keep that name in their files", async (context) => {
+longTest("nodes that raftos knew as localhost keep that name in their files", async (context) => {
   const folder = await folderOf(context);
   await writeFile(join(folder, "localhost_8000.log"), '{"term": 1, "command": {"a": 1}}\n');
   await writeFile(join(folder, "localhost_8000.storage"), '{"term": 1, "voted_for": null}');
@@ -611,61 +611,65 @@ test("a snapshot without a cluster.json is told, and no log beside it is taken f
   assert.equal(contents.problems[0]?.file, "127.0.0.1_8000.snapshot");
 });
 
-test("nodes go on from their snapshots, and their log files keep every entry", async (context) => {
-  const folder = await folderOf(context);
-  const before = await Lab.open(context, folder, { size: 3 });
-  for (let i = 1; i <= 12; i++) await before.write(`{"x${i % 5}": ${i}}`);
-  await before.agreed();
-  const whole = assertSame(await before.files("log"));
-  const state = assertSame(await before.files("stateMachine"));
-  const { members } = before.cluster;
-  await before.cluster.close();
+longTest(
+  "nodes go on from their snapshots, and their log files keep every entry",
+  async (context) => {
+    const folder = await folderOf(context);
+    const before = await Lab.open(context, folder, { size: 3 });
+    for (let i = 1; i <= 12; i++) await before.write(`{"x${i % 5}": ${i}}`);
+    await before.agreed();
+    const whole = assertSame(await before.files("log"));
+    const state = assertSame(await before.files("stateMachine"));
+    const { members } = before.cluster;
+    await before.cluster.close();
 
-  const found = await readClusterFile(folder);
-  assert(found.kind === "cluster");
-  const { cluster } = found.file;
-  for (const node of members) {
-    const fileFailed = (): never => assert.fail();
-    const addressOf = (id: string): string => members.find((each) => each.id === id)?.address ?? id;
-    const options = { folder, cluster, addressOf, fileFailed };
-    const opened = await openNodeFiles(node, options, () => {});
-    assert(opened.kind === "opened");
-    const { saved } = opened.files;
-    const [index, term] = [lastIndex(saved.log), lastTerm(saved.log)];
-    const configuration = { voters: members.map(({ id }) => id), outgoing: [], learners: [] };
-    const snapshot = { index, term, configuration, data: state };
-    const change = { vote: null, log: null, snapshot: { snapshot, logStart: index - 2 } };
-    await opened.files.save([change]);
-    await opened.files.close();
-  }
+    const found = await readClusterFile(folder);
+    assert(found.kind === "cluster");
+    const { cluster } = found.file;
+    for (const node of members) {
+      const fileFailed = (): never => assert.fail();
+      const addressOf = (id: string): string =>
+        members.find((each) => each.id === id)?.address ?? id;
+      const options = { folder, cluster, addressOf, fileFailed };
+      const opened = await openNodeFiles(node, options, () => {});
+      assert(opened.kind === "opened");
+      const { saved } = opened.files;
+      const [index, term] = [lastIndex(saved.log), lastTerm(saved.log)];
+      const configuration = { voters: members.map(({ id }) => id), outgoing: [], learners: [] };
+      const snapshot = { index, term, configuration, data: state };
+      const change = { vote: null, log: null, snapshot: { snapshot, logStart: index - 2 } };
+      await opened.files.save([change]);
+      await opened.files.close();
+    }
 
-  const lab = await Lab.open(context, folder, { size: 3 });
-  assert(!lab.events.some(({ kind }) => kind === "failed"));
-  const index = await lab.write('{"x1": "after"}');
-  for (const { id } of members) {
-    await lab.until("everybody to have applied it", () =>
-      lab.events.find(
-        (event) =>
-          event.kind === "applied" &&
-          event.node === id &&
-          event.first + event.entries.length > index,
-      ),
-    );
-  }
-  await lab.cluster.settled();
-  assert.deepEqual(await lab.cluster.compareFiles(), []);
-  const now = assertSame(await lab.files("log"));
-  assert(now.startsWith(whole) && now.endsWith('"command": {"x1": "after"}}\n'));
-  assert.match(assertSame(await lab.files("stateMachine")), /"x1": "after"/);
-  const nodeOutputs = await lab.files("nodeOutput");
-  for (const nodeOutput of nodeOutputs) assert.doesNotMatch(nodeOutput, /begins after entry/);
+    const lab = await Lab.open(context, folder, { size: 3 });
+    assert(!lab.events.some(({ kind }) => kind === "failed"));
+    const index = await lab.write('{"x1": "after"}');
+    for (const { id } of members) {
+      await lab.until("everybody to have applied it", () =>
+        lab.events.find(
+          (event) =>
+            event.kind === "applied" &&
+            event.node === id &&
+            event.first + event.entries.length > index,
+        ),
+      );
+    }
+    await lab.cluster.settled();
+    assert.deepEqual(await lab.cluster.compareFiles(), []);
+    const now = assertSame(await lab.files("log"));
+    assert(now.startsWith(whole) && now.endsWith('"command": {"x1": "after"}}\n'));
+    assert.match(assertSame(await lab.files("stateMachine")), /"x1": "after"/);
+    const nodeOutputs = await lab.files("nodeOutput");
+    for (const nodeOutput of nodeOutputs) assert.doesNotMatch(nodeOutput, /begins after entry/);
 
-  // A new cluster in the same folder removes the old snapshots.
-  await lab.cluster.close();
-  const anew = await Lab.open(context, folder, { size: 3, startAnew: true });
-  await anew.cluster.close();
-  assert(!(await readdir(folder)).some((name) => name.includes(".snapshot")));
-});
+    // A new cluster in the same folder removes the old snapshots.
+    await lab.cluster.close();
+    const anew = await Lab.open(context, folder, { size: 3, startAnew: true });
+    await anew.cluster.close();
+    assert(!(await readdir(folder)).some((name) => name.includes(".snapshot")));
+  },
+);
 
 function member(number: number, port = 8000) {
   return { id: `n${number}`, name: `node${number}`, address: `127.0.0.1:${port}` };

@@ -57,36 +57,39 @@ longTest(
   },
 );
 
-test("a removal that was cut short after it was committed is brought to its end by the next start", async (context) => {
-  const folder = await folderOf(context);
-  const before = await Lab.open(context, folder, { size: 3, preset });
-  await before.write('{"x": 1}');
-  await change(before, { kind: "removeNode", node: "n3" }, "nodeRemoved");
-  await before.agreed();
-  await before.cluster.close();
-  const found = await readClusterFile(folder);
-  assert(found.kind === "cluster");
-  const { file } = found;
-  assert.deepEqual(file.departing, []);
-  // As if the process had ended after the commit, but before it wrote the file.
-  const members = [...file.members, ...file.departed];
-  await writeClusterFile(folder, { ...file, members, departed: [], departing: ["n3"] });
+longTest(
+  "a removal that was cut short after it was committed is brought to its end by the next start",
+  async (context) => {
+    const folder = await folderOf(context);
+    const before = await Lab.open(context, folder, { size: 3, preset });
+    await before.write('{"x": 1}');
+    await change(before, { kind: "removeNode", node: "n3" }, "nodeRemoved");
+    await before.agreed();
+    await before.cluster.close();
+    const found = await readClusterFile(folder);
+    assert(found.kind === "cluster");
+    const { file } = found;
+    assert.deepEqual(file.departing, []);
+    // As if the process had ended after the commit, but before it wrote the file.
+    const members = [...file.members, ...file.departed];
+    await writeClusterFile(folder, { ...file, members, departed: [], departing: ["n3"] });
 
-  const after = await Lab.open(context, folder, { size: 3, preset });
-  await after.write('{"x": 2}');
-  const removed = await after.until("it to be gone", () =>
-    after.events.find((event) => event.kind === "nodeRemoved"),
-  );
-  assert(removed.kind === "nodeRemoved" && removed.member === "n3" && removed.action === null);
-  await after.write('{"x": 3}');
-  await after.agreed();
-  assert.deepEqual(idsOf(after), ["n1", "n2"]);
-  assertNothingFound(after);
-  await after.cluster.close();
-  const then = await readClusterFile(folder);
-  assert(then.kind === "cluster");
-  assert.deepEqual([then.file.departing, then.file.departed.map(({ id }) => id)], [[], ["n3"]]);
-});
+    const after = await Lab.open(context, folder, { size: 3, preset });
+    await after.write('{"x": 2}');
+    const removed = await after.until("it to be gone", () =>
+      after.events.find((event) => event.kind === "nodeRemoved"),
+    );
+    assert(removed.kind === "nodeRemoved" && removed.member === "n3" && removed.action === null);
+    await after.write('{"x": 3}');
+    await after.agreed();
+    assert.deepEqual(idsOf(after), ["n1", "n2"]);
+    assertNothingFound(after);
+    await after.cluster.close();
+    const then = await readClusterFile(folder);
+    assert(then.kind === "cluster");
+    assert.deepEqual([then.file.departing, then.file.departed.map(({ id }) => id)], [[], ["n3"]]);
+  },
+);
 
 test("the file says that a node is to go before the leader is asked, and not if nothing comes of it", async (context) => {
   const folder = await folderOf(context);
@@ -131,20 +134,23 @@ test("the file can be read however many have left, as far as ids reach", async (
   assert.equal(readMembers(await readFile(join(folder, "cluster.json"), "utf8")).size, 9999);
 });
 
-test("a cluster.json from before members could change is read, and says who the founders are", async (context) => {
-  const folder = await folderOf(context);
-  const before = await Lab.open(context, folder, { size: 2, preset });
-  await before.write('{"x": 1}');
-  await before.cluster.close();
-  const path = join(folder, "cluster.json");
-  const { founders, departed, departing, ...old } = Object.fromEntries(
-    Object.entries(JSON.parse(await readFile(path, "utf8"))),
-  );
-  assert.deepEqual([founders, departed, departing], [["n1", "n2"], [], []]);
-  await writeFile(path, JSON.stringify(old));
-  const after = await Lab.open(context, folder, { size: 2, preset });
-  await after.write('{"x": 2}');
-  const started = after.events.find((event) => event.kind === "started");
-  assert(started?.kind === "started");
-  assert.deepEqual(started.members, ["n1", "n2"]);
-});
+longTest(
+  "a cluster.json from before members could change is read, and says who the founders are",
+  async (context) => {
+    const folder = await folderOf(context);
+    const before = await Lab.open(context, folder, { size: 2, preset });
+    await before.write('{"x": 1}');
+    await before.cluster.close();
+    const path = join(folder, "cluster.json");
+    const { founders, departed, departing, ...old } = Object.fromEntries(
+      Object.entries(JSON.parse(await readFile(path, "utf8"))),
+    );
+    assert.deepEqual([founders, departed, departing], [["n1", "n2"], [], []]);
+    await writeFile(path, JSON.stringify(old));
+    const after = await Lab.open(context, folder, { size: 2, preset });
+    await after.write('{"x": 2}');
+    const started = after.events.find((event) => event.kind === "started");
+    assert(started?.kind === "started");
+    assert.deepEqual(started.members, ["n1", "n2"]);
+  },
+);

@@ -158,7 +158,7 @@ test("a node does not start while the file cannot say that it belongs to the clu
   assert.deepEqual(idsOf(lab), ["n1"]);
 });
 
-test("a node that nobody takes in leaves again: one change at a time", async (context) => {
+longTest("a node that nobody takes in leaves again: one change at a time", async (context) => {
   const lab = await Lab.open(context, await folderOf(context), { size: 1, preset });
   await lab.write('{"x": 1}');
   // Cuts the messages from the first new node to the leader. So the leader still waits for that
@@ -188,22 +188,25 @@ test("a node that nobody takes in leaves again: one change at a time", async (co
   assert.deepEqual(await lab.cluster.compareFiles(), []);
 });
 
-test("a node that cannot start is not taken in, and the next one is called otherwise", async (context) => {
-  const folder = await folderOf(context);
-  const lab = await Lab.open(context, folder, { size: 1, preset });
-  await lab.write('{"x": 1}');
-  const port = Number(lab.cluster.members[0]?.address.split(":")[1]) + 1;
-  await writeFile(join(folder, `127.0.0.1_${port}.wal`), "no wal\nat all\n");
-  const failed = await lab.act({ kind: "addNode", as: "voter" }, "failed");
-  assert(failed.kind === "failed" && failed.node === "n2");
-  await lab.until("it to be gone", () => lab.events.find(({ kind }) => kind === "nodeRemoved"));
-  assert.deepEqual(idsOf(lab), ["n1"]);
-  assert(!lab.events.some(({ kind }) => kind === "membershipRequested"));
-  await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
-  assert.deepEqual(idsOf(lab), ["n1", "n3"]);
-  await lab.agreed();
-  assert.deepEqual(await lab.cluster.compareFiles(), []);
-});
+longTest(
+  "a node that cannot start is not taken in, and the next one is called otherwise",
+  async (context) => {
+    const folder = await folderOf(context);
+    const lab = await Lab.open(context, folder, { size: 1, preset });
+    await lab.write('{"x": 1}');
+    const port = Number(lab.cluster.members[0]?.address.split(":")[1]) + 1;
+    await writeFile(join(folder, `127.0.0.1_${port}.wal`), "no wal\nat all\n");
+    const failed = await lab.act({ kind: "addNode", as: "voter" }, "failed");
+    assert(failed.kind === "failed" && failed.node === "n2");
+    await lab.until("it to be gone", () => lab.events.find(({ kind }) => kind === "nodeRemoved"));
+    assert.deepEqual(idsOf(lab), ["n1"]);
+    assert(!lab.events.some(({ kind }) => kind === "membershipRequested"));
+    await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
+    assert.deepEqual(idsOf(lab), ["n1", "n3"]);
+    await lab.agreed();
+    assert.deepEqual(await lab.cluster.compareFiles(), []);
+  },
+);
 
 test("a node whose addition was cut short before the file told of it is added with the wal it has", async (context) => {
   const folder = await folderOf(context);

@@ -6,6 +6,7 @@ import { test, type TestContext } from "node:test";
 import { NodeFileStorage } from "../../../../src/features/own-nodes/node-file-storage.ts";
 import { prepareLaunches, readSetup } from "../../../../src/features/own-nodes/setup/index.ts";
 import { until } from "../../../support/until.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 async function write(path: string, text = "text"): Promise<string> {
   await mkdir(dirname(path), { recursive: true });
@@ -72,7 +73,7 @@ test("without copies, only the files of raftos are kept, and no file means no fo
   assert.deepEqual(await namesIn(saved), ["a.storage"]);
 });
 
-test("a copy follows its file during the run, unless the student has edited it", async (t) => {
+longTest("a copy follows its file during the run, unless the student has edited it", async (t) => {
   const { storage, at, kept: saved } = await started(t);
   const names = ["a.storage", "b.storage", "c.storage", "d.storage"];
   for (const name of names) await write(at(1, name));

@@ -429,10 +429,13 @@ async function savedOverLongRest(context: TestContext, last: NodeHappening) {
   return { run, work, saved: (await opened(join(folder, "run.rafttrace"))).history };
 }
 
-test("a long rest before the stop does not push the work out of the saved run", async (context) => {
-  const { work, saved } = await savedOverLongRest(context, { kind: "woke" });
-  assert.deepEqual([saved.start.seq, saved.count], [0, work]);
-});
+longTest(
+  "a long rest before the stop does not push the work out of the saved run",
+  async (context) => {
+    const { work, saved } = await savedOverLongRest(context, { kind: "woke" });
+    assert.deepEqual([saved.start.seq, saved.count], [0, work]);
+  },
+);
 
 test("work after a long rest is kept, with the past that the history still has", async (context) => {
   const { run, saved } = await savedOverLongRest(context, { kind: "leaderKnown", leaderId: null });

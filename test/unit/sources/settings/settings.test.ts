@@ -6,6 +6,7 @@ import {
   wholeNumberSchema,
   type Setting,
 } from "../../../../src/sources/settings/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 /** What `read` makes of a text, and then each mistake with its line. */
 function outcome(text: string, read: (root: Setting) => unknown): readonly unknown[] {
@@ -43,7 +44,7 @@ test("a missing key has the line of the object that lacks it", () => {
   assert.deepEqual(outcome('{\n"client": {\n} }', read), [undefined, "2: Missing."]);
 });
 
-test("a value is refused in a sentence, however deep it is nested", () => {
+longTest("a value is refused in a sentence, however deep it is nested", () => {
   const read = (root: Setting) => root.member("name").read(v.string(), "a text");
   for (let depth = 1_000; depth <= 20_000; depth += 500) {
     const text = `{ "name": ${"[".repeat(depth)}${"]".repeat(depth)} }`;

@@ -5,6 +5,7 @@ import { Conventions } from "../../../../src/features/message-checks/translation
 import { readCorrections } from "../../../../src/features/message-checks/translation/corrections.ts";
 import type { Fields } from "../../../../src/features/message-checks/translation/field-lookup.ts";
 import type { FieldValue } from "../../../../src/features/message-checks/translation/field-value.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 /** A solution whose node 0 leads term 1. Each function returns what the rules get. */
 function solution(corrections = "{}") {
@@ -211,7 +212,7 @@ test("an entry with a negative term only marks a heartbeat, whatever its command
   assert.deepEqual(appendOf(send("AppendEntries", values).request).entries, []);
 });
 
-test("a saved log with unused slots is not checked, and the result says so", () => {
+longTest("a saved log with unused slots is not checked, and the result says so", () => {
   const { conventions, missing } = solution();
   const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));
   assert.equal(conventions.state(0, [1, 0, log], "save").log, undefined);

@@ -176,7 +176,7 @@ test("the answers of one kind stay within their limit, and the numbers go on", (
   assert.match(problems.join(), /more than 200 answers of one kind/);
 });
 
-test("at the limit a wrong answer makes room, and a right one only if no other is left", () => {
+longTest("at the limit a wrong answer makes room, and a right one only if no other is left", () => {
   const answerTo = (number: number, isRight: boolean) => {
     const { parts } = generateQuestion(
       "lost",

@@ -113,7 +113,7 @@ test("steps that are done at once ask their questions one after the other", asyn
   assert.deepEqual(opened, ["crash", "entries", "agree", "report"]);
 });
 
-test("a step that is done stays open until its question is answered or passed", async () => {
+longTest("a step that is done stays open until its question is answered or passed", async () => {
   const one = await student();
   await one.does();
   const state = new ListState([]);
@@ -155,23 +155,26 @@ test("a typed answer gives way to a later one in the report, but never to an old
   assert.deepEqual(["no", "node1", "node2"].map(shownWith), ["node1 ", "node1 ", "node2"]);
 });
 
-test("a node that is still down is named with its button, for the cause that the marks give", async () => {
-  const one = await student();
-  await one.does("crash n1", 'submit "x=1"');
-  const reason =
-    "No submitted entry is committed on every node: node1 is still down, so it lacks entry 3.";
-  assert.deepEqual(await one.sees(), {
-    lines: [
-      "entries: node1 is still down, so it lacks entry 3. [Restart node1]!",
-      "report: [Write Lab Report]",
-    ],
-    done: ["tour", "leader", "crash"],
-  });
-  const { points, requirements } = await markSubmission(one.paths.folder, defaultTask);
-  assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
-});
+longTest(
+  "a node that is still down is named with its button, for the cause that the marks give",
+  async () => {
+    const one = await student();
+    await one.does("crash n1", 'submit "x=1"');
+    const reason =
+      "No submitted entry is committed on every node: node1 is still down, so it lacks entry 3.";
+    assert.deepEqual(await one.sees(), {
+      lines: [
+        "entries: node1 is still down, so it lacks entry 3. [Restart node1]!",
+        "report: [Write Lab Report]",
+      ],
+      done: ["tour", "leader", "crash"],
+    });
+    const { points, requirements } = await markSubmission(one.paths.folder, defaultTask);
+    assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
+  },
+);
 
-test("a student who has submitted is never told that they have not", async () => {
+longTest("a student who has submitted is never told that they have not", async () => {
   const one = await student();
   await one.does("crash n1");
   assert.equal(
@@ -186,7 +189,7 @@ test("a student who has submitted is never told that they have not", async () =>
   );
 });
 
-test("the crash is done only when another node follows the crashed leader", async () => {
+longTest("the crash is done only when another node follows the crashed leader", async () => {
   const one = await student();
   await one.does("crash n2");
   assert.deepEqual((await one.sees()).done, ["tour", "leader"]);
@@ -247,7 +250,7 @@ test("a project with own nodes begins with them, and offers the test only while 
   );
 });
 
-test("no button leads to a cluster that cannot go on", async () => {
+longTest("no button leads to a cluster that cannot go on", async () => {
   // Without the leader, one node of three would be left.
   assert.match((await stepsAfter("crash n2"))[0] ?? "", /^crash: .* \[Restart node2\]!$/);
   assert.match((await stepsAfter("crash n1 n2"))[0] ?? "", /^crash: .* \[Restart node1\]!$/);
@@ -292,7 +295,7 @@ longTest(
   },
 );
 
-test("the teacher's task decides the steps and their points", async () => {
+longTest("the teacher's task decides the steps and their points", async () => {
   const one = await student({
     "lab.jsonc": '{ "nodes": 5, "points": { "partition": 4, "entries": 2 } }',
   });
@@ -316,7 +319,7 @@ test("a task with a mistake is not passed over in silence", async () => {
   );
 });
 
-test("an edited log fails its step, and the button opens that file", async () => {
+longTest("an edited log fails its step, and the button opens that file", async () => {
   const one = await student();
   await one.does('submit "x=1"', "crash n1", "restart n1");
   const file = "127.0.0.1_8001.log";

@@ -6,6 +6,7 @@ import { checkLabProgress } from "../../../../src/features/teaching/checklist/no
 import { checkOutWithCrlf } from "../../../support/crlf.ts";
 import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 import { folderOf, Lab } from "../../sources/live/lab.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 async function statusOf(folder: string) {
   const none = join(folder, "none");
@@ -14,28 +15,31 @@ async function statusOf(folder: string) {
   return { fileError, verdicts: requirements.map(({ id, verdict }) => `${id} ${verdict}`) };
 }
 
-test("a failed start writes no term, and costs no points, nor does the term 0 of older releases", async (t) => {
-  const folder = await folderOf(t);
-  const first = await Lab.open(t, folder, { size: 3 });
-  await first.write('{"x": 1}');
-  await first.agreed();
-  await first.cluster.close();
-  const { wal, nodeOutput } = first.cluster.filesOf("n2");
-  const before = await statusOf(folder);
-  assert.equal(before.fileError, undefined);
+longTest(
+  "a failed start writes no term, and costs no points, nor does the term 0 of older releases",
+  async (t) => {
+    const folder = await folderOf(t);
+    const first = await Lab.open(t, folder, { size: 3 });
+    await first.write('{"x": 1}');
+    await first.agreed();
+    await first.cluster.close();
+    const { wal, nodeOutput } = first.cluster.filesOf("n2");
+    const before = await statusOf(folder);
+    assert.equal(before.fileError, undefined);
 
-  await rename(wal, `${wal}.away`);
-  const second = await Lab.open(t, folder, { size: 3 });
-  await second.cluster.close();
-  assert.match(await readFile(nodeOutput, "utf8"), /\| term \? \| follower {2}\| stopped: .+\n$/);
-  await rename(`${wal}.away`, wal);
-  assert.deepEqual(await statusOf(folder), before);
+    await rename(wal, `${wal}.away`);
+    const second = await Lab.open(t, folder, { size: 3 });
+    await second.cluster.close();
+    assert.match(await readFile(nodeOutput, "utf8"), /\| term \? \| follower {2}\| stopped: .+\n$/);
+    await rename(`${wal}.away`, wal);
+    assert.deepEqual(await statusOf(folder), before);
 
-  await appendFile(nodeOutput, "2026-11-25 12:20:31.250 | term 0 | follower  | stopped: EBUSY\n");
-  assert.deepEqual(await statusOf(folder), before);
-});
+    await appendFile(nodeOutput, "2026-11-25 12:20:31.250 | term 0 | follower  | stopped: EBUSY\n");
+    assert.deepEqual(await statusOf(folder), before);
+  },
+);
 
-test("a cluster that Git has given CRLF goes on, without a notice or an error", async (t) => {
+longTest("a cluster that Git has given CRLF goes on, without a notice or an error", async (t) => {
   const folder = await folderOf(t);
   const first = await Lab.open(t, folder, { size: 3 });
   await first.write('{"x": 1}');

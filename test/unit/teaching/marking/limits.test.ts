@@ -28,7 +28,7 @@ function copies(count: number, name: string, content: string | Buffer): Contents
   return Object.fromEntries(Array.from({ length: count }, (_, at) => [at + name, content]));
 }
 
-test("too many lines are refused, and the other files still count", async (t) => {
+longTest("too many lines are refused, and the other files still count", async (t) => {
   const long = { "127.0.0.1_8000.log": "\n".repeat(1_000_001) };
   const said = "127.0.0.1_8000.log was not read: the limit for one submission is 1,000,000 lines.";
   assert.equal((await rowWith(t, long)).problem, said);

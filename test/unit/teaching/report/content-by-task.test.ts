@@ -8,6 +8,7 @@ import { embeddedRunName, runMetadataOf, saveRun } from "../../../../src/sources
 import { defaultTask, markSubmission } from "../../../../src/features/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/features/teaching/report/index.ts";
 import { savedOwnRun } from "../../../support/saved-own-run.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 /** A project in which these tasks have run. Only task 2 shows a crash, and only task 3 has stored an entry. */
 async function projectAfter(
@@ -39,23 +40,26 @@ async function projectAfter(
   return { project, reportOf };
 }
 
-test("one report shows and embeds the newest run of each task, and earns the points of both", async (context) => {
-  const { project, reportOf } = await projectAfter(context, [2, 3, 2]);
-  await reportOf(".", "a.html");
-  const text = await reportOf("a.html", "a.md");
-  assert.deepEqual(text.match(/Task \d: What (?:the scripts|each node)|writing run\d/g), [
-    "Task 2: What the scripts",
-    "writing run3",
-    "Task 3: What the scripts",
-    "writing run2",
-    "Task 3: What each node",
-  ]);
-  const { requirements } = await markSubmission(join(project, "a.html"), defaultTask);
-  assert.deepEqual(
-    requirements.map(({ points }) => points),
-    [2, 2, 2, 2, 2],
-  );
-});
+longTest(
+  "one report shows and embeds the newest run of each task, and earns the points of both",
+  async (context) => {
+    const { project, reportOf } = await projectAfter(context, [2, 3, 2]);
+    await reportOf(".", "a.html");
+    const text = await reportOf("a.html", "a.md");
+    assert.deepEqual(text.match(/Task \d: What (?:the scripts|each node)|writing run\d/g), [
+      "Task 2: What the scripts",
+      "writing run3",
+      "Task 3: What the scripts",
+      "writing run2",
+      "Task 3: What each node",
+    ]);
+    const { requirements } = await markSubmission(join(project, "a.html"), defaultTask);
+    assert.deepEqual(
+      requirements.map(({ points }) => points),
+      [2, 2, 2, 2, 2],
+    );
+  },
+);
 
 test("a damaged run of an earlier task is named, and its scripts' files are still shown", async (context) => {
   const { project, reportOf } = await projectAfter(context, [2, 3]);

@@ -15,6 +15,7 @@ import { until } from "../../../../support/until.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { scriptedContext } from "../../../commands/scripted-host.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
@@ -238,33 +239,36 @@ test("a window that is asked stops its cluster, saves its run before it gives up
   );
 });
 
-test("a user can stop the cluster of another window, or learns what to do; a program is only refused", async (context) => {
-  const { calls, lab, start, otherWindow } = await emptyWindow(context);
-  await start({ size: 1 });
-  await lab.stopStarted();
-  calls.press(0);
-  const older = await otherWindow({});
-  await start();
-  assert.match(calls.shown.at(-1)?.text ?? "", /^An older version .* end process \d+;/);
-  assert.deepEqual(calls.shown.at(-1)?.choices, []);
-  await older();
+longTest(
+  "a user can stop the cluster of another window, or learns what to do; a program is only refused",
+  async (context) => {
+    const { calls, lab, start, otherWindow } = await emptyWindow(context);
+    await start({ size: 1 });
+    await lab.stopStarted();
+    calls.press(0);
+    const older = await otherWindow({});
+    await start();
+    assert.match(calls.shown.at(-1)?.text ?? "", /^An older version .* end process \d+;/);
+    assert.deepEqual(calls.shown.at(-1)?.choices, []);
+    await older();
 
-  const unlock: Unlock = await otherWindow({ askedToStop: () => unlock() });
-  assert.deepEqual(await start({ size: 1 }), {
-    refused: `Another window is running the cluster in raft-lab (process ${process.pid}). Stop it there.`,
-  });
-  assert.deepEqual(calls.shown.at(-1)?.choices, []);
-  await start();
-  assert.deepEqual(calls.shown.at(-1)?.choices, ["Stop It and Start Here", "Start Over…"]);
-  assert.equal(lab.started.kind, "running");
-  await lab.stopStarted();
+    const unlock: Unlock = await otherWindow({ askedToStop: () => unlock() });
+    assert.deepEqual(await start({ size: 1 }), {
+      refused: `Another window is running the cluster in raft-lab (process ${process.pid}). Stop it there.`,
+    });
+    assert.deepEqual(calls.shown.at(-1)?.choices, []);
+    await start();
+    assert.deepEqual(calls.shown.at(-1)?.choices, ["Stop It and Start Here", "Start Over…"]);
+    assert.equal(lab.started.kind, "running");
+    await lab.stopStarted();
 
-  const next: Unlock = await otherWindow({ askedToStop: () => next() });
-  await start({ startAnew: true });
-  assert.deepEqual(calls.shown.at(-1)?.choices, ["Stop It and Start Here"]);
-  await until("the cluster", () => lab.running);
-  await lab.stopStarted();
-});
+    const next: Unlock = await otherWindow({ askedToStop: () => next() });
+    await start({ startAnew: true });
+    assert.deepEqual(calls.shown.at(-1)?.choices, ["Stop It and Start Here"]);
+    await until("the cluster", () => lab.running);
+    await lab.stopStarted();
+  },
+);
 
 test("Continue keeps a crashed node down and says so; every other start brings it back", async (context) => {
   const { root, calls, lab, start } = await emptyWindow(context);

@@ -8,6 +8,7 @@ import { linkLimits } from "../../../../../src/hosts/web/link/link.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { until } from "../../../../support/until.ts";
+import { longTest } from "../../../../support/long-test.ts";
 import { lessonRun, pictureText, scriptedPage, type ScriptedPage } from "./scripted-page.ts";
 
 const never = new AbortController().signal;
@@ -66,48 +67,54 @@ const starts = [
 
 for (let seed = 0; seed < caseCount(24); seed++) {
   const start = starts[seed % starts.length] ?? "";
-  test(`after random actions and branches in #${start}, a link gives the same run (seed ${seed})`, async (context) => {
-    const random = new RandomGenerator(seed);
-    const page = await scriptedPage(context, start);
-    const branch = () => {
-      const event = random.below((page.panel.run?.history.count ?? 0) + 1);
-      return page.run("raftLab.goOnFromHere", { event, seed });
-    };
-    const act = (action: Action) => void page.running().perform(action, never);
-    if (page.panel.otherRun !== undefined) await branch();
-    for (let count = 0; count < 60; count++) {
-      if (count % 20 === 0) act({ kind: "setSpeed", speed: start.startsWith("seed") ? 100 : 10 });
-      if (random.happens(0.04)) await branch();
-      if (page.running().watch.view.paused && random.happens(0.5)) act({ kind: "resume" });
-      act(drawnAction(random, page));
-      // The real time decides where an action lands. A link must not depend on it.
-      await after(random.below(4));
-    }
-    await page.running().perform({ kind: "setSpeed", speed: 100 }, never);
-    const { history } = page.running();
-    if (random.happens(0.5)) page.session().seek(random.below(history.count));
-    const [link, parts, count] = [page.copy(), drawnParts(page), history.count];
-    const { isPast } = page.session();
-    // The same things must happen in both runs after the link's end.
-    const end = page.running().cluster.readTime() + 1000;
-    const eventsOf = async ({ running }: ScriptedPage) => {
-      await running().perform({ kind: "resume" }, never);
-      await until("the end", () => running().cluster.readTime() > end || undefined);
-      await running().perform({ kind: "pause" }, never);
-      const all = running().history.events(0, Infinity);
-      const later = all.slice(count).filter(({ node, time }) => node !== null && time < end);
-      return withoutIds([...all.slice(0, count), ...later.map((event) => ({ ...event, seq: 0 }))]);
-    };
-    const events = await eventsOf(page);
+  longTest(
+    `after random actions and branches in #${start}, a link gives the same run (seed ${seed})`,
+    async (context) => {
+      const random = new RandomGenerator(seed);
+      const page = await scriptedPage(context, start);
+      const branch = () => {
+        const event = random.below((page.panel.run?.history.count ?? 0) + 1);
+        return page.run("raftLab.goOnFromHere", { event, seed });
+      };
+      const act = (action: Action) => void page.running().perform(action, never);
+      if (page.panel.otherRun !== undefined) await branch();
+      for (let count = 0; count < 60; count++) {
+        if (count % 20 === 0) act({ kind: "setSpeed", speed: start.startsWith("seed") ? 100 : 10 });
+        if (random.happens(0.04)) await branch();
+        if (page.running().watch.view.paused && random.happens(0.5)) act({ kind: "resume" });
+        act(drawnAction(random, page));
+        // The real time decides where an action lands. A link must not depend on it.
+        await after(random.below(4));
+      }
+      await page.running().perform({ kind: "setSpeed", speed: 100 }, never);
+      const { history } = page.running();
+      if (random.happens(0.5)) page.session().seek(random.below(history.count));
+      const [link, parts, count] = [page.copy(), drawnParts(page), history.count];
+      const { isPast } = page.session();
+      // The same things must happen in both runs after the link's end.
+      const end = page.running().cluster.readTime() + 1000;
+      const eventsOf = async ({ running }: ScriptedPage) => {
+        await running().perform({ kind: "resume" }, never);
+        await until("the end", () => running().cluster.readTime() > end || undefined);
+        await running().perform({ kind: "pause" }, never);
+        const all = running().history.events(0, Infinity);
+        const later = all.slice(count).filter(({ node, time }) => node !== null && time < end);
+        return withoutIds([
+          ...all.slice(0, count),
+          ...later.map((event) => ({ ...event, seq: 0 })),
+        ]);
+      };
+      const events = await eventsOf(page);
 
-    const other = await scriptedPage(context, link);
-    assert.deepEqual(other.said(), [], link);
-    assert.equal(other.session().isPast, isPast, link);
-    assert.equal(other.session().runs, false, link);
-    assert.deepEqual(drawnParts(other), parts, link);
-    assert.equal(other.copy(), link);
-    assert.deepEqual(await eventsOf(other), events, link);
-  });
+      const other = await scriptedPage(context, link);
+      assert.deepEqual(other.said(), [], link);
+      assert.equal(other.session().isPast, isPast, link);
+      assert.equal(other.session().runs, false, link);
+      assert.deepEqual(drawnParts(other), parts, link);
+      assert.equal(other.copy(), link);
+      assert.deepEqual(await eventsOf(other), events, link);
+    },
+  );
 }
 
 /** Links of version 1. People keep such links in slides: never change one, or the picture that it gives. */
@@ -180,29 +187,32 @@ test("a link whose run has become another one opens, and says that its picture d
   }
 });
 
-test("a link beyond a limit, or with a start that does not exist, gets a sentence and the default page", async (context) => {
-  const cases = [
-    ["seed=1&do=0:disturb:::3600000:3600000:0,3000000:pause", /too large/],
-    ["nodes=10", /^In this link, “nodes” must be a whole number from 1 to 9\.$/],
-    ["seed=x", /“seed” must be a whole number from 0 to 4294967295/],
-    ["timing=fast", /“timing” must be one of these: watch, raftos, paper/],
-    ["seed=1&without=everything", /“without” must be .*no-op-first/],
-    ["v=2&anything", /newer Raft Lab/],
-    ["at=5", /this page contains none/],
-    ["lesson=commit&branch=999999&seed=1", /“branch” must be/],
-    ["tour=99", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
-    ["tour=abc", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
-    ["beat=999", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
-    ["beat=0", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
-    ["beat=abc", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
-    ["lesson=commit&beat=99", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
-  ] as const;
-  for (const [link, sentence] of cases) {
-    const page = await scriptedPage(context, link);
-    assert.match(page.said().join(), sentence, link);
-    assert(page.panel.run !== undefined, link);
-  }
-});
+longTest(
+  "a link beyond a limit, or with a start that does not exist, gets a sentence and the default page",
+  async (context) => {
+    const cases = [
+      ["seed=1&do=0:disturb:::3600000:3600000:0,3000000:pause", /too large/],
+      ["nodes=10", /^In this link, “nodes” must be a whole number from 1 to 9\.$/],
+      ["seed=x", /“seed” must be a whole number from 0 to 4294967295/],
+      ["timing=fast", /“timing” must be one of these: watch, raftos, paper/],
+      ["seed=1&without=everything", /“without” must be .*no-op-first/],
+      ["v=2&anything", /newer Raft Lab/],
+      ["at=5", /this page contains none/],
+      ["lesson=commit&branch=999999&seed=1", /“branch” must be/],
+      ["tour=99", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
+      ["tour=abc", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
+      ["beat=999", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+      ["beat=0", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+      ["beat=abc", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+      ["lesson=commit&beat=99", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+    ] as const;
+    for (const [link, sentence] of cases) {
+      const page = await scriptedPage(context, link);
+      assert.match(page.said().join(), sentence, link);
+      assert(page.panel.run !== undefined, link);
+    }
+  },
+);
 
 test("#nodes=3 opens a simulation of three nodes", async (context) => {
   const page = await scriptedPage(context, "nodes=3");

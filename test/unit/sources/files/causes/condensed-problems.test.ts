@@ -8,6 +8,7 @@ import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { hasTwoWitnesses, randomLineChange } from "../../../../logs/change-line.ts";
 import { correctFoldersIn, isAtChange, problemsOf } from "../../../../logs/check-change.ts";
 import { log, members, nodeOutput, one, three, two } from "../lab.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -154,18 +155,21 @@ test("of a saved and a printed vote, the one for a node that was no candidate ge
   assert.equal(changed("cluster.json", members.replace("8000", "8009")), "cluster.json:1 HERE");
 });
 
-test("of the noticed changes of 400 seeds, 99 % get their first problem in the changed line", () => {
-  const folders = correctFoldersIn("samples/class/blue", "test/fixtures/raftos/a2_writes");
-  let [noticed, right] = [0, 0];
-  for (let seed = 1; seed <= 400; seed++) {
-    const files = folders[seed % 2] ?? assert.fail("a folder is not correct");
-    const change = randomLineChange(files, new RandomGenerator(seed));
-    if (change === undefined || !hasTwoWitnesses(change, files)) continue;
-    const { check, editor } = problemsOf(files, change);
-    if (check.length === 0) continue;
-    noticed++;
-    assert.ok(editor[0] !== undefined && editor.length <= 2, `seed ${seed}`);
-    if (isAtChange(editor[0], change)) right++;
-  }
-  assert.ok(noticed > 200 && right >= 0.99 * noticed, `${right} of ${noticed}`);
-});
+longTest(
+  "of the noticed changes of 400 seeds, 99 % get their first problem in the changed line",
+  () => {
+    const folders = correctFoldersIn("samples/class/blue", "test/fixtures/raftos/a2_writes");
+    let [noticed, right] = [0, 0];
+    for (let seed = 1; seed <= 400; seed++) {
+      const files = folders[seed % 2] ?? assert.fail("a folder is not correct");
+      const change = randomLineChange(files, new RandomGenerator(seed));
+      if (change === undefined || !hasTwoWitnesses(change, files)) continue;
+      const { check, editor } = problemsOf(files, change);
+      if (check.length === 0) continue;
+      noticed++;
+      assert.ok(editor[0] !== undefined && editor.length <= 2, `seed ${seed}`);
+      if (isAtChange(editor[0], change)) right++;
+    }
+    assert.ok(noticed > 200 && right >= 0.99 * noticed, `${right} of ${noticed}`);
+  },
+);

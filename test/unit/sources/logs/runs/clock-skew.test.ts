@@ -5,6 +5,7 @@ import { buildLoggedRun } from "../../../../../src/features/program-logs/playbac
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { clustersIn, leaderHistoryOf } from "../../../../../src/sources/logs/index.ts";
 import { a, b, c, consul, etcd, foundIn, logsOf } from "../log-builders.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 // The logs of three hosts, whose clocks may be wrong.
 
@@ -248,7 +249,7 @@ test("a log that may be in another time zone is in doubt if no event confirms it
   assert.equal(silentFollower(7200 + 400, 7200 + 450)?.contradiction, undefined);
 });
 
-test("a wrong clock is also found in long logs", () => {
+longTest("a wrong clock is also found in long logs", () => {
   const lengthened = (ahead: number) => {
     const files = logs({ b: ahead });
     const later = Array.from({ length: 10_000 }, (_, at) =>

@@ -1,6 +1,5 @@
 /** However a correct Raft writes its messages, it gets no error. `test/own-nodes/disguises.ts` runs the long series. */
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { Disguise, type Variants } from "../../../../support/disguise.ts";
 import {
   checkDisguisedTraffic,
@@ -9,6 +8,7 @@ import {
 } from "../../../../support/disguised-traffic.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { messageRun } from "../../../../support/message-runs.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 const understood: readonly Partial<Variants>[] = [
   { flag: "refusalOrTerm", heartbeat: "bare", body: "header" },
@@ -28,15 +28,18 @@ const seeds = [
 for (const wire of disguisedWires) {
   for (const ways of understood) {
     const disguise = new Disguise(0, ways);
-    test(`${wire}: ${disguise.toString()} is checked in full, and has a finding only if it has a bug`, () => {
-      const clean = { errors: [], hints: [], gaps: [] };
-      assert.deepEqual(checkDisguisedTraffic(messageRun(1), wire, disguise), clean);
-      const { bug, steps } = runWithInjectedBug(1);
-      assert.equal(checkDisguisedTraffic(steps, wire, disguise).errors[0]?.rule, bug);
-    });
+    longTest(
+      `${wire}: ${disguise.toString()} is checked in full, and has a finding only if it has a bug`,
+      () => {
+        const clean = { errors: [], hints: [], gaps: [] };
+        assert.deepEqual(checkDisguisedTraffic(messageRun(1), wire, disguise), clean);
+        const { bug, steps } = runWithInjectedBug(1);
+        assert.equal(checkDisguisedTraffic(steps, wire, disguise).errors[0]?.rule, bug);
+      },
+    );
   }
 
-  test(`${wire}: a correct Raft gets no error in any disguise`, () => {
+  longTest(`${wire}: a correct Raft gets no error in any disguise`, () => {
     for (const seed of seeds) {
       const disguise = new Disguise(seed);
       const { errors } = checkDisguisedTraffic(messageRun(seed), wire, disguise);

@@ -10,6 +10,7 @@ import { inEnglish as t } from "../../../../../src/views/wording/sentences/index
 import { replaceSpawn } from "../../../../support/replace-spawn.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { until } from "../../../../support/until.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "print-"));
 after(() => rm(folder, { recursive: true, force: true }));
@@ -44,7 +45,7 @@ test("browsers are looked for where each system installs them, and never in the 
   assert.deepEqual(browserSearchPaths("linux", { RAFT_LAB_CHROMIUM: "/my/own" }), ["/my/own"]);
 });
 
-test("a browser that fails or hangs gives a sentence, and no file", async (context) => {
+longTest("a browser that fails or hangs gives a sentence, and no file", async (context) => {
   runBrowsersWithNode(context);
   const cases = [
     [join(folder, "missing"), 50_000, "missing could not be started (ENOENT)."],

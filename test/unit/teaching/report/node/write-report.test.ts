@@ -95,24 +95,27 @@ longTest(
   },
 );
 
-test("no path of the computer is in the packed data, but what a client submitted stays", async () => {
-  const run = new ReportedRun(3, 4).elect().submit('text={"error": "/usr/bin/env"}');
-  const error = "EACCES: permission denied, open 'C:\\Users\\anna\\lab\\x.wal'";
-  const { count: seq, end: time } = run.history;
-  const failure = { kind: "disk", file: "x.wal", error } as const;
-  run.history.take({ seq, time, node: "n1", kind: "failed", failure, action: null });
-  const failed = join(folder, "failed");
-  await cp(lab, failed, { recursive: true });
-  const line = `2026-12-19 10:00:00.000 | term 2 | follower  | stopped: (${error})\n`;
-  await appendFile(join(failed, "node1.log"), line);
-  const request = { source: await saved(run, "failed.rafttrace"), folder: failed };
-  const { text, out } = await write("failed.html", request);
-  const embedded = await embeddedIn(text);
-  assert.doesNotMatch(text + Object.values(embedded).join(""), /Users\\|\\anna/);
-  assert.match(embedded["node1.log"] ?? "", /open 'x\.wal'\)\n$/);
-  assert.match(embedded["run.rafttrace"] ?? "", /\/usr\/bin\/env/);
-  assert.equal((await openRun(out)).problem, null);
-});
+longTest(
+  "no path of the computer is in the packed data, but what a client submitted stays",
+  async () => {
+    const run = new ReportedRun(3, 4).elect().submit('text={"error": "/usr/bin/env"}');
+    const error = "EACCES: permission denied, open 'C:\\Users\\anna\\lab\\x.wal'";
+    const { count: seq, end: time } = run.history;
+    const failure = { kind: "disk", file: "x.wal", error } as const;
+    run.history.take({ seq, time, node: "n1", kind: "failed", failure, action: null });
+    const failed = join(folder, "failed");
+    await cp(lab, failed, { recursive: true });
+    const line = `2026-12-19 10:00:00.000 | term 2 | follower  | stopped: (${error})\n`;
+    await appendFile(join(failed, "node1.log"), line);
+    const request = { source: await saved(run, "failed.rafttrace"), folder: failed };
+    const { text, out } = await write("failed.html", request);
+    const embedded = await embeddedIn(text);
+    assert.doesNotMatch(text + Object.values(embedded).join(""), /Users\\|\\anna/);
+    assert.match(embedded["node1.log"] ?? "", /open 'x\.wal'\)\n$/);
+    assert.match(embedded["run.rafttrace"] ?? "", /\/usr\/bin\/env/);
+    assert.equal((await openRun(out)).problem, null);
+  },
+);
 
 test("what does not fit into a report is left out whole, and the report says so", async () => {
   const noise = Buffer.from(crypto.getRandomValues(new Uint8Array(3000))).toString("hex");

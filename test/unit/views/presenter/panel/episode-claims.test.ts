@@ -8,6 +8,7 @@ import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { runsFewerCases } from "../../../../support/case-count.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
 import { historyOf, simulateRun, type Checkpoint, type Run } from "../../../run/history/runs.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 // Holds what the rows and the headline say against the states of the simulator's own nodes.
 
@@ -171,7 +172,7 @@ function checkHeadline(picture: PanelPicture, { seq, states }: Checkpoint, truth
   if (states.size === truth.ids.length) assert.equal(waiting + stuck, uncommitted.size, text);
 }
 
-test("under random faults, the rows and the headline are true at past moments", () => {
+longTest("under random faults, the rows and the headline are true at past moments", () => {
   // With seed 37, a term is won after its vote had looked split.
   for (const seed of runsFewerCases ? [1, 2, 3, 4, 5, 6, 7, 37] : Array(100).keys()) {
     const run = simulateRun(seed, 100, seed % 4 > 1);

@@ -20,6 +20,7 @@ import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/sessi
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { lab } from "../../../sources/files/lab.ts";
 import { formsOfPlayedWins } from "../../../sources/logs/log-builders.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 // Tests what the panel says while it plays the log of another program.
 
@@ -111,7 +112,7 @@ test("one node's log shows what its lines say of the peers, whose own logs are m
   );
 });
 
-test("no moment shows a start, a term or an index that no line gives", async () => {
+longTest("no moment shows a start, a term or an index that no line gives", async () => {
   const withoutTerms = ["S1 starts election", "S0 votes for S1", "S1 becomes leader"];
   for (const lines of [[oneOfEtcd], ofStudent, withoutTerms]) {
     const run = await played(...lines);

@@ -19,6 +19,7 @@ import {
   grpcFrameOf,
   GrpcFrameSplitter,
 } from "../../../../../../src/features/own-nodes/wires/calls/grpc-frames.ts";
+import { longTest } from "../../../../../support/long-test.ts";
 import { wiredNodes, type WiredOptions } from "./wired-nodes.ts";
 
 const proto = `syntax = "proto3";
@@ -248,32 +249,35 @@ test("names come from imports or generated Python, and files that disagree are n
   }
 });
 
-test("the calls of a client are learned from the .proto file, and a write that no append shows stays a guess", async (context) => {
-  const lab = await grpcNodes(context);
-  const data = new Map<unknown, unknown>();
-  const heard = new Set<unknown>();
-  await lab.run(
-    0,
-    answering((frame, { ":path": path }) => {
-      const pair = root.lookupType("Pair");
-      const { key, value } = pair.toObject(pair.decode(frame.subarray(5)));
-      heard.add(path);
-      if (value === undefined) return { success: true, value: data.get(key) };
-      data.set(key, value);
-      return { success: true };
-    }),
-  );
-  const view = { leader: () => 0, isRaftCall: () => false };
-  await lab.wire.client?.learning?.run(view, new AbortController().signal);
-  assert.deepEqual([...heard], ["/lab.Raft/SetVal", "/lab.Raft/GetVal"]);
-  const read = async () => {
-    const outcome = await lab.perform(0, { kind: "read", key: "x" });
-    return outcome.kind === "ok" && [outcome.value, outcome.guess?.name];
-  };
-  assert.deepEqual(await read(), [null, "write"]);
-  assert.equal((await lab.perform(0, { kind: "write", key: "x", value: "1" })).kind, "ok");
-  assert.deepEqual(await read(), ["1", "write"]);
-});
+longTest(
+  "the calls of a client are learned from the .proto file, and a write that no append shows stays a guess",
+  async (context) => {
+    const lab = await grpcNodes(context);
+    const data = new Map<unknown, unknown>();
+    const heard = new Set<unknown>();
+    await lab.run(
+      0,
+      answering((frame, { ":path": path }) => {
+        const pair = root.lookupType("Pair");
+        const { key, value } = pair.toObject(pair.decode(frame.subarray(5)));
+        heard.add(path);
+        if (value === undefined) return { success: true, value: data.get(key) };
+        data.set(key, value);
+        return { success: true };
+      }),
+    );
+    const view = { leader: () => 0, isRaftCall: () => false };
+    await lab.wire.client?.learning?.run(view, new AbortController().signal);
+    assert.deepEqual([...heard], ["/lab.Raft/SetVal", "/lab.Raft/GetVal"]);
+    const read = async () => {
+      const outcome = await lab.perform(0, { kind: "read", key: "x" });
+      return outcome.kind === "ok" && [outcome.value, outcome.guess?.name];
+    };
+    assert.deepEqual(await read(), [null, "write"]);
+    assert.equal((await lab.perform(0, { kind: "write", key: "x", value: "1" })).kind, "ok");
+    assert.deepEqual(await read(), ["1", "write"]);
+  },
+);
 
 test("a call of the setup that cannot be made is named", async (context) => {
   const files = {

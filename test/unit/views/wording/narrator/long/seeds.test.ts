@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { runSeed } from "../../../../../../tools/fuzz/index.ts";
 import {
   lastIndex,
@@ -183,7 +182,7 @@ longTest(
   },
 );
 
-test("entries are refused for the one reason that is told", () => {
+longTest("entries are refused for the one reason that is told", () => {
   const counts = { old: 0, missing: 0, other: 0 };
   for (const seen of steps().entries) {
     const { before, message, explanations, where } = seen;

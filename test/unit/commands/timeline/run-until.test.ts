@@ -62,9 +62,12 @@ test("a new wait takes the place of the one before", async (context) => {
   await running.perform({ kind: "pause" }, never);
   const first = until({ until: "finding" });
   await running.watch.until(({ paused }) => !paused, AbortSignal.timeout(20_000));
-  const seq = await reached({ until: "commit", index: 1 });
+  // The cluster runs meanwhile, so the new wait is for an event that only this test can cause.
+  const second = reached({ until: "crash" });
   assert.equal(await first, undefined);
-  assert(seq > 0);
+  await running.watch.until(({ paused }) => !paused, AbortSignal.timeout(20_000));
+  await running.perform({ kind: "crash", node: "n1" }, never);
+  assert.equal(running.history.eventBefore(await second)?.kind, "crashed");
 });
 
 test("in the past one goes to where it next happened, and the cluster is left alone", async (context) => {

@@ -48,8 +48,8 @@ export function chooseStages(set, names = []) {
  */
 export const notCovered = {
   test: [
-    "Not covered: lint, types, format, long tests, imitated laptops, a real VS Code,",
-    "the pages in a browser, Go, Python, packaging and the promises of earlier releases.",
+    "Not covered: lint, types, format, long tests, most unit tests of the features, imitated laptops,",
+    "a real VS Code, the pages in a browser, Go, Python, packaging and the promises of earlier releases.",
     "Run them with: npm run test:all",
   ],
   all: [

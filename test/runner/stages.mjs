@@ -1,5 +1,5 @@
 import { checksOfAllFiles, relaxedGoGcEnvironment } from "./check-steps.mjs";
-import { testsAt, testsImporting, unitTests } from "./test-files.mjs";
+import { featureOf, testsAt, testsImporting, unitTests } from "./test-files.mjs";
 
 /**
  * @typedef {import("./needs.mjs").Need} Need
@@ -19,6 +19,11 @@ import { testsAt, testsImporting, unitTests } from "./test-files.mjs";
  */
 
 const unit = unitTests();
+/** Of the features' tests that only compute, `npm test` runs those of their subcommands. */
+const pureOfFeatures = unit.pure.filter(
+  (file) => featureOf(file) !== "main" && !file.includes("/unit/cli/"),
+);
+const pure = unit.pure.filter((file) => !pureOfFeatures.includes(file));
 const oneByOne = "--test-concurrency=1";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
@@ -54,7 +59,7 @@ const vsixTests = testsAt("vscode/suite-vsix");
  */
 export const forTest = [
   { name: "build", kind: "timed", parameters: ["build.ts", "--tests"] },
-  shortTests(inProcesses(2, nodeTests("unit:pure", "computing", unit.pure))),
+  shortTests(inProcesses(1, nodeTests("unit:pure", "computing", pure))),
   seeds("seeds", 1, 30),
   // These tests spend much of their time waiting, so more run at once than there are cores.
   shortTests(inProcesses(4, nodeTests("unit:runtime", "timed", unit.runtime))),
@@ -69,7 +74,8 @@ export const forTest = [
  * @type {readonly Stage[]}
  */
 export const forAll = [
-  longTests(inProcesses(1, nodeTests("unit:pure:long", "computing", unit.pure))),
+  inProcesses(1, nodeTests("unit:features", "computing", pureOfFeatures)),
+  longTests(inProcesses(1, nodeTests("unit:pure:long", "computing", pure))),
   nodeTests("shipped", "computing", [shipped]),
   // The pages are two stages, so that they can use both cores.
   inChromium("page", testsWithout("panel", webTests)),

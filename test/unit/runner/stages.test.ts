@@ -36,17 +36,16 @@ test("npm test and test:all together run every test file, but for the journey in
   assert.deepEqual([...new Set(filesIn(chooseStages("release")))], tests);
 });
 
-test("npm test needs no program but Node, and has all files of unit tests and commands", () => {
+test("npm test needs no program but Node, and has the commands and the main path's unit tests", () => {
   assert.deepEqual(
     chooseStages("test").flatMap(({ needs = [] }) => needs),
     [],
   );
+  const files = filesIn(chooseStages("test"));
+  const wanted = [...testsAt("commands"), ...testsBelow("test/unit"), ...testsAt("unit/cli")];
   assert.deepEqual(
-    filesIn(chooseStages("test")),
-    ["commands", "unit"]
-      .flatMap(testsAt)
-      .filter((file) => !file.includes("/package/"))
-      .toSorted(),
+    wanted.filter((file) => !files.includes(file)),
+    testsBelow("test/commands/package"),
   );
 });
 

@@ -9,6 +9,7 @@ const runtime = [
   "sources/files/node",
   "sources/own-nodes/processes",
   "sources/own-nodes/wires",
+  "node",
   "processes",
   "wires",
   "commands",

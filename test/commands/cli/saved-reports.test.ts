@@ -11,6 +11,7 @@ import { defaultTask, markClass } from "../../../src/features/teaching/marking/i
 import { embedAttachments } from "../../../src/features/teaching/report/node/embed-attachments.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
 import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-fixtures.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const read = (path: string) => readFile(join(import.meta.dirname, "../..", path), "utf8");
 
@@ -36,7 +37,7 @@ function mhtmlWithRun(): string {
   return mhtml.replace("</main>", quoted);
 }
 
-test("a report that still has its run gets its points under any name", async (t) => {
+longTest("a report that still has its run gets its points under any name", async (t) => {
   const folder = await folderWith(t, {
     "anna.html.txt": html,
     "ben.zip": zipWith({ "node1.log": html }),
@@ -100,7 +101,7 @@ test("no command reads a report as a log", async (t) => {
   assert.deepEqual(inEditor.checked, []);
 });
 
-test("every reader refuses a report that packs too many lines", async (t) => {
+longTest("every reader refuses a report that packs too many lines", async (t) => {
   const lines = Buffer.alloc(600_000, "\n");
   const packing = async (...files: readonly (readonly [string, Buffer])[]) => {
     const embedded = await Promise.all(files.map(([name, bytes]) => embedFileAsHtml(name, bytes)));
@@ -119,7 +120,7 @@ test("every reader refuses a report that packs too many lines", async (t) => {
   assert.match(marked.said.replace(/\s+/g, " "), limit);
 });
 
-test("the files of a report unpack to at most 200 MB together", async () => {
+longTest("the files of a report unpack to at most 200 MB together", async () => {
   const page = (await reportWith({ "a.log": "" })).replace('bytes="0"', 'bytes="50000000"');
   const reasons: string[] = [];
   for (const { unpack } of embeddedFiles(Buffer.from(page.repeat(5)))) {

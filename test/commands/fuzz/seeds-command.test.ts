@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import { checkHistory } from "../../../src/rules/linearizability/index.ts";
 import { decodeHistory } from "../../../tools/fuzz/index.ts";
 import { decodeTrace } from "../../../src/trace/index.ts";
@@ -67,7 +67,7 @@ longTest(
   },
 );
 
-test("what is no number, no profile or no option is told, and ends with 2", async () => {
+longTest("what is no number, no profile or no option is told, and ends with 2", async () => {
   for (const [wrong, why] of [
     ["many", "many is no whole number"],
     ["--profile=sunny", "a profile is all, mixed, crashes"],

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { namedPrograms } from "../../../tools/named-programs.mjs";
 import { missingSentence } from "../../../tools/programs.mjs";
+import { longTest } from "../../support/long-test.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -34,7 +35,7 @@ test("stages that are left out on request are counted in the last line", () => {
   assert.deepEqual([status, lastLine], [0, "0 passed, 0 failed, 1 skipped"]);
 });
 
-test("an unknown program, benchmark or trial is refused with the names that there are", () => {
+longTest("an unknown program, benchmark or trial is refused with the names that there are", () => {
   for (const [names, ...args] of [
     [/chromium, go, /, "test/run.mjs", "--without", "golang"],
     [/^ {2}virtual /m, "tools/run-named.mjs", "bench", "virtuel"],
@@ -46,7 +47,7 @@ test("an unknown program, benchmark or trial is refused with the names that ther
   }
 });
 
-test("a trial gets the words after its name, and its exit code is passed on", () => {
+longTest("a trial gets the words after its name, and its exit code is passed on", () => {
   const { status, printed } = withOnlyNode(
     "tools/run.mjs",
     "tools/run-named.mjs",

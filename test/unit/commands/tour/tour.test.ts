@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
+import { longTest } from "../../../support/long-test.ts";
 import { contextWithTour } from "./context-with-tour.ts";
 
 // No test here depends on the tour's sentences, its seeds or the number of its beats.
@@ -104,32 +105,35 @@ test("the end has the newest guess on each question that was not skipped, also a
   assert.deepEqual([tourEnds, beat().end?.guesses], [["ended"], guesses]);
 });
 
-test("at every beat, Try it yourself gives a paused branch with the same nodes, and its origin is that beat", async (context) => {
-  const { host, lab, panel, run, session, beat, visit, all } = await started(context);
-  const nodes = () => {
-    const { view } = panel.run?.history.moment(session().seq) ?? assert.fail();
-    return [...view.nodes.values()].map(({ id, life, role, currentTerm, log, commitIndex }) => {
-      return [id, life.kind, role, currentTerm, log.length, commitIndex];
-    });
-  };
-  for (const at of all) {
-    await visit(at);
-    const before = { beat: beat(), nodes: nodes() };
-    await run("raftLab.goOnFromHere");
-    const branch = lab.runs.of(panel.run) ?? assert.fail();
-    assert.equal(branch.running?.watch.view.paused, true, `beat ${at}`);
-    assert.deepEqual(nodes(), before.nodes, `beat ${at}`);
-    const origin = branch.origin?.of ?? assert.fail();
-    assert.equal(origin.isOfTour, true);
-    await panel.onMessage({ kind: "showRun", id: origin.id });
-    assert.deepEqual(beat(), before.beat);
-    // Only so many branches may be open.
-    panel.showRun(branch);
-    await run("raftLab.closeSimulation");
-    assert.deepEqual(beat(), before.beat);
-  }
-  assert.deepEqual(host.shown, []);
-});
+longTest(
+  "at every beat, Try it yourself gives a paused branch with the same nodes, and its origin is that beat",
+  async (context) => {
+    const { host, lab, panel, run, session, beat, visit, all } = await started(context);
+    const nodes = () => {
+      const { view } = panel.run?.history.moment(session().seq) ?? assert.fail();
+      return [...view.nodes.values()].map(({ id, life, role, currentTerm, log, commitIndex }) => {
+        return [id, life.kind, role, currentTerm, log.length, commitIndex];
+      });
+    };
+    for (const at of all) {
+      await visit(at);
+      const before = { beat: beat(), nodes: nodes() };
+      await run("raftLab.goOnFromHere");
+      const branch = lab.runs.of(panel.run) ?? assert.fail();
+      assert.equal(branch.running?.watch.view.paused, true, `beat ${at}`);
+      assert.deepEqual(nodes(), before.nodes, `beat ${at}`);
+      const origin = branch.origin?.of ?? assert.fail();
+      assert.equal(origin.isOfTour, true);
+      await panel.onMessage({ kind: "showRun", id: origin.id });
+      assert.deepEqual(beat(), before.beat);
+      // Only so many branches may be open.
+      panel.showRun(branch);
+      await run("raftLab.closeSimulation");
+      assert.deepEqual(beat(), before.beat);
+    }
+    assert.deepEqual(host.shown, []);
+  },
+);
 
 test("after the tour has ended, Next and Back do nothing", async (context) => {
   const { panel, run, tourEnds } = await started(context);

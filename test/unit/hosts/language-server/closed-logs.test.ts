@@ -174,33 +174,36 @@ test("a file whose beginning says nothing of Raft is not read on", async (t) => 
   await folder.hasCodes("n1.log", "election-safety");
 });
 
-test("logs that are too long for the editor are named once, and other long files are not", async (t) => {
-  const folder = await Folder.with(t, {
-    "n1.log": leads(1),
-    "n2.log": leads(2),
-    "web.log": "GET\n",
-  });
-  const lengthen = async (name: string) => {
-    await truncate(folder.pathOf(name), 51 * 1024 * 1024);
-    await folder.changed(name);
-  };
-  await folder.open("n1.log");
-  await folder.hasCodes("n1.log", "election-safety");
-  await lengthen("web.log");
-  await waitUntilQuiet();
-  await folder.hasCodes("n1.log", "election-safety");
-  await lengthen("n2.log");
-  await folder.hasCodes("n1.log", "not-compared");
-  const [notice] = folder.editor.diagnostics(folder.uri("n1.log"));
-  assert.match(
-    JSON.stringify(notice?.message),
-    /not compared with n2\.log\. .*"raft-lab check FOLDER/,
-  );
-  await folder.write("n3.log", leads(3, 7));
-  await folder.open("n3.log");
-  await waitUntilQuiet();
-  await folder.hasCodes("n3.log");
-});
+longTest(
+  "logs that are too long for the editor are named once, and other long files are not",
+  async (t) => {
+    const folder = await Folder.with(t, {
+      "n1.log": leads(1),
+      "n2.log": leads(2),
+      "web.log": "GET\n",
+    });
+    const lengthen = async (name: string) => {
+      await truncate(folder.pathOf(name), 51 * 1024 * 1024);
+      await folder.changed(name);
+    };
+    await folder.open("n1.log");
+    await folder.hasCodes("n1.log", "election-safety");
+    await lengthen("web.log");
+    await waitUntilQuiet();
+    await folder.hasCodes("n1.log", "election-safety");
+    await lengthen("n2.log");
+    await folder.hasCodes("n1.log", "not-compared");
+    const [notice] = folder.editor.diagnostics(folder.uri("n1.log"));
+    assert.match(
+      JSON.stringify(notice?.message),
+      /not compared with n2\.log\. .*"raft-lab check FOLDER/,
+    );
+    await folder.write("n3.log", leads(3, 7));
+    await folder.open("n3.log");
+    await waitUntilQuiet();
+    await folder.hasCodes("n3.log");
+  },
+);
 
 test("the definition of a vote that arrives is the line that gives it, also in a closed log", async (t) => {
   const folder = await Folder.with(t, {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ClusterClock } from "../../../../src/sources/live/cluster-clock.ts";
 import { until } from "../../../support/until.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 function sleep(millis: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, millis));
@@ -87,7 +88,7 @@ test("while it is paused nothing is due, but what a user does is done", async (c
   await until("what is due", () => due === 1 || undefined);
 });
 
-test("a gap in which the machine slept does not count", async (context) => {
+longTest("a gap in which the machine slept does not count", async (context) => {
   const clock = clockFor(context);
   let due = 0;
   const next = (): void => {
@@ -105,7 +106,7 @@ test("a gap in which the machine slept does not count", async (context) => {
   assert(due > count, "the clock stood still after it");
 });
 
-test("a frame that comes right after a sleep does not hide the sleep", async (context) => {
+longTest("a frame that comes right after a sleep does not hide the sleep", async (context) => {
   const clock = clockFor(context);
   clock.at(20, () => {});
   const before = clock.now;

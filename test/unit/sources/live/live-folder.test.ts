@@ -49,13 +49,16 @@ test("a cluster that was closed goes on where it was", async (context) => {
   );
 });
 
-test("in a folder that is not there yet there is nothing, and looking makes none", async (context) => {
-  const folder = join(await folderOf(context), "raft-lab");
-  assert.deepEqual(await inspectFolder(folder), { kind: "nothing" });
-  await assert.rejects(stat(folder), { code: "ENOENT" });
-  const lab = await Lab.open(context, folder, { size: 1 });
-  await lab.write('{"x": 1}');
-});
+longTest(
+  "in a folder that is not there yet there is nothing, and looking makes none",
+  async (context) => {
+    const folder = join(await folderOf(context), "raft-lab");
+    assert.deepEqual(await inspectFolder(folder), { kind: "nothing" });
+    await assert.rejects(stat(folder), { code: "ENOENT" });
+    const lab = await Lab.open(context, folder, { size: 1 });
+    await lab.write('{"x": 1}');
+  },
+);
 
 test("starting anew moves what was there out of the way", async (context) => {
   const folder = await folderOf(context);
@@ -414,27 +417,32 @@ async function openUntilLost(
   return { lab, lost };
 }
 
-test("a cluster whose folder was started elsewhere while the computer slept stops and says so", async (context) => {
-  const folder = await folderOf(context);
-  const { lab, lost } = await openUntilLost(context, folder);
-  await lab.write('{"x": 1}');
-  await lab.agreed();
-  const mark = join(folder, ".running.json");
-  const other = { ...JSON.parse(await readFile(mark, "utf8")), id: "0".repeat(16), host: "desk" };
-  await writeFile(mark, JSON.stringify(other));
-  const wals = (): Promise<string[]> =>
-    Promise.all(lab.cluster.members.map(({ id }) => readFile(lab.cluster.filesOf(id).wal, "utf8")));
-  const before = await wals();
+longTest(
+  "a cluster whose folder was started elsewhere while the computer slept stops and says so",
+  async (context) => {
+    const folder = await folderOf(context);
+    const { lab, lost } = await openUntilLost(context, folder);
+    await lab.write('{"x": 1}');
+    await lab.agreed();
+    const mark = join(folder, ".running.json");
+    const other = { ...JSON.parse(await readFile(mark, "utf8")), id: "0".repeat(16), host: "desk" };
+    await writeFile(mark, JSON.stringify(other));
+    const wals = (): Promise<string[]> =>
+      Promise.all(
+        lab.cluster.members.map(({ id }) => readFile(lab.cluster.filesOf(id).wal, "utf8")),
+      );
+    const before = await wals();
 
-  const now = Date.now() + 60 * 60_000;
-  context.mock.method(Date, "now", () => now);
-  lab.cluster.act("late", { kind: "submit", node: null, command: '{"x": 2}' });
-  assert.deepEqual(await lost, { kind: "taken", host: "desk" });
-  await lab.cluster.close();
-  assert.deepEqual(await wals(), before);
-  assert.equal(await readFile(mark, "utf8"), JSON.stringify(other));
-  await assert.rejects(Lab.open(context, folder, { size: 3 }), FolderInUse);
-});
+    const now = Date.now() + 60 * 60_000;
+    context.mock.method(Date, "now", () => now);
+    lab.cluster.act("late", { kind: "submit", node: null, command: '{"x": 2}' });
+    assert.deepEqual(await lost, { kind: "taken", host: "desk" });
+    await lab.cluster.close();
+    assert.deepEqual(await wals(), before);
+    assert.equal(await readFile(mark, "utf8"), JSON.stringify(other));
+    await assert.rejects(Lab.open(context, folder, { size: 3 }), FolderInUse);
+  },
+);
 
 const isWindows = process.platform === "win32";
 
@@ -546,28 +554,31 @@ test("files that only look like ours stay where they are when a cluster is start
   assert(!(await readdir(folder)).includes("earlier"));
 });
 
-test("a folder with raftos's files only is imported and goes on from there", async (context) => {
-  const folder = await folderOf(context);
-  const log = '{"term": 1, "command": {"data_id": 1}}\n{"term": 4, "command": {"data_id": 3}}\n';
-  for (const port of [8000, 8001, 8002]) {
-    await writeFile(join(folder, `127.0.0.1_${port}.log`), log);
-    await writeFile(join(folder, `127.0.0.1_${port}.storage`), '{"term": 9, "voted_for": null}');
-    await writeFile(join(folder, `127.0.0.1_${port}.state_machine`), '{"data_id": 3}');
-  }
-  assert.deepEqual(await inspectFolder(folder), { kind: "raftosFiles", size: 3 });
-  const lab = await Lab.open(context, folder, { size: 3 });
-  const notices = lab.events.flatMap((event) => (event.kind === "noticed" ? [event.notice] : []));
-  assert.deepEqual(
-    notices.filter(({ kind }) => kind === "imported"),
-    Array.from({ length: 3 }, () => ({ kind: "imported", entries: 2, term: 9 })),
-  );
-  assert(notices.every(({ kind }) => kind === "imported" || kind === "portMoved"));
-  await lab.write('{"data_id": 4}');
-  await lab.agreed();
-  const after = assertSame(await lab.files("log"));
-  assert(after.startsWith(log) && after.endsWith('"command": {"data_id": 4}}\n'));
-  assert.equal(assertSame(await lab.files("stateMachine")), '{"data_id": 4}');
-});
+longTest(
+  "a folder with raftos's files only is imported and goes on from there",
+  async (context) => {
+    const folder = await folderOf(context);
+    const log = '{"term": 1, "command": {"data_id": 1}}\n{"term": 4, "command": {"data_id": 3}}\n';
+    for (const port of [8000, 8001, 8002]) {
+      await writeFile(join(folder, `127.0.0.1_${port}.log`), log);
+      await writeFile(join(folder, `127.0.0.1_${port}.storage`), '{"term": 9, "voted_for": null}');
+      await writeFile(join(folder, `127.0.0.1_${port}.state_machine`), '{"data_id": 3}');
+    }
+    assert.deepEqual(await inspectFolder(folder), { kind: "raftosFiles", size: 3 });
+    const lab = await Lab.open(context, folder, { size: 3 });
+    const notices = lab.events.flatMap((event) => (event.kind === "noticed" ? [event.notice] : []));
+    assert.deepEqual(
+      notices.filter(({ kind }) => kind === "imported"),
+      Array.from({ length: 3 }, () => ({ kind: "imported", entries: 2, term: 9 })),
+    );
+    assert(notices.every(({ kind }) => kind === "imported" || kind === "portMoved"));
+    await lab.write('{"data_id": 4}');
+    await lab.agreed();
+    const after = assertSame(await lab.files("log"));
+    assert(after.startsWith(log) && after.endsWith('"command": {"data_id": 4}}\n'));
+    assert.equal(assertSame(await lab.files("stateMachine")), '{"data_id": 4}');
+  },
+);
 
 longTest("nodes that raftos knew as localhost keep that name in their files", async (context) => {
   const folder = await folderOf(context);

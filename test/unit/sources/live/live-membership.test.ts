@@ -208,21 +208,24 @@ longTest(
   },
 );
 
-test("a node whose addition was cut short before the file told of it is added with the wal it has", async (context) => {
-  const folder = await folderOf(context);
-  const lab = await Lab.open(context, folder, { size: 1, preset });
-  await lab.write('{"x": 1}');
-  const { cluster } = Object.fromEntries(
-    Object.entries(JSON.parse(await readFile(join(folder, "cluster.json"), "utf8"))),
-  );
-  assert(typeof cluster === "string");
-  const port = Number(lab.cluster.members[0]?.address.split(":")[1]) + 1;
-  await WalFile.createIfMissing(join(folder, `127.0.0.1_${port}.wal`), { node: "n2", cluster });
-  await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
-  await lab.agreed();
-  assert.deepEqual(idsOf(lab), ["n1", "n2"]);
-  assert.deepEqual(await lab.cluster.compareFiles(), []);
-});
+longTest(
+  "a node whose addition was cut short before the file told of it is added with the wal it has",
+  async (context) => {
+    const folder = await folderOf(context);
+    const lab = await Lab.open(context, folder, { size: 1, preset });
+    await lab.write('{"x": 1}');
+    const { cluster } = Object.fromEntries(
+      Object.entries(JSON.parse(await readFile(join(folder, "cluster.json"), "utf8"))),
+    );
+    assert(typeof cluster === "string");
+    const port = Number(lab.cluster.members[0]?.address.split(":")[1]) + 1;
+    await WalFile.createIfMissing(join(folder, `127.0.0.1_${port}.wal`), { node: "n2", cluster });
+    await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
+    await lab.agreed();
+    assert.deepEqual(idsOf(lab), ["n1", "n2"]);
+    assert.deepEqual(await lab.cluster.compareFiles(), []);
+  },
+);
 
 test("who cannot be added or removed is refused with the reason", async (context) => {
   const lab = await Lab.open(context, await folderOf(context), { size: 9, preset });
@@ -232,7 +235,7 @@ test("who cannot be added or removed is refused with the reason", async (context
   assert(nobody.kind === "refused" && nobody.reason.kind === "unknownNode");
 });
 
-test("the only voter is not removed: no voter would be left", async (context) => {
+longTest("the only voter is not removed: no voter would be left", async (context) => {
   const lab = await Lab.open(context, await folderOf(context), { size: 1, preset });
   await lab.leader();
   const ended = await lab.act({ kind: "removeNode", node: "n1" }, "membershipEnded");

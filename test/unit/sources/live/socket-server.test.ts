@@ -9,6 +9,7 @@ import type { WebSocket } from "ws";
 import { connectClient } from "../../../support/connect-client.ts";
 import { encodeFrame, frameLimit } from "../../../../src/sources/live/sockets/frames.ts";
 import { dial, loopbackHostFor, protocol } from "../../../../src/sources/live/sockets/sockets.ts";
+import { longTest } from "../../../support/long-test.ts";
 import {
   closeCode,
   hello,
@@ -150,7 +151,7 @@ test("whoever breaks the rules is refused, and nobody else is", async (t) => {
   assert.deepEqual(ids(), [1]);
 });
 
-test("whoever dawdles is let go, and whoever has said hello may be silent", async (t) => {
+longTest("whoever dawdles is let go, and whoever has said hello may be silent", async (t) => {
   const { server } = await serve(t);
   const peer = peerTo(t, () => server.port);
   peer.connect();

@@ -197,7 +197,7 @@ test("what is left of a cut write is synced at the start, and damage to it found
 
 // These tests are about a disk that does not keep what was written.
 
-test("a flipped bit is damage before the last write, which itself is cut there", () => {
+longTest("a flipped bit is damage before the last write, which itself is cut there", () => {
   const history = historyOf([1, caseCount(40), 3, 1, caseCount(47), caseCount(8)]);
   const { text, lastWrite } = history;
   for (let at = 0; at < text.length; at++) {
@@ -210,18 +210,21 @@ test("a flipped bit is damage before the last write, which itself is cut there",
   }
 });
 
-test("a zeroed sector or page is damage before the last write, which itself is cut there", () => {
-  const history = historyOf([1, 1, 3, 8, 1, 2, 13, 1, 20, 50]);
-  const { text, lastWrite } = history;
-  const step = 16 / caseCount(4);
-  for (const size of [sector, page]) {
-    for (let at = 0; at < text.length; at += step) {
-      const damaged = zeroed(text, at, at + size);
-      if (at < lastWrite) assertDamaged(damaged, lineAt(history, at));
-      else assertCut(history, damaged, at);
+longTest(
+  "a zeroed sector or page is damage before the last write, which itself is cut there",
+  () => {
+    const history = historyOf([1, 1, 3, 8, 1, 2, 13, 1, 20, 50]);
+    const { text, lastWrite } = history;
+    const step = 16 / caseCount(4);
+    for (const size of [sector, page]) {
+      for (let at = 0; at < text.length; at += step) {
+        const damaged = zeroed(text, at, at + size);
+        if (at < lastWrite) assertDamaged(damaged, lineAt(history, at));
+        else assertCut(history, damaged, at);
+      }
     }
-  }
-});
+  },
+);
 
 test("nothing but what comes after it tells damage from a write that was cut off", () => {
   const { text, ends, synced } = historyOf([1, 2, 5, 1, 1, 1]);

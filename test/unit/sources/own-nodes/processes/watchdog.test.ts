@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Worker } from "node:worker_threads";
 import { NodeProcess } from "../../../../../src/features/own-nodes/processes/index.ts";
+import { longTest } from "../../../../support/long-test.ts";
 import { editorWith, killEditor, watchProcessTree } from "./process-tree.ts";
 
-test("a node ends when the program that started it is killed", (t) => killEditor(t, 0));
+longTest("a node ends when the program that started it is killed", (t) => killEditor(t, 0));
 
 test("a node ends when the thread that started it is ended", async (t) => {
   const { launch, started, ended } = await watchProcessTree(t, 0, "together");

@@ -1,18 +1,45 @@
 /**
- * `npm run package`: builds the extension and packs it into raft-lab.vsix. vsce runs the build, as the
- * script `vscode:prepublish`, and takes its options from the field `vsce` of package.json.
+ * `npm run package`: builds the extension and packs it into raft-lab.vsix. vsce takes its options from
+ * the field `vsce` of package.json.
  *
  * vsce refuses an extension without the address of its source code, which is the field `repository`
  * of package.json. As long as that field is missing, we tell vsce to accept this.
  */
-import { readFile } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { bootstrap } from "./bootstrap.mjs";
-import { root, runQuietly } from "./npm.mjs";
+import { npm, root, runQuietly } from "./npm.mjs";
 
 const node = await bootstrap();
-const { repository } = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
-const vsce = join("node_modules", "@vscode", "vsce", "vsce");
-const parameters = ["package"];
-if (repository === undefined) parameters.push("--allow-missing-repository");
-console.log((await runQuietly(node, [vsce, ...parameters, "--out", "raft-lab.vsix"])).trim());
+const manifest = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
+await npm(["run", "vscode:prepublish"], root);
+const copy = await mkdtemp(join(tmpdir(), "raft-lab-package-"));
+try {
+  await copyCandidates(copy);
+  const vsce = join(root, "node_modules", "@vscode", "vsce", "vsce");
+  const parameters = ["package", "--out", "raft-lab.vsix"];
+  if (manifest.repository === undefined) parameters.push("--allow-missing-repository");
+  console.log((await runQuietly(node, [vsce, ...parameters], { cwd: copy })).trim());
+  await cp(join(copy, "raft-lab.vsix"), join(root, "raft-lab.vsix"));
+} finally {
+  await rm(copy, { recursive: true, force: true, maxRetries: 5 });
+}
+
+/**
+ * vsce compiles every pattern of .vscodeignore anew for every file, which takes half a minute in the checkout.
+ * So it gets a copy with only the files and folders in which an exception of .vscodeignore begins.
+ *
+ * @param {string} folder
+ */
+async function copyCandidates(folder) {
+  const rules = await readFile(join(root, ".vscodeignore"), "utf8");
+  const starts = [".vscodeignore", ...(rules.match(/(?<=^!)[\w.-]*/gm) ?? [])];
+  for (const name of await readdir(root)) {
+    if (!starts.some((start) => name.startsWith(start))) continue;
+    await cp(join(root, name), join(folder, name), { recursive: true });
+  }
+  // With the scripts, vsce would build again in the copy, which has no sources.
+  const built = JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2);
+  await writeFile(join(folder, "package.json"), `${built}\n`);
+}

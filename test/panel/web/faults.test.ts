@@ -1,0 +1,79 @@
+/** Disturbs the network of a running simulation by clicks. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { repeatedTestOptions } from "../../support/case-count.ts";
+import { pressDetailTool, pressTool, submitInBox } from "../../support/panel-controls.ts";
+import { shownLeader, untilCount, untilStatus } from "../../support/panel-status.ts";
+import { addressOf, visitor } from "./site.ts";
+
+const ring = (name: string) => `.ring [data-node="${name.replace("node", "n")}"]`;
+const neighbour = (name: string) => `node${(Number(name.at(-1)) % 5) + 1}`;
+const conflicts = ".log-table .cell.is-conflicting";
+
+test("two nodes are cut off from three: the old leader commits nothing, a new one is elected, and after healing its conflicting entries are replaced", async (context) => {
+  const open = await visitor(context, { reducedMotion: "reduce" });
+  const { page, panel } = await open(`${addressOf("disk")}#v=1&seed=7&timing=raftos`);
+  const old = await untilStatus(
+    panel,
+    /^(node\d) leads .* entries yet\. The cluster can survive 2 crashes/,
+  );
+  // The pause keeps the others from electing a leader before the status has named the cut.
+  await pressTool(panel, "playOrPause");
+  await panel.locator(ring(old)).click({ modifiers: ["Shift"] });
+  await panel.locator(ring(neighbour(old))).click({ modifiers: ["Shift"] });
+  await panel.locator(".group-bar button", { hasText: "Cut Off" }).click();
+  await untilStatus(panel, new RegExp(`${old} .*cut off with node\\d`));
+  await pressTool(panel, "playOrPause");
+  // This comes before the entry, because the status would name a stuck entry instead.
+  await untilStatus(panel, new RegExp(`^(?!${old})node\\d leads .*${old} is a stale leader`));
+
+  await panel.locator(ring(old)).click();
+  await panel.locator('.inspector [data-command="submitEntryToNode"]').click();
+  await page.getByRole("dialog").getByRole("textbox").fill("lost=1");
+  await page.keyboard.press("Enter");
+  await panel.locator(".inspector-region .codicon-close").first().click();
+  await submitInBox(panel, "kept=1");
+  await panel.locator(conflicts).first().waitFor();
+  await untilCount(panel, ".ring .hull", 2);
+
+  await panel.locator('.chip[data-command="healEverything"]').click();
+  await untilCount(panel, ".ring .hull", 0);
+  await untilCount(panel, conflicts, 0);
+  const healed = await untilStatus(
+    panel,
+    /^(?!.*stale leader)(node\d) leads .* can survive 2 crashes/,
+  );
+  assert.notEqual(healed, old);
+});
+
+// test/panel/faults.test.ts presses the buttons of a message, too.
+test("one vote request is dropped on its way", repeatedTestOptions(), async (context) => {
+  const { page, panel } = await (await visitor(context))(addressOf("disk"));
+  const candidate = neighbour(await shownLeader(panel));
+  const dialog = page.getByRole("dialog");
+  const speed = panel.locator('.toolbar [data-command="setSpeed"]');
+  await speed.click();
+  await dialog.getByText("Another Speed…").click();
+  await dialog.getByText("From 0.01 to 100").waitFor();
+  // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
+  await dialog.getByRole("textbox").fill("0.02");
+  await page.keyboard.press("Enter");
+  await speed.filter({ hasText: "0.02" }).waitFor();
+  await panel.locator(ring(candidate)).click();
+  await panel.locator(".inspector h2", { hasText: candidate }).waitFor();
+  await pressDetailTool(panel, "timeOutNode");
+  const requests = panel.locator(
+    `.ring [data-flight][aria-label^="RequestVote from ${candidate}"]:visible`,
+  );
+  await requests.nth(3).waitFor();
+  await pressTool(panel, "playOrPause");
+  await panel.locator(".chip", { hasText: "Paused" }).waitFor();
+  // Near their sender, the messages cover each other.
+  await requests.last().press("Enter");
+  await panel.locator('.inspector [data-command="dropMessage"]').click();
+  await panel.locator(".inspector .lead", { hasText: "dropped by hand" }).waitFor();
+  await pressTool(panel, "playOrPause");
+  await speed.click();
+  await dialog.getByText(/^1.×/).click();
+  await shownLeader(panel);
+});

@@ -9,7 +9,23 @@ import { findChromium, missingSentence } from "./programs.mjs";
  * @param {import("playwright-core").LaunchOptions} [options]
  */
 export async function launchChromium(options = {}) {
-  const browser = await chromium.launch({
+  const browser = await chromium.launch({ ...launchOptions(), ...options });
+  if (process.platform === "linux" && getPriority() > 0) await passOnPriority(browser);
+  return browser;
+}
+
+/**
+ * Starts a Chromium without a window, which keeps its caches in a folder.
+ *
+ * @param {string} folder
+ * @param {import("playwright-core").BrowserContextOptions} [options]
+ */
+export function launchChromiumWithProfile(folder, options = {}) {
+  return chromium.launchPersistentContext(folder, { ...launchOptions(), ...options });
+}
+
+function launchOptions() {
+  return {
     executablePath: chromiumPath(),
     // Chromium's sandbox does not work for root.
     chromiumSandbox: process.getuid?.() !== 0,
@@ -23,10 +39,7 @@ export async function launchChromium(options = {}) {
       // With its default settings, VS Code's page would ask other hosts for news.
       "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
     ],
-    ...options,
-  });
-  if (process.platform === "linux" && getPriority() > 0) await passOnPriority(browser);
-  return browser;
+  };
 }
 
 /**

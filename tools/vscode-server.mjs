@@ -4,6 +4,7 @@
  */
 import { spawn } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -67,7 +68,7 @@ const standIns = {
  * Settings that switch off questions. In tests nobody can answer them, and in a lab they only
  * disturb.
  */
-const quietSettings = {
+export const quietSettings = {
   "security.workspace.trust.enabled": false,
   "chat.disableAIFeatures": true,
   "extensions.autoCheckUpdates": false,
@@ -174,6 +175,7 @@ export async function installExtension({ version, dataFolder, vsix }) {
  * @property {number} port
  * @property {string} token
  * @property {(query?: Record<string, string>) => string} address the address of the page, with the token in it
+ * @property {() => Promise<void>} killExtensionHosts
  * @property {() => Promise<void>} stop
  * @property {Promise<void>} ended
  */
@@ -210,11 +212,15 @@ export async function startServer(options) {
   parameters.push("--server-base-path", path);
   if (development && releases[version].takesDriver) parameters.push("--enable-smoke-test-driver");
   const guard = join(import.meta.dirname, "guard.mjs");
-  const skipped = isForTests ? { VSCODE_SKIP_BUILTIN_EXTENSIONS: await notForTests(main) } : {};
+  const savings = isForTests && {
+    VSCODE_SKIP_BUILTIN_EXTENSIONS: await notForTests(main),
+    // Otherwise each extension host and each thread compiles megabytes of the same code. A benchmark must pay that.
+    ...("RAFT_LAB_TESTS" in process.env && { NODE_COMPILE_CACHE: join(dataFolder, "compiled") }),
+  };
   const child = spawn(process.execPath, [guard, node, main, ...parameters], {
     detached: true,
     // Without a gallery of extensions, the server connects to nothing outside this machine.
-    env: { ...cleanEnvironment(), EXTENSIONS_GALLERY: "{}", ...skipped, ...environment },
+    env: { ...cleanEnvironment(), EXTENSIONS_GALLERY: "{}", ...savings, ...environment },
     stdio: ["pipe", "pipe", "pipe"],
   });
   /** @type {Promise<void>} */
@@ -223,16 +229,44 @@ export async function startServer(options) {
     child.stdin.end();
     return ended;
   };
+  const killExtensionHosts = extensionHostKiller(child);
   try {
     const found = await portOf(child);
     const page = `http://127.0.0.1:${found}${path}/`;
     const address = (query = {}) =>
       `${page}?${new URLSearchParams({ tkn: token, ...query }).toString()}`;
-    return { port: found, token, address, stop, ended };
+    return { port: found, token, address, killExtensionHosts, stop, ended };
   } catch (error) {
     await stop();
     throw error;
   }
+}
+
+/**
+ * Follows the server's output, and returns a function that kills its extension hosts and waits for their end.
+ *
+ * @param {import("node:child_process").ChildProcessWithoutNullStreams} child
+ */
+function extensionHostKiller(child) {
+  /** @type {Set<number>} */
+  const running = new Set();
+  const lines = createInterface(child.stdout).on("line", (line) => {
+    const [, id, launched] = /<(\d{1,10})> (Launched )?Extension Host Process/.exec(line) ?? [];
+    if (launched === undefined) running.delete(Number(id));
+    else running.add(Number(id));
+  });
+  return async () => {
+    for (const id of running) {
+      try {
+        process.kill(id, "SIGKILL");
+      } catch {
+        // It has just ended by itself.
+        running.delete(id);
+      }
+    }
+    const signal = AbortSignal.timeout(60_000);
+    while (running.size > 0) await once(lines, "line", { signal });
+  };
 }
 
 /**

@@ -287,7 +287,8 @@ function seeds(name, first, last) {
  * @returns {Stage}
  */
 function journey(name, version, files, needs = []) {
-  const tests = nodeTests(name, "exclusive", files, [oneByOne]);
+  // In one process, the files share a browser and a server.
+  const tests = inProcesses(1, nodeTests(name, "exclusive", files));
   return {
     ...tests,
     environment: { ...tests.environment, RAFT_LAB_VSCODE_VERSION: version },

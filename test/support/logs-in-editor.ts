@@ -38,14 +38,12 @@ export function waitForDiagnostics(
   });
 }
 
-/** Asks again until there is a result: the language server starts only with the first log. */
-export async function retryUntilResult<T>(
+/** Waits until a query has a result: the language server starts only with the first log. */
+export function untilAnswered<T>(
   ask: () => Thenable<readonly T[] | undefined>,
 ): Promise<readonly T[]> {
-  for (let turn = 0; turn < 100; turn++) {
+  return until("an answer", async () => {
     const result = await ask();
-    if (result !== undefined && result.length > 0) return result;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error("nothing was answered");
+    return result?.length === 0 ? undefined : result;
+  });
 }

@@ -3,6 +3,4 @@ export interface SuiteResults {
   readonly passed: { readonly title: string; readonly millis: number }[];
   readonly failed: { readonly title: string; readonly stack: string }[];
   readonly skipped: { readonly title: string }[];
-  /** The first failures of tests that ran a second time. */
-  readonly repeated: { readonly title: string; readonly stack: string }[];
 }

@@ -1,12 +1,13 @@
 /**
  * Lets a test in the extension host use the window around it.
  *
- * The tests run inside VS Code and cannot reach its window, but the launcher can. A test writes its request
- * as a file into the folder that RAFT_LAB_RIG names, and the launcher answers with another file there.
+ * The tests run inside VS Code and cannot reach its window, but the launcher can. A test sends its request
+ * to the socket that RAFT_LAB_RIG names, and the launcher answers there.
  * test/vscode/window.mjs is the launcher's side.
  */
-import { access, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { connect } from "node:net";
+import { json } from "node:stream/consumers";
+import type { ContextKey } from "../../src/hosts/vscode/ui/manifest.ts";
 import { runsFewerCases } from "./case-count.ts";
 
 /**
@@ -19,7 +20,9 @@ export type WindowRequest =
   | { readonly kind: "press"; readonly key: string }
   | { readonly kind: "type"; readonly text: string }
   | { readonly kind: "openPalette"; readonly text: string }
-  | { readonly kind: "nameFile"; readonly path: string }
+  | { readonly kind: "choose"; readonly text: string }
+  | { readonly kind: "untilContext"; readonly key: ContextKey; readonly value: boolean }
+  | { readonly kind: "saveAs"; readonly path: string }
   | { readonly kind: "click"; readonly selector: string; readonly button?: "right" }
   | { readonly kind: "hover"; readonly selector: string }
   | { readonly kind: "texts"; readonly selector: string };
@@ -29,8 +32,6 @@ export type WindowRequest =
  * launcher.
  */
 export const hasWindow = process.env["RAFT_LAB_RIG"] !== undefined;
-
-let requests = 0;
 
 /** Takes a picture of the window, or of one part of it: out/pictures/VERSION/NAME.png. */
 export async function screenshot(name: string, selector?: string): Promise<void> {
@@ -59,9 +60,19 @@ export async function openPalette(text: string): Promise<void> {
   await ask({ kind: "openPalette", text });
 }
 
-/** Enters a path in VS Code's file dialog. */
-export async function nameFile(path: string): Promise<void> {
-  await ask({ kind: "nameFile", path });
+/** Chooses the row of a quick pick that holds a text. */
+export async function choose(text: string): Promise<void> {
+  await ask({ kind: "choose", text });
+}
+
+/** Waits until the window has this context. Before that, it ignores the keys that depend on it. */
+export async function untilContext(key: ContextKey, value = true): Promise<void> {
+  await ask({ kind: "untilContext", key, value });
+}
+
+/** Enters a path in VS Code's file dialog, and accepts it. */
+export async function saveAs(path: string): Promise<void> {
+  await ask({ kind: "saveAs", path });
 }
 
 /** Waits for the first element that matches, and clicks it. */
@@ -85,17 +96,11 @@ export function texts(selector: string): Promise<readonly string[]> {
 }
 
 async function ask(request: WindowRequest): Promise<readonly string[]> {
-  const folder = process.env["RAFT_LAB_RIG"];
-  if (folder === undefined) throw new Error("there is no window to ask");
-  requests += 1;
-  const question = join(folder, `${requests}.request`);
-  const response = join(folder, `${requests}.answer`);
-  // The file gets its real name when it is complete, so that the launcher never reads half a request.
-  await writeFile(`${question}.partial`, JSON.stringify(request));
-  await rename(`${question}.partial`, question);
-  while (!(await exists(response))) await new Promise((wake) => setTimeout(wake, 25));
-  const read = decodeResponse(JSON.parse(await readFile(response, "utf8")));
-  await rm(response);
+  const socket = process.env["RAFT_LAB_RIG"];
+  if (socket === undefined) throw new Error("there is no window to ask");
+  const connection = connect(socket);
+  connection.write(`${JSON.stringify(request)}\n`);
+  const read = decodeResponse(await json(connection));
   if (typeof read === "string") throw new Error(`the window, asked for ${request.kind}: ${read}`);
   return read;
 }
@@ -104,13 +109,4 @@ async function ask(request: WindowRequest): Promise<readonly string[]> {
 function decodeResponse(raw: unknown): readonly string[] | string {
   if (Array.isArray(raw)) return raw.map(String);
   return String(raw);
-}
-
-async function exists(path: string): Promise<boolean> {
-  try {
-    await access(path);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -1,11 +1,14 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import Mocha from "mocha";
+import { commands } from "vscode";
 import { retriedTests, retriesOf } from "../runner/retried-tests.mjs";
 import type { SuiteResults } from "../support/results.ts";
+import { reportSecondTry } from "../support/second-try.ts";
 
 /**
- * VS Code calls this in its extension host. It runs every test file in this folder.
+ * VS Code calls this in its extension host. It runs the test files in this folder that RAFT_LAB_FILES names,
+ * or else all.
  *
  * The results go to the console, and to the file that RAFT_LAB_RESULTS names.
  */
@@ -17,9 +20,14 @@ export async function run(): Promise<void> {
     timeout: 120_000,
     // This reporter prints nothing. The results are printed below.
     reporter: Mocha.reporters.Base,
+    rootHooks: {
+      // The lab's list checks the lab again and again while it is in sight, and the explorer follows every file.
+      beforeEach: async () => void (await commands.executeCommand("workbench.action.closeSidebar")),
+    },
     ...(grep === undefined ? {} : { grep: new RegExp(grep) }),
   });
-  for (const name of readdirSync(__dirname).toSorted()) {
+  const chosen = process.env["RAFT_LAB_FILES"] ?? "";
+  for (const name of (chosen === "" ? readdirSync(__dirname) : chosen.split(",")).toSorted()) {
     if (name.endsWith(".test.cjs")) mocha.addFile(join(__dirname, name));
   }
   const results = await resultsOf(mocha);
@@ -30,7 +38,7 @@ export async function run(): Promise<void> {
 }
 
 function resultsOf(mocha: Mocha): Promise<SuiteResults> {
-  const results: SuiteResults = { passed: [], failed: [], skipped: [], repeated: [] };
+  const results: SuiteResults = { passed: [], failed: [], skipped: [] };
   return new Promise((resolve) => {
     mocha
       .run(() => resolve(results))
@@ -44,9 +52,8 @@ function resultsOf(mocha: Mocha): Promise<SuiteResults> {
         console.log(`- ${test.fullTitle()} (skipped)`);
       })
       .on("retry", (test, error: Error) => {
-        const stack = error.stack ?? error.message;
-        results.repeated.push({ title: test.fullTitle(), stack });
-        console.error(`↻ ${test.fullTitle()}\n${retriedTests.get(test.fullTitle())}\n${stack}`);
+        console.error(error.stack ?? error.message);
+        reportSecondTry(`${test.fullTitle()}: ${retriedTests.get(test.fullTitle())}`);
       })
       .on("fail", (test, error: Error) => {
         const stack = error.stack ?? error.message;

@@ -10,12 +10,19 @@
  *   RAFT_LAB_TIMEOUT_SECONDS  ends the run if no test ends within this time
  *   RAFT_LAB_VERBOSE          also shows the workbench's own messages
  */
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { launchChromium } from "../../tools/chromium.mjs";
-import { installExtension, startServer, versionNamed } from "../../tools/vscode-server.mjs";
+import {
+  installExtension,
+  quietSettings,
+  startServer,
+  versionNamed,
+} from "../../tools/vscode-server.mjs";
 import { serveWindowRequests } from "./window.mjs";
+import { recordContexts } from "../support/window-contexts.ts";
+import { keepStill, plainEditorSettings } from "../support/still-window.ts";
 
 const environment = process.env;
 const version = versionNamed(environment["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
@@ -67,7 +74,6 @@ async function launch() {
   const home = await mkdtemp(join(tmpdir(), "raft-lab-vscode-"));
   endings.unshift(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
   const rig = join(home, "rig");
-  await mkdir(rig);
   const dataFolder = join(home, "data");
   await mkdir(dataFolder);
 
@@ -80,6 +86,8 @@ async function launch() {
     environment: { RAFT_LAB_RIG: rig },
   });
   endings.unshift(server.stop);
+  const settings = JSON.stringify({ ...quietSettings, ...plainEditorSettings });
+  await writeFile(join(dataFolder, "data/User/settings.json"), settings);
 
   const browser = await launchChromium({
     // Otherwise Playwright would react to a signal and exit before the other parts have ended.
@@ -91,8 +99,6 @@ async function launch() {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 800 },
     locale: "en-US",
-    // test/support/workbench.ts says why.
-    reducedMotion: process.env["RAFT_LAB_TESTS"] === "fewer" ? "reduce" : "no-preference",
   });
 
   /** @type {Promise<number>} */
@@ -112,7 +118,9 @@ async function launch() {
     page.exposeFunction("codeAutomationLog", onMessage).catch(fail);
     page.exposeFunction("codeAutomationExit", exit).catch(fail);
   });
-  endings.unshift(serveWindowRequests({ page, rig, pictures }));
+  endings.unshift(serveWindowRequests({ page, socket: rig, pictures }));
+  await keepStill(page);
+  await recordContexts(page);
 
   const remote = (/** @type {string} */ path) =>
     `vscode-remote://127.0.0.1:${server.port}${resolve(path)}`;

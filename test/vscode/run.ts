@@ -1,6 +1,7 @@
 /**
  * Runs the tests that need a real VS Code: `npm run trial -- vscode --version newest`.
  *
+ *   FILE…                        only these test files, such as test/vscode/suite/panel.test.ts
  *   --version newest|1.100|all   in which VS Code; all by default
  *   --vsix                       instead, the tests of the packaged extension, in the newest
  *   --grep PATTERN               only tests whose titles match
@@ -13,14 +14,15 @@
 import { chmod, mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, delimiter, dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { runTests } from "@vscode/test-electron";
 import { versionNamed, versions } from "../../tools/vscode-server.mjs";
 
 const root = join(import.meta.dirname, "..", "..");
 
-const { values: flags } = parseArgs({
+const { values: flags, positionals: files } = parseArgs({
+  allowPositionals: true,
   options: {
     version: { type: "string", default: "all" },
     vsix: { type: "boolean", default: false },
@@ -30,6 +32,8 @@ const { values: flags } = parseArgs({
   },
 });
 const { grep } = flags;
+const missing = files.find((file) => !existsSync(file));
+if (missing !== undefined) throw new Error(`There is no test file ${missing}.`);
 
 interface Run {
   /** Names the results: out/results/NAME.json. */
@@ -95,6 +99,11 @@ async function passes({ name, version, extension, tests, environment }: Run): Pr
         ...environment,
         RAFT_LAB_VSCODE_VERSION: version,
         RAFT_LAB_RESULTS: results,
+        RAFT_LAB_FILES: files.map((file) => `${basename(file, ".ts")}.cjs`).join(),
+        // The launcher imports TypeScript, so it must find this Node first.
+        ...(desktop === undefined && {
+          PATH: [dirname(process.execPath), process.env["PATH"]].join(delimiter),
+        }),
         ...handedOn("RAFT_LAB_ACTIVATION"),
         RAFT_LAB_PICTURES: join(root, "out/pictures", name),
         ...(grep === undefined ? {} : { RAFT_LAB_GREP: grep }),

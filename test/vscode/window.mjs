@@ -1,57 +1,44 @@
 /** The launcher's side of test/support/window-control.ts: it does in the window what the tests ask for. */
-import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { mkdir } from "node:fs/promises";
+import { createServer } from "node:net";
+import { basename, dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { choosePath, chooseRow, openQuickAccess } from "../support/quick-input.ts";
+import { untilContext } from "../support/window-contexts.ts";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 /** How long an element may take to appear. */
-const timeoutMillis = 10_000;
+const timeoutMillis = 30_000;
 
 /**
  * @param {object} options
  * @param {Page} options.page
- * @param {string} options.rig the folder of requests and responses
+ * @param {string} options.socket the path at which it listens
  * @param {string} options.pictures where pictures go
- * @returns {() => Promise<void>} ends it
+ * @returns {() => void} ends it
  */
-export function serveWindowRequests({ page, rig, pictures }) {
-  const closing = new AbortController();
-  const done = (async () => {
-    while (!closing.signal.aborted) {
-      for (const name of await readdir(rig)) {
-        if (name.endsWith(".request")) await answer(join(rig, name), page, pictures);
-      }
-      await new Promise((wake) => setTimeout(wake, 25));
+export function serveWindowRequests({ page, socket, pictures }) {
+  let failures = 0;
+  /** @param {string} line */
+  const answer = async (line) => {
+    try {
+      return await perform(JSON.parse(line), page, pictures);
+    } catch (error) {
+      // The picture shows what was in the window instead.
+      await page.screenshot({ path: join(pictures, `failed-${++failures}.png`) }).catch(() => {});
+      return error instanceof Error ? error.message : String(error);
     }
-  })();
-  return async () => {
-    closing.abort();
-    await done;
   };
-}
-
-/**
- * @param {string} file
- * @param {Page} page
- * @param {string} pictures
- */
-async function answer(file, page, pictures) {
-  const request = JSON.parse(await readFile(file, "utf8"));
-  /** @type {readonly string[] | string} */
-  let result;
-  try {
-    result = await perform(request, page, pictures);
-  } catch (error) {
-    result = error instanceof Error ? error.message : String(error);
-    // The picture shows what was in the window instead.
-    const picture = join(pictures, `failed-${basename(file, ".request")}.png`);
-    await mkdir(pictures, { recursive: true });
-    await page.screenshot({ path: picture }).catch(() => {});
-  }
-  await rm(file);
-  const target = file.replace(/\.request$/, ".answer");
-  await writeFile(`${target}.partial`, JSON.stringify(result));
-  await rename(`${target}.partial`, target);
+  const server = createServer((connection) => {
+    createInterface(connection)
+      // The extension host may end while it waits for an answer.
+      .on("error", () => {})
+      .once("line", (line) => {
+        void answer(line).then((result) => connection.end(JSON.stringify(result)));
+      });
+  }).listen(socket);
+  return () => void server.close();
 }
 
 /**
@@ -79,38 +66,24 @@ async function perform(request, page, pictures) {
       await page.keyboard.type(request.text);
       return [];
     case "openPalette":
-      await page.keyboard.press("F1");
-      // A webview passes the key on by a message. Letters that are typed before the palette is there
-      // would be keys of the panel.
-      await page
-        .locator(".quick-input-widget input:focus")
-        .fill(`>${request.text}`, { timeout: timeoutMillis });
+      await openQuickAccess(page, `>${request.text}`);
       return [];
-    case "nameFile": {
-      const field = page.locator(".quick-input-widget input:focus");
-      // The dialog writes a name into the field once it has read the folder.
-      for (
-        const end = Date.now() + timeoutMillis;
-        Date.now() < end;
-        await page.waitForTimeout(50)
-      ) {
-        if ((await field.inputValue({ timeout: timeoutMillis })).includes(".")) break;
-      }
-      // The whole path is filled in at once. After each typed letter, the dialog would read a folder.
-      await field.fill(request.path);
+    case "choose":
+      await chooseRow(page, request.text);
       return [];
-    }
+    case "saveAs":
+      await choosePath(page, dirname(request.path), basename(request.path));
+      return [];
+    case "untilContext":
+      await untilContext(page, request.key, request.value);
+      return [];
     case "click": {
       const element = await find(page, request.selector);
-      await element.click({ timeout: timeoutMillis, button: request.button ?? "left" });
-      // A menu of VS Code ignores clicks in its first 100 ms. The next one closes it.
+      // A menu of VS Code ignores clicks until its timer of 100 ms has run. Ours was set later, so it runs later.
       if (request.selector.startsWith(".monaco-menu")) {
-        for (let turn = 0; turn < 5; turn++) {
-          await page.waitForTimeout(200);
-          if (!(await isSeen(element))) break;
-          await element.click({ timeout: 1000 }).catch(() => {});
-        }
+        await page.evaluate("new Promise((wake) => setTimeout(wake, 100))");
       }
+      await element.click({ timeout: timeoutMillis, button: request.button ?? "left" });
       return [];
     }
     case "hover":

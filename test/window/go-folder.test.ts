@@ -5,12 +5,12 @@ import { dirname, join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Locator } from "playwright-core";
 import { findGo } from "../../src/features/go-lab/index.ts";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { until } from "../support/until.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 import { lateRequestLab } from "./late-request-lab.ts";
+import { choosePath } from "../support/quick-input.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const go = (await findGo()) ?? assert.fail("there is no Go on this machine");
 
 /** Says that it is Go 1.99, and has a library that virtual time does not know. It builds nothing. */
@@ -31,7 +31,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
       // VS Code must ignore this: a workspace may not name the program that we run.
       ".vscode/settings.json": JSON.stringify({ "raftLab.goFolder": "/of/the/workspace" }),
     };
-    workbench = await Workbench.open({ version, files });
+    workbench = await openWindow({ files });
   });
   after(() => workbench.close());
 
@@ -39,9 +39,13 @@ suite(`the folder of Go in VS Code ${version}`, () => {
   async function waitForText(hasText: string): Promise<Locator> {
     const list = workbench.page.locator(".notifications-center");
     const row = list.locator(".monaco-list-row", { hasText });
+    // The list closes when its last notification goes. The bell then gets a dot with the next one.
+    const bell = workbench.page.locator("#status\\.notifications .codicon-bell-dot");
     return await until(`the notification ${hasText}`, async () => {
-      if (!(await list.isVisible()))
-        await workbench.page.locator("#status\\.notifications").click();
+      if (!(await list.isVisible()) && (await bell.isVisible())) {
+        await bell.click();
+        await list.waitFor();
+      }
       return (await row.isVisible()) ? row : undefined;
     });
   }
@@ -55,17 +59,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
     await workbench.page.locator(".codelens-decoration a", { hasText }).click({ timeout: 60_000 });
   }
 
-  async function choose(folder: string): Promise<void> {
-    const input = workbench.page.locator(".quick-input-widget input");
-    // The dialog shows a path at once. When it has listed that folder, it overwrites what was typed.
-    await workbench.page.locator(".quick-input-list").getByText("..", { exact: true }).waitFor();
-    await input.fill(`${folder}/`);
-    await until("the dialog to close", async () => {
-      const button = workbench.page.getByRole("button", { name: "Use This Go" });
-      await button.click({ timeout: 2000 }).catch(() => {});
-      return (await input.isVisible()) ? undefined : true;
-    });
-  }
+  const choose = (folder: string) => choosePath(workbench.page, folder);
 
   test("a student chooses a folder without Go, then a Go, then in the settings one that is too new", async () => {
     const future = join(workbench.workspace, "..", "future");

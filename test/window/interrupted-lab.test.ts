@@ -1,6 +1,5 @@
 /**
  * A student does the default lab in a real VS Code, and is interrupted. Each click is one that the list offers.
- * RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
  */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -8,12 +7,11 @@ import { join } from "node:path";
 import { suite, test } from "node:test";
 import { listClusterHistoryFiles } from "../../src/sources/saved/index.ts";
 import { defaultTask, markSubmission } from "../../src/features/teaching/marking/index.ts";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
 import { until } from "../support/until.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const root = join(import.meta.dirname, "..", "..");
 
 type Step = "leader" | "crash" | "submit" | "restart";
@@ -104,7 +102,7 @@ suite(`the lab in several sittings in VS Code ${version}`, () => {
       async (context) => {
         const readme = await readFile(join(root, "samples/lab/README.md"), "utf8");
         const files = { "README.md": readme, ".raft-lab-start": "first" };
-        const workbench = await Workbench.open({ version, files });
+        const workbench = await openWindow({ files });
         context.after(() => workbench.close());
         const text = await labWith(workbench, accident, steps);
         await workbench.picture(`sittings-${at + 1}`);

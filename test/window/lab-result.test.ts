@@ -3,12 +3,10 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { runsFewerCases } from "../support/case-count.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 import { brokenLab } from "./broken-lab.ts";
-
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 
 /** Each bug as the right code, as a student might write it, and its function. */
 const bugs = [
@@ -31,6 +29,12 @@ const inRelease = {
 
 const right = await brokenLab("");
 const raftFile = "src/raft/raft.go";
+const testFile = "src/raft/test_test.go";
+/** Only the last test shows the third bug, and a check runs the tests in order. Each part keeps a test. */
+const fewerTests = (right[testFile] ?? "").replaceAll(
+  /func Test(?=Many|Basic|Old|Long)/g,
+  "func unused",
+);
 
 function raftWith(planted: readonly (typeof bugs)[number][]): string {
   return planted.reduce((code, [good, bad]) => {
@@ -42,13 +46,13 @@ function raftWith(planted: readonly (typeof bugs)[number][]): string {
 suite(`Check My Lab in VS Code ${version}`, () => {
   let workbench: Workbench;
   before(async () => {
-    const files = { ...right, [raftFile]: raftWith(bugs) };
+    const files = { ...right, [raftFile]: raftWith(bugs), [testFile]: fewerTests };
     const settings = {
       "editor.minimap.enabled": false,
       "editor.fontSize": 12,
       "files.autoSave": "off",
     };
-    workbench = await Workbench.open({ version, files, settings, width: 1400, height: 860 });
+    workbench = await openWindow({ files, settings, width: 1400, height: 860 });
   });
   after(() => workbench.close());
 
@@ -80,6 +84,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
   }
 
   async function pictures(name: string): Promise<void> {
+    if (runsFewerCases) return;
     await workbench.picture(`answer-${name}`);
     await workbench.page.setViewportSize({ width: 900, height: 860 });
     await workbench.page.waitForTimeout(500);
@@ -105,7 +110,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
 
   test("three bugs are listed in the result, the Problems and the Test Explorer", async () => {
     const { page } = workbench;
-    await workbench.openFile("src/raft/test_test.go");
+    await workbench.openFile(testFile);
     await page.locator(".codelens-decoration a", { hasText: /^Check\sMy\sLab$/ }).click();
     await stopAt(/A bug was found\./, bugs);
     await page.locator(".codelens-decoration a", { hasText: /A\sbug\swas\sfound/ }).waitFor();

@@ -1,6 +1,6 @@
 /**
  * A student does the default lab in a real VS Code, from the first screen to the file that is submitted. The
- * student follows the list, and uses only the keyboard. RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
+ * student follows the list, and uses only the keyboard.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -10,14 +10,13 @@ import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import type { Frame, Locator } from "playwright-core";
 import { typedIn } from "../../src/features/teaching/report/index.ts";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { onScreen } from "../support/on-screen.ts";
 import { until } from "../support/until.ts";
 import { untilDecorated } from "../support/editor-decorations.ts";
-import { Workbench } from "../support/workbench.ts";
-import { runByKeys, runFromMoreByKeys, tabTo } from "./keys.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
+import { tabTo } from "./keys.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const root = join(import.meta.dirname, "..", "..");
 
 const name = "Ann <b>Example</b>";
@@ -33,7 +32,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
   const step = (id: string) => list.locator(`[data-item="${id}"]`);
   const isDone = (id: string) =>
     step(id).and(list.locator(".is-done")).waitFor({ timeout: 60_000 });
-  const palette = (title: string) => runByKeys(workbench.page, title);
+  const palette = (title: string) => workbench.palette(title);
   const press = async (control: Locator, enter = toList) => {
     await tabTo(control, enter);
     await workbench.press("Enter");
@@ -50,7 +49,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
   const allLogsShow = (text: string) => untilDecorated(workbench.page, new RegExp(text), 3);
   /** Opens the walkthrough, and waits until it has ticked exactly these steps. */
   const walkthroughTicks = async (names: string) => {
-    await runFromMoreByKeys(workbench.page, "Getting Started");
+    await workbench.more("Getting Started");
     const ticks = workbench.page.locator('[data-done-step-id*="raftLab"][aria-checked="true"]');
     await until(`ticks at ${names}`, async () => {
       const ids = await ticks.evaluateAll((all) =>
@@ -70,7 +69,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     const files = { "README.md": readme, ".raft-lab-start": "first" };
     // As on a desktop. Otherwise the changed log could be on disk just when the report is written.
     const settings = { "files.autoSave": "off" };
-    workbench = await Workbench.open({ version, files, settings, theme: "dark" });
+    workbench = await openWindow({ files, settings, theme: "dark" });
   });
   after(() => workbench.close());
 

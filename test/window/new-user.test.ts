@@ -1,19 +1,18 @@
 /**
  * The main path as a new user meets it: the installed VSIX, VS Code's default settings, its notifications, and the
- * file events of a laptop. RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
+ * file events of a laptop.
  */
 import assert from "node:assert/strict";
 import { appendFile, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Locator } from "playwright-core";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
 import { until } from "../support/until.ts";
 import { untilDecorated } from "../support/editor-decorations.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const timeout = 60_000;
 
 /** In every window but Linux's, this folder gets no file events. */
@@ -29,7 +28,7 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       // This is the default of a desktop. In a browser, VS Code saves by itself.
       const settings = { "files.autoSave": "off" };
       const laptop = { width: 1366, height: 768, fileEvents };
-      workbench = await Workbench.open({ version, isNewUser: true, settings, files, ...laptop });
+      workbench = await openWindow({ isNewUser: true, settings, files, ...laptop });
       // This version asks in a dialog as soon as a folder opens. The newest one starts in Restricted Mode.
       if (version === "1.100") {
         await workbench.page.getByRole("button", { name: "No, I don't trust" }).click({ timeout });

@@ -5,18 +5,16 @@ import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { pressTool } from "../support/panel-controls.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const root = join(import.meta.dirname, "..", "..");
 
 suite(`a student's own nodes in VS Code ${version}`, () => {
   let workbench: Workbench;
   before(async () => {
-    workbench = await Workbench.open({
-      version,
+    workbench = await openWindow({
       files: { ".raft-lab-start": "first", "README.md": "# Lab" },
     });
   });

@@ -1,14 +1,12 @@
 /**
- * A random user of the installed VSIX, with VS Code's default settings on a small laptop. RAFT_LAB_VSCODE_VERSION
- * chooses the version of VS Code: newest or 1.100. `--test-name-pattern "linux.*seed 7$"` plays one seed.
+ * A random user of the installed VSIX, with VS Code's default settings on a small laptop. `--test-name-pattern "linux.*seed 7$"` plays one seed.
  */
 import { after, before, suite, test } from "node:test";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repeatedTestOptions } from "../support/case-count.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 import { notesFile, RandomUser } from "./random-user.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const movesPerSeed = 10;
 
 const windows = [
@@ -25,7 +23,7 @@ for (const { fileEvents, seeds } of windows) {
       const settings = { "security.workspace.trust.enabled": false };
       const laptop = { width: 1366, height: 768, fileEvents };
       const files = { [notesFile]: "" };
-      workbench = await Workbench.open({ version, isNewUser: true, settings, files, ...laptop });
+      workbench = await openWindow({ isNewUser: true, settings, files, ...laptop });
       await workbench.startCluster(3);
       await workbench.page
         .locator('.statusbar-item[aria-label*="is the leader"]')

@@ -188,6 +188,7 @@ export class RandomUser {
     await this.#workbench.page
       .locator('.statusbar-item[id^="raft-lab"]')
       .waitFor({ state: "hidden" });
+    await this.#workbench.untilStopped();
     await this.#workbench.palette("Raft Lab: Start Raft Cluster");
     await this.#workbench.choose("Start Over…");
     await this.#workbench.page.getByPlaceholder("How many nodes?").waitFor();

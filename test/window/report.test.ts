@@ -1,6 +1,5 @@
 /**
  * The editor of lab reports in a real VS Code, by clicks. The server in a browser is a remote window.
- * RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
  */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
@@ -8,12 +7,11 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Frame } from "playwright-core";
 import { typedIn, writeReport } from "../../src/features/teaching/report/index.ts";
-import { versionNamed } from "../../tools/vscode-server.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { until } from "../support/until.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const source = join(import.meta.dirname, "../released/225f3d1/1-kept-run/runs/last.rafttrace");
 
 suite(`the editor of reports in VS Code ${version}`, () => {
@@ -29,12 +27,8 @@ suite(`the editor of reports in VS Code ${version}`, () => {
   const typed = async () => typedIn(await readFile(path("lab-report.html"), "utf8"));
 
   before(async () => {
-    workbench = await Workbench.open({ version, files: { "lab-report-mine.html": "<p>Mine</p>" } });
+    workbench = await openWindow({ files: { "lab-report-mine.html": "<p>Mine</p>" } });
     await write(["Why?", "How?"]);
-    // A window that still loads does not know our editor, and would open the report as text. It knows the
-    // editor once the extension has started.
-    await workbench.palette("Raft Lab: Focus on Your Lab View");
-    await workbench.checklist();
   });
   after(() => workbench.close());
 

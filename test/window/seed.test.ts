@@ -1,12 +1,9 @@
 /** A student searches for a rare bug in a real VS Code. The tests need Go, whose first build is long, and Delve. */
 import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
-import { versionNamed } from "../../tools/vscode-server.mjs";
-import { until } from "../support/until.ts";
-import { Workbench } from "../support/workbench.ts";
+import { openWindow, version } from "../support/open-window.ts";
+import type { Workbench } from "../support/workbench.ts";
 import { lateRequestLab } from "./late-request-lab.ts";
-
-const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 
 const bug = "rf.log = rf.log[:prev+len(entries)+1-rf.start]";
 const print = 'DPrintf("the log ends at %d, the request at %d", rf.last(), prev+len(entries))';
@@ -27,7 +24,7 @@ suite(`a rare failure in VS Code ${version}`, () => {
       "editor.stickyScroll.enabled": false,
       "debug.toolBarLocation": "docked",
     };
-    workbench = await Workbench.open({ version, files, settings, width: 1280, height: 800 });
+    workbench = await openWindow({ files, settings, width: 1280, height: 800 });
   });
   after(() => workbench.close());
 
@@ -82,16 +79,8 @@ suite(`a rare failure in VS Code ${version}`, () => {
     await variable("prev")
       .filter({ hasText: /prev\W+0/ })
       .waitFor();
-    await until("the fields of the request", async () => {
-      if (await variable("PrevLogIndex").isVisible()) return true;
-      await variable("args").click();
-      return await variable("PrevLogIndex")
-        .waitFor({ timeout: 3000 })
-        .then(
-          () => true,
-          () => undefined,
-        );
-    });
+    await variable("args").click();
+    await variable("PrevLogIndex").waitFor();
     await workbench.picture("seed-debugger");
 
     await tool("Stop");

@@ -40,7 +40,7 @@ suite("activation", () => {
   test("the palette offers to start a cluster", async function () {
     if (!hasWindow) this.skip();
     await openPalette("Raft Lab: Start");
-    const offered = await texts(".quick-input-list .monaco-list-row");
+    const offered = await texts('.quick-input-list .monaco-list-row:has-text("Start Raft")');
     await screenshot("palette");
     await press("Escape");
     // The palette sorts by its own rules, and may put Start My Own Nodes before this command.

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { constants, lstat, readdir, readFile, readlink } from "node:fs/promises";
 import { connect } from "node:net";
 import { basename, join } from "node:path";
-import { suite, suiteTeardown, teardown, test } from "mocha";
+import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type {
   Checked,
@@ -18,6 +18,7 @@ import { hasWindow, openPalette, press, screenshot, texts } from "../../support/
 import { picturesInThemes } from "../../support/themes.ts";
 import { unexplainedTerms } from "../../support/unexplained-terms.ts";
 import { until } from "../../support/until.ts";
+import { changeSetting, run, startCluster } from "../../support/host-cluster.ts";
 
 /** Collects the events that the extension reports to other extensions, from the first one on. */
 class Watched {
@@ -81,19 +82,6 @@ class Watched {
   nameOf(id: NodeId): string {
     return this.members.find((member) => member.id === id)?.name ?? id;
   }
-}
-
-async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
-  const answer = await vscode.commands.executeCommand<T | { refused: string } | undefined>(
-    `raftLab.${command}`,
-    argument,
-  );
-  assert(answer !== undefined, `${command} did nothing`);
-  assert(
-    !("refused" in answer),
-    `${command} was refused: ${"refused" in answer && answer.refused}`,
-  );
-  return answer;
 }
 
 /** Counts the connections and file watchers of this process. Other resources come and go by themselves. */
@@ -160,6 +148,7 @@ function submitOneByOne(): { stop(): Promise<ReadonlyMap<string, number>> } {
   })();
   return {
     async stop() {
+      await until("ten acknowledged entries", () => acknowledged.size >= 10 || undefined);
       stopping.abort();
       await submitted;
       return acknowledged;
@@ -176,7 +165,13 @@ suite("the lab", () => {
       .getConfiguration("raftLab")
       .update("timing", name, vscode.ConfigurationTarget.Global);
 
-  suiteTeardown(() => timing(undefined));
+  // Only the pictures need the panel, and drawing it would slow the cluster down.
+  suiteSetup(() => changeSetting("panel.openWithCluster", !runsFewerCases));
+
+  suiteTeardown(async () => {
+    await timing(undefined);
+    await changeSetting("panel.openWithCluster", undefined);
+  });
 
   for (const { size, preset } of [
     { size: 3, preset: "watch" },
@@ -288,7 +283,7 @@ suite("the lab", () => {
     try {
       await timing("raftos");
       const watched = await Watched.extension();
-      const { members } = await run<Started>("startCluster", { size: 3, startAnew: true });
+      const { members } = await startCluster(3);
       await run<Stored>("submitEntry", "x=1");
       const first = await watched.leader();
       const to = members.find(({ id }) => id !== first)?.name ?? "";
@@ -321,7 +316,7 @@ suite("the lab", () => {
     this.timeout(180_000);
     await timing("raftos");
     const watched = await Watched.extension();
-    const { folder } = await run<Started>("startCluster", { size: 3, startAnew: true });
+    const { folder } = await startCluster(3);
     await run<Stored>("submitEntry", "x=0");
     const load = submitOneByOne();
 
@@ -354,7 +349,6 @@ suite("the lab", () => {
     const checked = await run<Checked>("checkCluster");
     assert.deepEqual([checked.findings, checked.differences], [[], []]);
     // The check has waited until every entry is on the disk of every node.
-    assert(acknowledged.size >= 10, `only ${acknowledged.size} entries were acknowledged`);
     for (const { address } of watched.members) {
       const log = await readFile(join(folder, `${address.replace(":", "_")}.log`), "utf8");
       const lines = log.split("\n");
@@ -370,6 +364,7 @@ suite("the lab", () => {
       again.members.map(({ id }) => id),
       left,
     );
+    await vscode.commands.executeCommand("raftLab.timeOutNode", left[0]);
     await run<Stored>("submitEntry", "x=1");
     await watched.agreed();
   });
@@ -384,7 +379,7 @@ suite("the lab", () => {
     await settings.update("snapshotAfterEntries", 1000, everywhere);
     try {
       const watched = await Watched.extension();
-      const { folder } = await run<Started>("startCluster", { size: 3, startAnew: true });
+      const { folder } = await startCluster(3);
       await run<Stored>("submitEntry", "x=0");
       const leader = await watched.leader();
       const lost = idsOf(watched).find((id) => id !== leader) ?? "";
@@ -428,7 +423,7 @@ suite("the lab", () => {
     this.timeout(90_000);
     await timing("raftos");
     const watched = await Watched.extension();
-    await run<Started>("startCluster", { size: 1, startAnew: true });
+    await startCluster(1);
     await run<Stored>("submitEntry", "x=1");
     const { node } = await run<NodeChanged>("addNode", "learner");
     await watched.agreed();

@@ -8,7 +8,7 @@ import * as vscode from "vscode";
 import {
   folderWith,
   logFileNames,
-  retryUntilResult,
+  untilAnswered,
   show,
   validLogText,
   waitForDiagnostics,
@@ -37,7 +37,7 @@ function servers(): readonly ChildProcess[] {
 /** Kills the language server as soon as it answers, and repeats this `times` times. */
 async function killServer(log: vscode.Uri, times: number): Promise<void> {
   for (let time = 0; time < times; time++) {
-    await retryUntilResult(() =>
+    await untilAnswered(() =>
       vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
         "vscode.executeDocumentSymbolProvider",
         log,

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { setup, suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { RaftLabApi, Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
+import type { RaftLabApi, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import { emptyView, viewAfter, type ClusterView } from "../../../src/trace/index.ts";
 import {
+  choose,
   click,
   hasWindow,
   hover,
@@ -12,8 +13,10 @@ import {
   rightClick,
   screenshot,
   texts,
+  untilContext,
 } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
+import { startCluster } from "../../support/host-cluster.ts";
 
 // Tests what VS Code passes to a command from a key, a menu, a button above the panel, the palette and the
 // tree. test/unit/commands/cluster/live-first.test.ts tests what each command does with it.
@@ -33,29 +36,32 @@ suite("while the panel shows the past", function () {
   let view: ClusterView = emptyView;
   const down = () => [...view.nodes.values()].filter(({ life }) => life.kind !== "running");
 
-  suiteSetup(async () => {
+  suiteSetup(async function () {
+    if (!hasWindow) this.skip();
     const extension = vscode.extensions.getExtension<RaftLabApi>("raft-lab.raft-lab");
     assert(extension, "VS Code does not know the extension");
     (await extension.activate()).onEvent((event) => {
       view = viewAfter(event.seq === 0 ? emptyView : view, event);
     });
     await settings().update("timing", "raftos", global);
-  });
-
-  suiteTeardown(() => settings().update("timing", undefined, global));
-
-  setup(async function () {
-    if (!hasWindow) this.skip();
-    await run<Started>("raftLab.startCluster", { size: 3, startAnew: true });
+    await startCluster(3);
     await run<Stored>("raftLab.submitEntry", "x=1");
-    await run("notifications.clearAll");
-    await goToPast();
   });
 
-  teardown(async () => {
+  suiteTeardown(async () => {
+    await settings().update("timing", undefined, global);
     await run("raftLab.stopCluster");
     await run("workbench.action.closeAllEditors");
     await run("notifications.clearAll");
+  });
+
+  setup(goToPast);
+
+  teardown(async () => {
+    await run("raftLab.goLive");
+    if (view.paused) await run("raftLab.resumeCluster");
+    for (const { id } of down()) await run("raftLab.restartNode", id);
+    await live();
   });
 
   const isPast = async () => (await texts(".chip")).some((chip) => /Past/.test(chip));
@@ -66,6 +72,7 @@ suite("while the panel shows the past", function () {
     await click('.ring [data-node="n2"]');
     await texts('.ring [data-node="n2"][aria-pressed="true"]');
     await until("the keyboard", async () => (await texts(".ring :focus")).length > 0 || undefined);
+    await untilContext("raftLab.panel.focused");
     await press("x");
     await live();
     await texts('.quick-input-list :text-is("Crash node2")');
@@ -80,13 +87,10 @@ suite("while the panel shows the past", function () {
 
   test("a menu of the panel does so, too", async () => {
     await rightClick('.ring [data-node="n3"]');
-    // A menu ignores clicks for a tenth of a second, so that the click that opens it chooses nothing.
-    await until("the choice to be heard", async () => {
-      await click('.monaco-menu .action-label:text-is("Crash Node")').catch(() => {});
-      return (await isPast()) ? undefined : true;
-    });
+    await click('.monaco-menu .action-label:text-is("Crash Node")');
+    await live();
     assert.deepEqual(down(), []);
-    await click('.quick-input-list :text-is("Crash node3")');
+    await choose("Crash node3");
     await until("the crash", () => (down().length === 1 ? true : undefined));
     assert.equal(down()[0]?.id, "n3");
   });
@@ -98,8 +102,7 @@ suite("while the panel shows the past", function () {
     await press("Escape");
     await goToPast();
     await openPalette("Raft Lab: Crash Node");
-    // "Crash Node in the Middle of a Write" is in the list, too.
-    await click('.quick-input-list :text-is("Raft Lab: Crash Node")');
+    await choose("Raft Lab: Crash Node");
     await live();
     await texts('.quick-input-title:text-is("Crash Node")');
     await press("Escape");
@@ -111,14 +114,12 @@ suite("while the panel shows the past", function () {
     await click('.sidebar .action-label[aria-label^="Pause"]');
     await until("the pause", () => (view.paused ? true : undefined));
     assert(await isPast(), "the panel went to what is now");
-    // A click on the row itself would open a file in front of the panel. VS Code draws the row again
-    // whenever its node changes, and then the buttons are hidden until the mouse moves.
+    // A click on the row itself would open a file in front of the panel.
     const row = '.pane-body .monaco-list-row:has-text("node1")';
-    await until("the crash", async () => {
-      await hover(row);
-      await click(`${row} .action-label[aria-label^="Crash Node"]`).catch(() => {});
-      return down().length === 1 ? true : undefined;
-    });
+    await untilContext("raftLab.paused");
+    await hover(row);
+    await click(`${row} .action-label[aria-label^="Crash Node"]`);
+    await until("the crash", () => down().length === 1 || undefined);
     assert.equal(down()[0]?.id, "n1");
     assert(await isPast(), "the panel went to what is now");
   });

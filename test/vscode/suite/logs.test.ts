@@ -9,7 +9,7 @@ import { hasWindow, press, screenshot, texts } from "../../support/window-contro
 import {
   folderWith,
   logFileNames,
-  retryUntilResult,
+  untilAnswered,
   show,
   threeLogs,
   validLogText,
@@ -96,7 +96,7 @@ suite("the logs of nodes", () => {
     const ask = async <T>(command: string, ...more: unknown[]): Promise<T> =>
       vscode.commands.executeCommand<T>(`vscode.${command}`, uri, ...more);
 
-    const symbols = await retryUntilResult(() =>
+    const symbols = await untilAnswered(() =>
       ask<vscode.DocumentSymbol[]>("executeDocumentSymbolProvider"),
     );
     assert.equal(symbols.length, 2);
@@ -131,7 +131,7 @@ suite("the logs of nodes", () => {
       [logFileNames[1] ?? ""]: `${entry}\n`,
     });
     const editor = await show(join(folder, logFileNames[0] ?? ""));
-    await retryUntilResult(() =>
+    await untilAnswered(() =>
       vscode.commands.executeCommand<vscode.Hover[]>(
         "vscode.executeHoverProvider",
         editor.document.uri,

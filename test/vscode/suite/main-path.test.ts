@@ -1,12 +1,18 @@
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
-import { runsFewerCases } from "../../support/case-count.ts";
-import { hasWindow } from "../../support/window-control.ts";
+import type { Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import { until } from "../../support/until.ts";
+import {
+  logFileNames,
+  show,
+  threeLogs,
+  validLogText,
+  waitForDiagnostics,
+} from "../../support/logs-in-editor.ts";
+import { hastenElection, startCluster } from "../../support/host-cluster.ts";
 
 const { executeCommand } = vscode.commands;
 
@@ -18,13 +24,8 @@ suite("the main path", () => {
     await executeCommand("workbench.action.editorLayoutSingle");
   });
 
-  test("an entry arrives in logs that were open before the leader crashed, and causes no error", async function () {
-    // Where tests can click, test/window/new-user.test.ts takes the same steps.
-    if (hasWindow && runsFewerCases) this.skip();
-    const { folder } = await executeCommand<Started>("raftLab.startCluster", {
-      size: 3,
-      startAnew: true,
-    });
+  test("an entry arrives in logs that were open before the leader crashed, and causes no error", async () => {
+    const { folder } = await startCluster(3);
     const errors: string[] = [];
     const listening = vscode.languages.onDidChangeDiagnostics(({ uris }) => {
       for (const uri of uris.filter(({ fsPath }) => isIn(folder, fsPath))) {
@@ -37,6 +38,7 @@ suite("the main path", () => {
       await executeCommand("raftLab.openReplicatedLog", { all: true });
       await logsShow(3, '{"x": 1}');
       await executeCommand("raftLab.crashNode", first.node);
+      await hastenElection(first.node);
       const second = await executeCommand<Stored>("raftLab.submitEntry", "x=4711");
       assert(second.term > first.term, JSON.stringify(second));
       await logsShow(2, '{"x": 4711}');
@@ -49,6 +51,14 @@ suite("the main path", () => {
     } finally {
       listening.dispose();
     }
+  });
+
+  test("an entry that differs from the other logs gets a diagnostic", async () => {
+    const log = join(await threeLogs(), logFileNames[0] ?? "");
+    await writeFile(log, validLogText.replace('"y": 2', '"y": 7'));
+    await show(log);
+    const [found] = await waitForDiagnostics(log, 1);
+    assert.equal(found?.code, "log-matching");
   });
 });
 

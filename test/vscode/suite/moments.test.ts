@@ -4,18 +4,9 @@ import * as vscode from "vscode";
 import type { Bookmark, Reached, Simulated } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, hover, press, texts, type } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
+import { run } from "../../support/host-cluster.ts";
 
 // Tests bookmarks and Run Until, as programs and users call them.
-
-async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
-  const answer = await vscode.commands.executeCommand<T | { refused: string } | undefined>(
-    `raftLab.${command}`,
-    argument,
-  );
-  assert(answer !== undefined, `${command} did nothing`);
-  assert(!("refused" in answer), `${command} was refused: ${JSON.stringify(answer)}`);
-  return answer;
-}
 
 suite("moments of a run", function () {
   this.timeout(120_000);
@@ -47,14 +38,14 @@ suite("moments of a run", function () {
     await run<Simulated>("startSimulation", { size: 3, seed: 7, speed: 10 });
     await run<Reached>("runUntil", { until: "leader" });
     await until("the panel", async () => {
-      const said = await texts(".say").catch(() => []);
+      const said = await texts(".say");
       return /leads/.test(said.join()) ? true : undefined;
     });
     await click('.toolbar .details[aria-pressed="false"]');
     await texts('.toolbar .details[aria-pressed="true"]');
     await click(".toolbar .more");
     await click('.toolbar [data-command="addBookmark"]');
-    await texts(".quick-input-widget");
+    await texts(".quick-input-widget input:focus");
     await type("It *leads*");
     await press("Enter");
     // Details would stay on for the later tests.

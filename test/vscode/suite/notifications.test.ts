@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
+import type { Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import { hasWindow, screenshot, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
+import { startCluster } from "../../support/host-cluster.ts";
 
 const message = ".notifications-center .notification-list-item-message";
 const name = "[Crash](command:raftLab.crashNode)";
@@ -29,10 +30,7 @@ suite("notifications", function () {
   test("show a value that looks like a link or an icon as text", async function () {
     if (!hasWindow) this.skip();
     await settings().update("timing", "raftos", global);
-    await vscode.commands.executeCommand<Started>("raftLab.startCluster", {
-      size: 1,
-      startAnew: true,
-    });
+    await startCluster(1);
     await vscode.commands.executeCommand<Stored>("raftLab.submitEntry", `${name}=${value}`);
     await clear();
 

@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setup, suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { RaftLabApi, Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
+import type { RaftLabApi, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, viewAfter, type ClusterView } from "../../../src/trace/index.ts";
 import {
@@ -14,22 +14,14 @@ import {
   screenshot,
   texts,
   type,
+  untilContext,
 } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
+import { hastenElection, run, startCluster } from "../../support/host-cluster.ts";
 
 // Tests what VS Code does around the page: one panel, its keys, its menus. test/window/journey.test.ts
 // goes through the panel like a user, and reloads the window. It can do that because it runs outside VS
 // Code.
-
-async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
-  const answer = await vscode.commands.executeCommand<T | { refused: string } | undefined>(
-    `raftLab.${command}`,
-    argument,
-  );
-  assert(answer !== undefined, `${command} did nothing`);
-  assert(!("refused" in answer), `${command} was refused`);
-  return answer;
-}
 
 /** The tabs that hold the panel. */
 function panelTabs(): readonly vscode.Tab[] {
@@ -40,9 +32,9 @@ function panelTabs(): readonly vscode.Tab[] {
   );
 }
 
-/** The sentence of status in the panel; empty while the page is loading. */
+/** The sentence of status in the panel. */
 async function sentence(): Promise<string> {
-  const [said = ""] = await texts(".say").catch(() => []);
+  const [said = ""] = await texts(".say");
   return said;
 }
 
@@ -102,7 +94,7 @@ suite("the panel", function () {
 
   test("does not open with a cluster when the user does not want it", async () => {
     await settings().update("panel.openWithCluster", false, global);
-    await run<Started>("startCluster", { size: 1, startAnew: true });
+    await startCluster(1);
     await run<Stored>("submitEntry", "x=1");
     assert.equal(panelTabs().length, 0);
     await vscode.commands.executeCommand("raftLab.showPanel");
@@ -128,7 +120,8 @@ suite("the panel", function () {
     await press("x");
     await until("the crash", () => (down().length === 1 ? true : undefined));
     assert.equal(down()[0]?.id, first.id);
-    await until("a node that is down", () => texts(".ring .node.is-down"));
+    await texts(".ring .node.is-down");
+    await untilContext("raftLab.panel.nodeIsDown");
     await press("x");
     await until("the restart", () => (down().length === 0 ? true : undefined));
     // The node that was clicked has the focus, and the space bar still pauses the cluster.
@@ -136,72 +129,35 @@ suite("the panel", function () {
     await until("the pause", () => (view.paused ? true : undefined));
   });
 
-  test("a node has VS Code's own menu, which copies what Figure 2 says of it", async () => {
-    const first = await start();
-    await rightClick(`.ring [data-node="${first.id}"]`);
-    const items = await texts(".monaco-menu .action-label");
-    await screenshot("panel-menu-node");
-    assert(items.includes("Crash Node"), items.join(", "));
-    assert(!items.includes("Restart Node"), items.join(", "));
-    assert(!items.includes("Paste"), items.join(", "));
-    await vscode.env.clipboard.writeText("");
-    await click('.monaco-menu .action-label:text-is("Copy Node State")');
-    const copied = await until("a text in the clipboard", async () => {
-      return (await vscode.env.clipboard.readText()) || undefined;
-    });
-    assert.match(
-      copied,
-      new RegExp(`^${first.name}: leader\ncurrentTerm  \\d+\nvotedFor     ${first.name}\n`),
-    );
-    assert.equal(copied.split("nextIndex").length, 3);
-  });
-
-  test("an entry has a menu that opens a log where it stands", async () => {
-    await start();
+  test("a node, a link and an entry have VS Code's own menus", async () => {
+    await copyStateOfLeader(await start());
     for (const text of ["x=1", "x=2", "x=3"]) await run<Stored>("submitEntry", text);
-    await rightClick('.log-table [data-index="3"]');
-    const items = await texts(".monaco-menu .action-label");
-    await screenshot("panel-menu-entry");
-    assert.deepEqual(
-      items.filter((item) => /Log|Command/.test(item)),
-      ["Open Replicated Log", "Copy the Entry's Command"],
-    );
-    await vscode.env.clipboard.writeText("");
-    await click(`.monaco-menu .action-label:text-is("Copy the Entry's Command")`);
-    const copied = await until("a text in the clipboard", async () => {
-      return (await vscode.env.clipboard.readText()) || undefined;
-    });
-    assert.equal(copied, "x=2");
-
-    await vscode.commands.executeCommand("raftLab.openReplicatedLog", { node: "n1", index: 3 });
-    const editor = await until("the log", () => vscode.window.activeTextEditor);
-    assert.equal(editor.selection.active.line, 2);
-    assert.match(editor.document.lineAt(2).text, /\{"x": 2\}/);
+    await cutAndHealLink(() => view.cutLinks.size);
+    await copyAndOpenEntry();
   });
 
-  test("shows what is now, after it was hidden and after it was closed", async () => {
+  test("shows what is now, after it was hidden or closed, and still the past after a stop", async () => {
     const first = await start();
     await vscode.commands.executeCommand("workbench.action.files.newUntitledFile");
     await until("another tab in front", () =>
       panelTabs()[0]?.isActive === false ? true : undefined,
     );
     await vscode.commands.executeCommand("raftLab.crashNode", first.id);
+    await hastenElection(first.id);
     await vscode.commands.executeCommand("raftLab.showPanel");
     await until("the next leader", async () =>
       (await leader()) === first.name ? undefined : true,
     );
 
-    await vscode.commands.executeCommand("raftLab.previousEvent");
+    await untilContext("raftLab.panel.focused");
+    await press("Shift+;");
     await texts(".chip.past");
     await vscode.commands.executeCommand("workbench.action.closeAllEditors");
     await until("no panel", () => (panelTabs().length === 0 ? true : undefined));
     await click('.statusbar-item[aria-label^="Raft:"]');
     assert.notEqual(await leader(), first.name);
     assert(!(await texts(".chip")).some((chip) => /Past/.test(chip)), "still in the past");
-  });
 
-  test("after the cluster was stopped one still travels in what happened", async () => {
-    await start();
     await vscode.commands.executeCommand("raftLab.stopCluster");
     await until("the chip", async () =>
       (await texts(".chip")).find((chip) => /Stopped/.test(chip)),
@@ -223,27 +179,71 @@ suite("the panel", function () {
   });
 });
 
-/**
- * Waits until the keys of the panel work. VS Code hears from the extension that the page has the
- * focus, and ignores the keys until then. So a key that changes nothing is pressed until it works.
- */
-async function focused(): Promise<void> {
-  const isPast = async () => (await texts(".chip")).some((chip) => /Past/.test(chip));
-  await until("the keys of the panel", async () => {
-    await press("Shift+;");
-    // A key that works late must not be pressed again: the second press would work after the return to
-    // live.
-    return until("the past", async () => (await isPast()) || undefined, 5).catch(() => undefined);
+async function copyStateOfLeader(first: {
+  readonly id: NodeId;
+  readonly name: string;
+}): Promise<void> {
+  await rightClick(`.ring [data-node="${first.id}"]`);
+  const items = await texts(".monaco-menu .action-label");
+  await screenshot("panel-menu-node");
+  assert(items.includes("Crash Node"), items.join(", "));
+  assert(!items.includes("Restart Node"), items.join(", "));
+  assert(!items.includes("Paste"), items.join(", "));
+  await vscode.env.clipboard.writeText("");
+  await click('.monaco-menu .action-label:text-is("Copy Node State")');
+  const copied = await until("a text in the clipboard", async () => {
+    return (await vscode.env.clipboard.readText()) || undefined;
   });
-  await vscode.commands.executeCommand("raftLab.goLive");
-  await until("the panel to be live", async () => ((await isPast()) ? undefined : true));
+  assert.match(
+    copied,
+    new RegExp(`^${first.name}: leader\ncurrentTerm  \\d+\nvotedFor     ${first.name}\n`),
+  );
+  assert.equal(copied.split("nextIndex").length, 3);
+}
+
+async function cutAndHealLink(cutLinks: () => number): Promise<void> {
+  await rightClick('.ring [data-link="n1 n2"]');
+  const items = await texts(".monaco-menu .action-label");
+  await screenshot("panel-menu-link");
+  assert(items.includes("Cut Link") && !items.includes("Heal Link"), items.join(", "));
+  await click('.monaco-menu .action-label:text-is("Cut Link")');
+  await until("the cut", () => cutLinks() === 2 || undefined);
+  await click('.chip[data-command="healEverything"]');
+  await until("the healing", () => (cutLinks() === 0 ? true : undefined));
+}
+
+async function copyAndOpenEntry(): Promise<void> {
+  await rightClick('.log-table [data-index="3"]');
+  const items = await texts(".monaco-menu .action-label");
+  await screenshot("panel-menu-entry");
+  assert.deepEqual(
+    items.filter((item) => /Log|Command/.test(item)),
+    ["Open Replicated Log", "Copy the Entry's Command"],
+  );
+  await vscode.env.clipboard.writeText("");
+  await click(`.monaco-menu .action-label:text-is("Copy the Entry's Command")`);
+  const copied = await until("a text in the clipboard", async () => {
+    return (await vscode.env.clipboard.readText()) || undefined;
+  });
+  assert.equal(copied, "x=2");
+
+  await vscode.commands.executeCommand("raftLab.openReplicatedLog", { node: "n1", index: 3 });
+  const editor = await until("the log", () => vscode.window.activeTextEditor);
+  assert.equal(editor.selection.active.line, 2);
+  assert.match(editor.document.lineAt(2).text, /\{"x": 2\}/);
+}
+
+/** Waits until VS Code passes the keys of the panel on to their commands. */
+async function focused(): Promise<void> {
+  await untilContext("raftLab.hasRunning");
+  await untilContext("raftLab.panel.focused");
 }
 
 /**
  * Starts a cluster of three, and returns its leader with its id `n2` and its name in the panel, `node2`.
  */
 async function start(): Promise<{ readonly id: NodeId; readonly name: string }> {
-  const { members } = await run<Started>("startCluster", { size: 3, startAnew: true });
+  const { members } = await startCluster(3);
   const name = await leader();
   const { id } = members.find((member) => member.name === name) ?? assert.fail(name);
   return { id, name };

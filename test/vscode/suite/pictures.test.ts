@@ -2,11 +2,10 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { PictureExported } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, nameFile, rightClick } from "../../support/window-control.ts";
+import { choose, click, hasWindow, rightClick, saveAs } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 const { executeCommand } = vscode.commands;
@@ -51,16 +50,9 @@ suite("Export Picture", function () {
     await executeCommand("raftLab.showPanel");
     await rightClick(".log-table-caption");
     await click(".monaco-menu .action-label:has-text('Export Picture')");
-    await click(".quick-input-list .monaco-list-row:has-text('PNG')");
-    await nameFile(join(folder(), "the logs"));
-    const isSaved = () => existsSync(join(folder(), "the logs.png"));
-    await until("the picture to be saved", async () => {
-      if (isSaved()) return true;
-      // The first click may only make the dialog read the folder. Then we try again.
-      await click('.quick-input-widget .monaco-button:text-is("OK")').catch(() => {});
-      for (let turn = 0; turn < 30 && !isSaved(); turn++) await setTimeout(100);
-      return undefined;
-    });
+    await choose("PNG");
+    await saveAs(join(folder(), "the logs"));
+    await until("the picture", () => existsSync(join(folder(), "the logs.png")) || undefined);
     await executeCommand("notifications.showList");
     await click(".notifications-center .monaco-button:has-text('Open')");
     await until("the picture to be shown", () => {

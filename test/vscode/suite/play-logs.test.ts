@@ -7,6 +7,7 @@ import * as vscode from "vscode";
 import type { LogsPlayed } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, screenshot, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
+import { untilAnswered } from "../../support/logs-in-editor.ts";
 
 const lines = [
   "Test (3A): multiple elections ...",
@@ -113,8 +114,15 @@ suite("logs of other programs", () => {
     await vscode.commands.executeCommand("raftLab.treatAsRaftLog");
     const line = new vscode.Position(1, 20);
     editor.selection = new vscode.Selection(line, line);
-    await until("the line of the other node", async () => {
-      await vscode.commands.executeCommand("editor.action.revealDefinition");
+    await untilAnswered(() =>
+      vscode.commands.executeCommand<vscode.Location[]>(
+        "vscode.executeDefinitionProvider",
+        uri,
+        line,
+      ),
+    );
+    await vscode.commands.executeCommand("editor.action.revealDefinition");
+    await until("the line of the other node", () => {
       const { document, selection } = vscode.window.activeTextEditor ?? {};
       return document?.uri.fsPath === other && selection?.active.line === 0 ? true : undefined;
     });

@@ -3,13 +3,21 @@ import { execFile } from "node:child_process";
 import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
+import { suite, suiteSetup, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { TestRecorded } from "../../../src/features/go-lab/vscode/test-recorded.ts";
 import type { HandlerShown, RunExplained, RunSaved } from "../../../src/hosts/vscode/ui/api.ts";
 import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
-import { click, hasWindow, press, screenshot, texts, type } from "../../support/window-control.ts";
+import {
+  choose,
+  click,
+  hasWindow,
+  press,
+  screenshot,
+  texts,
+  type,
+} from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
 
 /** Our own lab. Its Raft breaks the rule that the environment variable `breaking` names. */
@@ -17,10 +25,6 @@ const lab = join(__dirname, "../../../test/recorder/lab");
 const breaking = "RAFT_BREAK";
 
 const run = promisify(execFile);
-
-function pause(millis: number): Promise<undefined> {
-  return new Promise((wake) => setTimeout(wake, millis, undefined));
-}
 
 /** The name of the test on the panel. Go builds the test first, which takes long on a busy machine. */
 function shownTest(): Promise<string> {
@@ -57,8 +61,6 @@ suite("recording a student's own Raft", () => {
     await vscode.commands.executeCommand("workbench.action.closeAllEditors");
     await vscode.commands.executeCommand("notifications.clearAll");
   });
-
-  suiteTeardown(() => vscode.commands.executeCommand("workbench.view.explorer"));
 
   test("a click above a test runs it, and shows on the panel what its nodes do", async function () {
     if (!hasWindow) this.skip();
@@ -233,13 +235,14 @@ suite("recording a student's own Raft", () => {
     const position = editor.document.positionAt(offset);
     editor.selection = new vscode.Selection(position, position);
     await vscode.commands.executeCommand("testing.runAtCursor");
-    if (hasWindow) assert.equal(await shownTest(), "TestBasicAgree2B");
+    // Only the screen shows that a run has begun.
+    if (!hasWindow) return;
+    assert.equal(await shownTest(), "TestBasicAgree2B");
 
     const recording = record({ test: "TestManyElections2A", repeat: { times: 100_000 } });
-    await until("a run to be cancelled", async () => {
-      await vscode.commands.executeCommand("testing.cancelRun");
-      return await Promise.race([recording.then(() => true), pause(200)]);
-    });
+    await vscode.commands.executeCommand("notifications.showList");
+    await texts('.notifications-center .notification-list-item:has-text("TestManyElections2A")');
+    await vscode.commands.executeCommand("testing.cancelRun");
     assert.equal(await recording, undefined);
   });
 
@@ -250,7 +253,7 @@ suite("recording a student's own Raft", () => {
     await texts('.quick-input-list .monaco-list-row:has-text("All tests of part 2A")');
     await screenshot("recording-choice");
     await type("TestBasicAgree2B");
-    await press("Enter");
+    await choose("TestBasicAgree2B");
     await texts('.quick-input-list .monaco-list-row:has-text("Repeat Until It Fails")');
     await press("Enter");
     const { tests } = await recording;

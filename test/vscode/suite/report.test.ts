@@ -3,9 +3,9 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { ReportWritten, Started } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, nameFile, press, texts } from "../../support/window-control.ts";
-import { until } from "../../support/until.ts";
+import type { ReportWritten } from "../../../src/hosts/vscode/ui/api.ts";
+import { click, hasWindow, press, saveAs, texts } from "../../support/window-control.ts";
+import { startCluster } from "../../support/host-cluster.ts";
 
 const { executeCommand } = vscode.commands;
 
@@ -33,7 +33,7 @@ suite("lab reports", () => {
 
   test("a program gets the report of the running cluster; a user sees it at once", async function () {
     this.timeout(90_000);
-    await executeCommand<Started>("raftLab.startCluster", { size: 3, startAnew: true });
+    await startCluster(3);
     await executeCommand("raftLab.submitEntry", "lab=4");
     const out = path("lab.md");
     const written = await executeCommand<ReportWritten>("raftLab.writeReport", {
@@ -60,16 +60,8 @@ suite("lab reports", () => {
       await click(`.quick-input-widget input[placeholder="${question}"]`);
       await press("Enter");
     }
-    await nameFile(path("lab.html"));
-    let file = "";
-    void asked.then((answer) => void (file = answer.file));
-    await until("the report to be written", async () => {
-      if (file !== "") return true;
-      await click('.quick-input-widget .monaco-button:text-is("OK")').catch(() => {});
-      await Promise.race([asked, new Promise((wake) => setTimeout(wake, 5000))]);
-      return undefined;
-    });
-    assert.equal(file, path("lab.html"));
+    await saveAs(path("lab.html"));
+    assert.equal((await asked).file, path("lab.html"));
     // The list in the side bar may be open, and has a heading, too.
     assert.deepEqual(await texts("main > header > h1"), ["Raft lab report"]);
   });

@@ -1,18 +1,12 @@
 import assert from "node:assert/strict";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { suite, suiteSetup, teardown, test } from "mocha";
+import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type {
-  Branched,
-  RunOpened,
-  RunSaved,
-  Started,
-  Stored,
-} from "../../../src/hosts/vscode/ui/api.ts";
-import { runsFewerCases } from "../../support/case-count.ts";
-import { click, hasWindow, nameFile, texts } from "../../support/window-control.ts";
+import type { Branched, RunOpened, RunSaved, Stored } from "../../../src/hosts/vscode/ui/api.ts";
+import { click, hasWindow, texts } from "../../support/window-control.ts";
 import { until } from "../../support/until.ts";
+import { changeSetting, startCluster } from "../../support/host-cluster.ts";
 
 const { executeCommand } = vscode.commands;
 
@@ -43,21 +37,23 @@ suite("saved runs", () => {
 
   suiteSetup(() => {
     folder = vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? assert.fail();
+    return changeSetting("timing", "raftos");
+  });
+
+  suiteTeardown(async () => {
+    await changeSetting("timing", undefined);
+    await executeCommand("workbench.action.closeAllEditors");
   });
 
   teardown(async () => {
     await executeCommand("raftLab.closeRun");
     await executeCommand("raftLab.stopCluster");
-    await executeCommand("workbench.action.closeAllEditors");
     await executeCommand("notifications.clearAll");
   });
 
   /** Saves the run of a cluster of three with one entry. The cluster continues to run. */
   async function save(name: string): Promise<RunSaved> {
-    const { members } = await executeCommand<Started>("raftLab.startCluster", {
-      size: 3,
-      startAnew: true,
-    });
+    const { members } = await startCluster(3);
     assert.equal(members.length, 3);
     await executeCommand("raftLab.submitEntry", "x=1");
     return executeCommand<RunSaved>("raftLab.saveRun", path(name));
@@ -191,7 +187,7 @@ suite("saved runs", () => {
 
   test("a run takes the place of no file with another name", async function () {
     this.timeout(90_000);
-    await save("five.rafttrace");
+    await executeCommand("raftLab.openRun", (await copyOfRun("five.rafttrace")).file);
     await writeFile(path("notes.txt"), "mine");
     const { refused } = await executeCommand<Refused>("raftLab.saveRun", path("notes.txt"));
     assert.match(refused, /must end with \.rafttrace/);
@@ -211,26 +207,5 @@ suite("saved runs", () => {
     assert.equal(before.events, last.events);
     const { refused } = await executeCommand<Refused>("raftLab.showRun", "Last run (2)");
     assert.match(refused, /There is no run called/);
-  });
-
-  test("by hand, a run is saved where the dialog says", async function () {
-    // test/window/runs.test.ts uses this dialog, too.
-    if (!hasWindow || runsFewerCases) this.skip();
-    this.timeout(90_000);
-    await save("seven.rafttrace");
-    const saving = executeCommand<RunSaved>("raftLab.saveRun");
-    await nameFile(path("eight.rafttrace"));
-    // The first click may only make the dialog read the folder. Then we try again.
-    let file = "";
-    void saving.then((saved) => void (file = saved.file));
-    await until("the run to be saved", async () => {
-      if (file !== "") return true;
-      await click('.quick-input-widget .monaco-button:text-is("OK")').catch(() => {});
-      await Promise.race([saving, new Promise((wake) => setTimeout(wake, 2000))]);
-      return undefined;
-    });
-    assert.equal(file, path("eight.rafttrace"));
-    await executeCommand("raftLab.openRun", file);
-    await shown("eight.rafttrace");
   });
 });

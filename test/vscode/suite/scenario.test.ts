@@ -3,10 +3,11 @@ import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteSetup, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { Played, RaftLabApi, Started } from "../../../src/hosts/vscode/ui/api.ts";
+import type { Played, RaftLabApi } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, press, screenshot, texts, type } from "../../support/window-control.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
+import { startCluster } from "../../support/host-cluster.ts";
 
 const lesson = "without-majority-commits.raft";
 const title = "A client is told that its command is committed, but only the leader has it";
@@ -121,10 +122,7 @@ suite("scenarios", () => {
 
   test("a scenario is played by its path, beside a cluster that goes on, and is left again", async function () {
     this.timeout(90_000);
-    const { members } = await vscode.commands.executeCommand<Started>("raftLab.startCluster", {
-      size: 3,
-      startAnew: true,
-    });
+    const { members } = await startCluster(3);
     assert.equal(members.length, 3);
     const played = await vscode.commands.executeCommand<Played>(
       "raftLab.playScenario",

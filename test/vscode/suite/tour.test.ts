@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { join, sep } from "node:path";
-import { suite, teardown, test } from "mocha";
+import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { TourStanding } from "../../../src/commands/host/command-results.ts";
 import type {
@@ -12,6 +12,7 @@ import type {
 } from "../../../src/hosts/vscode/ui/api.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../src/trace/index.ts";
 import {
+  choose,
   click,
   hasWindow,
   openPalette,
@@ -19,25 +20,16 @@ import {
   screenshot,
   texts,
   type,
+  untilContext,
 } from "../../support/window-control.ts";
 import { sampleTour } from "../../support/sample-tour.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
-
-async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
-  const answer = await vscode.commands.executeCommand<T | { refused: string } | undefined>(
-    `raftLab.${command}`,
-    argument,
-  );
-  assert(answer !== undefined, `${command} did nothing`);
-  assert(!("refused" in answer), `${command} was refused`);
-  return answer;
-}
+import { changeSetting, hastenElection, run, startCluster } from "../../support/host-cluster.ts";
 
 async function palette(title: string): Promise<void> {
   await openPalette(title);
-  await texts(`.quick-input-list .monaco-list-row:has-text("${title}")`);
-  await press("Enter");
+  await choose(title);
 }
 
 /** Not through More…, which a panel that is still loading can close. test/window/lab.test.ts goes that way. */
@@ -97,6 +89,9 @@ async function watched() {
 }
 
 suite("getting started", () => {
+  suiteSetup(() => changeSetting("timing", "raftos"));
+  suiteTeardown(() => changeSetting("timing", undefined));
+
   teardown(async () => {
     await vscode.commands.executeCommand("raftLab.endTour");
     await vscode.commands.executeCommand("raftLab.stopCluster");
@@ -117,6 +112,7 @@ suite("getting started", () => {
     const beats = (await sampleTour("tour")).map(({ beat }) => beat);
     const opening = await arrived(0);
     await screenshot("tour-start");
+    await untilContext("raftLab.panel.focused");
 
     // Back goes to the last beat at once, and that has the same words as before.
     const key = (name: string) => () => press(name);
@@ -184,10 +180,11 @@ suite("getting started", () => {
     await openStep("leader");
     await screenshot("walkthrough-leader");
     await palette("Raft Lab: Start Raft Cluster");
-    await click('.quick-input-list .monaco-list-row:has-text("Continue with 3 nodes")');
+    await choose("Continue with 3 nodes");
     const first = await leader();
 
     await run<NodeChanged>("crashNode", first);
+    await hastenElection(first);
     await until("another leader", async () => ((await leader()) === first ? undefined : true), 60);
     const stored = await run<Stored>("submitEntry", "x=1");
 
@@ -230,7 +227,7 @@ suite("getting started", () => {
   test("the exercise takes the lab's logs, and leaves what was changed in its copies alone", async function () {
     this.timeout(90_000);
     const cluster = await watched();
-    const { folder } = await run<Started>("startCluster", { size: 3, startAnew: true });
+    const { folder } = await startCluster(3);
     const stored = await run<Stored>("submitEntry", "y=5");
     await cluster.applied(stored);
     const before = await run<Opened>("breakFile", { startAnew: true });

@@ -1,0 +1,24 @@
+import { after } from "node:test";
+import { versionNamed } from "../../tools/vscode-server.mjs";
+import { WindowPool } from "./window-pool.ts";
+import { Workbench, type WorkbenchOptions } from "./workbench.ts";
+
+/** RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100. */
+export const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
+
+let pool: Promise<WindowPool> | undefined;
+after(async () => (await pool)?.close());
+
+/**
+ * Opens a window with a workspace and an extension host of its own. All tests in this process share the browser
+ * and the server, so each must close its window before the next one opens.
+ */
+export async function openWindow(
+  options: Omit<WorkbenchOptions, "version"> = {},
+): Promise<Workbench> {
+  // With the default timing, a heartbeat that comes 0.3 s late can start an election. With this one, it takes 1.2 s.
+  const timing = options.isNewUser === true ? {} : { "raftLab.timing": "raftos" };
+  const settings = { ...timing, ...options.settings };
+  pool ??= WindowPool.start();
+  return await Workbench.open({ ...options, version, settings }, await pool);
+}

@@ -10,7 +10,14 @@ import { basename, join } from "node:path";
 import type { Frame, Locator, Page } from "playwright-core";
 import { quietSettings, type VersionName } from "../../tools/vscode-server.mjs";
 import { runsFewerCases } from "./case-count.ts";
-import { answerInput, choosePath, chooseRow, listedRows, openQuickAccess } from "./quick-input.ts";
+import {
+  answerInput,
+  choosePath,
+  chooseRow,
+  listedRows,
+  openQuickAccess,
+  untilKeysArrive,
+} from "./quick-input.ts";
 import { until } from "./until.ts";
 import { WindowPool, type PooledServer } from "./window-pool.ts";
 import { untilContext } from "./window-contexts.ts";
@@ -188,6 +195,17 @@ export class Workbench {
       await this.choose(size);
     }
     await untilContext(this.page, "raftLab.running");
+  }
+
+  /** Makes the panel the active editor. It waits for the focus, which would otherwise close the next list. */
+  async showPanel(): Promise<void> {
+    const hasText = "Raft Cluster";
+    const tab = this.page.locator(".editor-group-container.active .tab.active", { hasText });
+    if (await tab.isVisible()) return;
+    await this.palette("Raft Lab: Show Cluster Panel");
+    await tab.waitFor();
+    await this.panel();
+    await untilKeysArrive(this.page);
   }
 
   /** Waits until the cluster has closed its files, so that another one can start. */

@@ -107,8 +107,7 @@ suite(`a journey in VS Code ${version}`, () => {
     assert.equal(await page.locator(".tab", { hasText: /node[12]\.log/ }).count(), 2);
     await workbench.picture("journey-output-files");
     await workbench.palette("View: Toggle Panel Visibility");
-    await workbench.palette("Raft Lab: Show Cluster Panel");
-    await workbench.panel();
+    await workbench.showPanel();
   });
 
   test("a conflict planted in a log is underlined, listed, and leads to the other node's log", async () => {
@@ -154,7 +153,7 @@ suite(`a journey in VS Code ${version}`, () => {
 
     // When one of the nodes' files is saved, the panel compares them all.
     await workbench.palette("File: Save without Formatting");
-    await workbench.palette("Raft Lab: Show Cluster Panel");
+    await workbench.showPanel();
     await (await workbench.panel()).locator(".chip", { hasText: "1 file differs" }).waitFor();
   });
 
@@ -171,8 +170,7 @@ suite(`a journey in VS Code ${version}`, () => {
   });
 
   test("after the window was reloaded the panel is there again", async () => {
-    await workbench.palette("Raft Lab: Show Cluster Panel");
-    await workbench.page.locator(".tab.active", { hasText: "Raft Cluster" }).waitFor();
+    await workbench.showPanel();
     await workbench.reload();
     const panel = await workbench.panel();
     await panel.locator("button", { hasText: "Start Raft Cluster" }).waitFor();

@@ -125,7 +125,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
       .waitFor();
     await workbench.picture("lab-still-down");
     await walkthroughTicks("tour leader crash rules");
-    await palette("Raft Lab: Show Cluster Panel");
+    await workbench.showPanel();
     // A panel that is still loading would take the focus from the list.
     await (await workbench.panel()).locator(".ring [data-node]").first().waitFor();
     await goOn(/Restart node\d/);

@@ -171,6 +171,11 @@ suite(`a journey in VS Code ${version}`, () => {
 
   test("after the window was reloaded the panel is there again", async () => {
     await workbench.showPanel();
+    // The later tests need the ring, which a small panel does not have.
+    await workbench.palette("View: Close Editors in Other Groups");
+    await untilCount(workbench.page, ".editor-group-container", 1);
+    await workbench.palette("View: Toggle Panel Visibility");
+    await workbench.page.locator(".markers-panel").waitFor({ state: "hidden" });
     await workbench.reload();
     const panel = await workbench.panel();
     await panel.locator("button", { hasText: "Start Raft Cluster" }).waitFor();

@@ -18,11 +18,14 @@ const controlSeeds = 400;
 
 const { chosen, json } = readArguments("sabotage --");
 const started = performance.now();
+/** Copies without a bug that are not in use. A new copy takes seconds to make and to compile. */
+const idleCopies: SourceCopy[] = [];
 const found = await runControl();
 const control = found.length === 0 ? "clean" : "failed";
 console.log(`the source without a bug: ${controlSeeds} seeds, every scenario and sentence below`);
 console.log(control === "clean" ? "  clean" : found.map((each) => `  ${each}`).join("\n"));
 const outcomes = (await inParallel(chosen, runBug)).flat();
+await Promise.all(idleCopies.map((copy) => copy.remove()));
 
 console.log(`\n${table(outcomes)}\n`);
 console.log("mistakes of others that cannot be planted here:");
@@ -86,16 +89,18 @@ async function runControl(): Promise<readonly string[]> {
       }),
   ];
   try {
-    return (await inParallel(tasks, (task) => task())).flat();
-  } finally {
+    const findings = await inParallel(tasks, (task) => task());
+    idleCopies.push(copy);
+    return findings.flat();
+  } catch (error) {
     await copy.remove();
+    throw error;
   }
 }
 
 async function runBug(bug: Bug): Promise<readonly Outcome[]> {
-  const copy = await SourceCopy.make();
+  const copy = idleCopies.pop() ?? (await SourceCopy.make());
   const rows: Outcome[] = [];
-  try {
     for (const catcher of bug.caughtBy) {
       const begin = performance.now();
       const came = await attempt(copy, bug, catcher, rows.length === 0);
@@ -103,9 +108,8 @@ async function runBug(bug: Bug): Promise<readonly Outcome[]> {
       rows.push({ bug: bug.name, id: bug.id, by: catcherName(catcher), ...came, seconds });
       console.error(`${came.caught ? "caught" : "MISSED"}  ${bug.name}`);
     }
-  } finally {
-    await copy.remove();
-  }
+  await copy.restore();
+  idleCopies.push(copy);
   return rows;
 }
 

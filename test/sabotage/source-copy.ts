@@ -39,6 +39,8 @@ export interface RandomRunsResult {
 /** A copy of the source. Bugs are planted in it, and it runs in processes of its own. */
 export class SourceCopy {
   readonly #folder: string;
+  /** The files before each bug was planted, the newest first. */
+  readonly #originals: { readonly path: string; readonly text: string }[] = [];
 
   private constructor(folder: string) {
     this.#folder = folder;
@@ -62,11 +64,18 @@ export class SourceCopy {
   /** Plants a bug. Throws if the text that it replaces does not stand in the file exactly once. */
   async plant({ file, find, replace }: Bug): Promise<void> {
     const path = join(this.#folder, "src", file);
-    const parts = (await readFile(path, "utf8")).split(find);
+    const text = await readFile(path, "utf8");
+    const parts = text.split(find);
     if (parts.length !== 2) {
       throw new Error(`its text stands ${parts.length - 1} times in src/${file}, not once`);
     }
+    this.#originals.unshift({ path, text });
     await writeFile(path, parts.join(replace));
+  }
+
+  /** Takes the planted bugs out again. */
+  async restore(): Promise<void> {
+    for (const { path, text } of this.#originals.splice(0)) await writeFile(path, text);
   }
 
   /** Runs seeds until `check` has found something, but at most `limit` of them. */
@@ -127,8 +136,8 @@ export class SourceCopy {
       const child = spawn(process.execPath, ["--max-old-space-size=1024", ...parameters], {
         cwd: this.#folder,
         timeout: maxMillis,
-        // Each copy has its own path, so a cache of compiled code would never be used again.
-        env: { ...process.env, NODE_TEST_CONTEXT: undefined, NODE_COMPILE_CACHE: undefined },
+        // Compiled code is cached by path and text, so the cache is useful only as long as the copy exists.
+        env: { ...process.env, NODE_TEST_CONTEXT: undefined, NODE_COMPILE_CACHE: join(this.#folder, "compiled") },
       });
       let printed = "";
       child.stdout.on("data", (chunk: Buffer) => (printed += chunk.toString()));

@@ -120,7 +120,7 @@ for (const [index, look] of looks.entries()) {
       wrong.push(...errors);
       assert.deepEqual(wrong, []);
     } finally {
-      await page.close();
+      await server.release(page);
     }
   });
 }

@@ -1,5 +1,9 @@
-import axe from "axe-core";
+import { readFile } from "node:fs/promises";
+import type axe from "axe-core";
 import type { Frame, Page } from "playwright-core";
+
+/** Each page must receive and compile this script, which is less than half as long as `axe.source`. */
+const axeScript = await readFile(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 
 /**
  * The faults that axe-core finds on the page, each with its first element. All themes have the same
@@ -8,7 +12,7 @@ import type { Frame, Page } from "playwright-core";
  */
 export async function findAxeViolations(page: Page, theme: string): Promise<readonly string[]> {
   if (await page.evaluate(() => Reflect.get(globalThis, "axe") === undefined)) {
-    await page.evaluate(axe.source);
+    await page.evaluate(axeScript);
   }
   const options = {
     resultTypes: ["violations"],
@@ -43,7 +47,7 @@ export async function findAxeViolationsInFrames(
 /** Our frames take no messages from other windows, so axe runs in each frame by itself. */
 async function partialResults(frame: Frame, context: unknown, options: object): Promise<unknown[]> {
   if (await frame.evaluate(() => Reflect.get(globalThis, "axe") === undefined)) {
-    await frame.evaluate(axe.source);
+    await frame.evaluate(axeScript);
   }
   const {
     own,

@@ -23,7 +23,7 @@ async function withPage(
     await look(preview, (what) => actAndRespond(preview, shown, what));
     assert.deepEqual(preview.errors, []);
   } finally {
-    await preview.page.close();
+    await server.release(preview.page);
   }
 }
 

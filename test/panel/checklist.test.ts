@@ -69,7 +69,7 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
     assert.deepEqual([...faint, ...(await findAxeViolations(page, theme))], [], theme);
   }
   assert.deepEqual(errors, []);
-  await page.close();
+  await server.release(page);
 });
 
 test("a step asks its question when it is done, and the focus goes there from its button", async () => {
@@ -103,7 +103,7 @@ test("a step asks its question when it is done, and the focus goes there from it
     { kind: "typed", question: "Who leads now?", answer: "a" },
     { kind: "press", key: "entries" },
   ]);
-  await page.close();
+  await server.release(page);
 });
 
 test("Undo and Redo work in an answer without the browser's help, which a Mac lacks", async () => {
@@ -126,5 +126,5 @@ test("Undo and Redo work in an answer without the browser's help, which a Mac la
   assert.equal(await after({ key: "y", ctrlKey: true }), "x");
   await box.press("ControlOrMeta+z");
   assert.equal(await box.inputValue(), "node2", "a real key undoes one step, not two");
-  await page.close();
+  await server.release(page);
 });

@@ -10,7 +10,7 @@ const server = await serverOfPage("panel");
 
 async function open(context: TestContext, sample: string, width = 1010, height = 665) {
   const preview = await server.open({ theme: "dark", width, height });
-  context.after(() => preview.page.close());
+  context.after(() => server.release(preview.page));
   await showSample(preview, openSample(sample, null));
   return { ...preview, sent: async () => (await preview.requests()).map(decodePanelRequest) };
 }

@@ -17,7 +17,7 @@ async function failure(context: { after(close: () => Promise<void>): void }) {
   const preview = await server.open({ theme: "dark", width: 460, height: 670 });
   const { page, errors, requests, post } = preview;
   context.after(async () => {
-    await page.close();
+    await server.release(page);
     assert.deepEqual(errors, []);
   });
   const sample = openSample("diagnosed", null);

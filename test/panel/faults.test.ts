@@ -19,7 +19,7 @@ async function withPage(
     await look(preview);
     assert.deepEqual(preview.errors, []);
   } finally {
-    await preview.page.close();
+    await server.release(preview.page);
   }
 }
 

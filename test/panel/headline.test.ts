@@ -10,7 +10,7 @@ const size = { theme: "light", width: 1010, height: 665 } as const;
 
 test("the header keeps its height whatever happens, and cuts no text", async (context) => {
   const { page, post, errors } = await server.open(size);
-  context.after(() => page.close());
+  context.after(() => server.release(page));
   const names = ["fresh-live", "election", "partition", "disturbed", "normal-past", "finding"];
   const refused = { kind: "refused", text: "This panel is out of date. Reopen it." } as const;
   const updates = [...names.map((name) => openSample(name, null).opened), refused];
@@ -41,7 +41,7 @@ test("the header keeps its height whatever happens, and cuts no text", async (co
 test("by keys a row opens, leads to a moment and closes; and a paused cluster resumes", async (context) => {
   const preview = await server.open(size);
   const { page } = preview;
-  context.after(() => page.close());
+  context.after(() => server.release(page));
   const sample = openSample("n3", null);
   await showSample(preview, sample);
   await page.locator(".chip", { hasText: "Paused · Resume" }).press("Enter");
@@ -60,7 +60,7 @@ test("by keys a row opens, leads to a moment and closes; and a paused cluster re
 
 test("at rest the list shows whole rows up to the newest, and heartbeats touch neither it nor the header", async (context) => {
   const { page, post } = await server.open(size);
-  context.after(() => page.close());
+  context.after(() => server.release(page));
   const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
   cluster.elect();
   await post(cluster.update());

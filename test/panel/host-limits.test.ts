@@ -52,7 +52,7 @@ test("with every command, the page has a button for each of the host's own; with
     }
     assert.deepEqual(preview.errors, []);
     const requests = (await preview.requests()).map(decodePanelRequest);
-    await preview.page.close();
+    await server.release(preview.page);
     const asked = new Set(requests.map((each) => each?.kind === "run" && each.command));
     return hostSpecificCommands.filter((command) => asked.has(command));
   };

@@ -23,7 +23,7 @@ test("a page at rest draws by itself only while the cluster's time moves", async
   const time = opened.picture.clock.time + 10_000;
   await preview.post({ kind: "changed", change: { clock: { ...opened.picture.clock, time } } });
   assert(await drawsByItself(page));
-  await page.close();
+  await server.release(page);
 });
 
 test("a page tells its host once that it is unattended, and once that the user is back", async () => {
@@ -40,7 +40,7 @@ test("a page tells its host once that it is unattended, and once that the user i
     { kind: "attention", isUnattended: true },
     { kind: "attention", isUnattended: false },
   ]);
-  await preview.page.close();
+  await server.release(preview.page);
 });
 
 test("most frames of a page at rest change nothing but the messages", async () => {
@@ -70,7 +70,7 @@ test("most frames of a page at rest change nothing but the messages", async () =
   };
   assert.deepEqual(await changedAfter(40, clock.time + 100), ["messages"]);
   assert.deepEqual(await changedAfter(400, clock.time + 500), ["messages", "more"]);
-  await page.close();
+  await server.release(page);
 });
 
 /** Opens a live cluster in a page whose real time passes only in `rest`. */

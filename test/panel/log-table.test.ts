@@ -10,7 +10,7 @@ const server = await serverOfPage("panel");
 
 async function open(context: TestContext, width: number) {
   const preview = await server.open({ theme: "dark", width, height: 900 });
-  context.after(() => preview.page.close());
+  context.after(() => server.release(preview.page));
   return preview;
 }
 

@@ -56,7 +56,7 @@ for (const width of [400, 1600]) {
         }
         wrong.push(...errors);
       } finally {
-        await page.close();
+        await server.release(page);
       }
       assert.deepEqual(wrong, []);
     },
@@ -92,7 +92,7 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
     { kind: "look", folder },
     { kind: "open", folder, id: "crash" },
   ]);
-  await page.close();
+  await server.release(page);
 });
 
 test("the signs and points of a row stay on one line with all requirements", async () => {
@@ -104,7 +104,7 @@ test("the signs and points of a row stay on one line with all requirements", asy
     .locator(".head > *")
     .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().top));
   assert.deepEqual([tops.length, new Set(tops).size], [marksColumnIds.length + 3, 1]);
-  await page.close();
+  await server.release(page);
 });
 
 test("each missing part of the practice has its own line, and equal reasons stand once", async () => {
@@ -132,7 +132,7 @@ test("each missing part of the practice has its own line, and equal reasons stan
     "No files.",
     ...missing,
   ]);
-  await page.close();
+  await server.release(page);
 });
 
 test("all answers to one question are on one page, as text, and can be exported", async () => {
@@ -183,7 +183,7 @@ test("all answers to one question are on one page, as text, and can be exported"
   assert.deepEqual((await requests()).slice(1), [{ kind: "exportAnswers" }]);
   await press("All 30");
   assert.equal(await page.locator(".row.submission").count(), 30);
-  await page.close();
+  await server.release(page);
 });
 
 test("answers are counted in their own column, and a miss that costs no points is not red", async () => {
@@ -207,5 +207,5 @@ test("answers are counted in their own column, and a miss that costs no points i
   );
   assert.deepEqual([costly === muted, free === muted], [false, true]);
   assert.deepEqual(await findAxeViolations(page, "dark"), []);
-  await page.close();
+  await server.release(page);
 });

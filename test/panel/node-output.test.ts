@@ -56,7 +56,7 @@ for (const [nodes, isPast, width] of looks) {
         }
         wrong.push(...errors);
       } finally {
-        await page.close();
+        await server.release(page);
       }
       assert.deepEqual(wrong, []);
     },
@@ -94,7 +94,7 @@ test("the newest lines are in sight, until one reads older ones", async () => {
   assert(!(await isInSight()));
   await page.locator(".newest .button").click();
   assert(await isInSight());
-  await page.close();
+  await server.release(page);
 });
 
 test("a line is reached and chosen by keys, and asks for its moment", async () => {
@@ -138,7 +138,7 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
   await page.locator(".line.is-now:focus").waitFor();
   await page.keyboard.press("l");
   assert.deepEqual((await requestsOf(preview)).at(-1), { kind: "newest" });
-  await page.close();
+  await server.release(page);
 });
 
 test("what is drawn over in a column holds the lines of that node alone", async () => {
@@ -170,7 +170,7 @@ test("what is drawn over in a column holds the lines of that node alone", async 
   assert(copied.split("\n").length >= positions.length - 1);
   // Selecting text over several lines must not move the panel to another moment.
   assert(!JSON.stringify(await requestsOf(preview)).includes("travel"));
-  await page.close();
+  await server.release(page);
 });
 
 test("text from outside stays text", async () => {
@@ -186,5 +186,5 @@ test("text from outside stays text", async () => {
   assert.equal(await page.locator(".line .text").textContent(), text);
   assert.equal(await page.locator("img").count(), 0);
   assert.deepEqual(errors, []);
-  await page.close();
+  await server.release(page);
 });

@@ -31,5 +31,5 @@ test("the rows are in sight with and without a diagnosis, and the details open b
     await detail.waitFor();
   }
   assert.deepEqual(preview.errors, []);
-  await page.close();
+  await server.release(page);
 });

@@ -30,7 +30,7 @@ async function withPage(
     await showSample(preview, openSample(sample, null));
     await look(preview);
   } finally {
-    await preview.page.close();
+    await server.release(preview.page);
   }
 }
 
@@ -186,7 +186,7 @@ test("what is selected is still selected after the page was loaded anew, but not
       assert.equal(selected, isSame ? 1 : 0);
       if (isSame) assert.deepEqual(await lastOf(preview, "select"), { kind: "select", selection });
     } finally {
-      await preview.page.close();
+      await server.release(preview.page);
     }
   }
 });
@@ -415,7 +415,7 @@ async function atRefusal(look: (preview: Preview, sample: Sample) => Promise<voi
     await followToRefusal(preview, sample);
     await look(preview, sample);
   } finally {
-    await preview.page.close();
+    await server.release(preview.page);
   }
 }
 
@@ -507,7 +507,7 @@ test("the menu has no empty key cap, and the page without a cluster has the lab'
 test("on a laptop the events show a change of the leader whole, and its details on request", async (context) => {
   // This is the size of the panel beside the side bar, in a window of 1366×768.
   const { page, post } = await server.open({ ...size, width: 1008, height: 666 });
-  context.after(() => page.close());
+  context.after(() => server.release(page));
   const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
   cluster.elect();
   cluster.act({ kind: "crash", node: cluster.leader ?? "" });

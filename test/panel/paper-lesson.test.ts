@@ -47,7 +47,7 @@ test("no text of the lesson is cut off, and the way to the next stop is in sight
     }
     assert.deepEqual([...cut, ...preview.errors], []);
   } finally {
-    await page.close();
+    await server.release(page);
   }
 });
 
@@ -71,5 +71,5 @@ test("a step shows only the part of the panel that it speaks of", async () => {
       expected,
     );
   }
-  await page.close();
+  await server.release(page);
 });

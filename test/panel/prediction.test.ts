@@ -62,7 +62,7 @@ test("the page asks and tells nothing else; a click on a node answers, and selec
   assert.equal(await page.locator(".ring .is-selected").count(), 0);
   await act(() => page.locator(".beat-next").click());
   assert.match(await words(), /\| The second node wins\.$/);
-  await page.close();
+  await server.release(page);
 });
 
 test("the keyboard reaches the choices from Next, and the end offers a way on to practise", async () => {
@@ -84,7 +84,7 @@ test("the keyboard reaches the choices from Next, and the end offers a way on to
   await act(() => page.locator(".beat-next").click());
   await page.locator(".scenario-practise").click();
   assert.deepEqual((await requests()).at(-1), { kind: "run", command: "practise" });
-  await page.close();
+  await server.release(page);
 });
 
 test("the picture stays in place from the start of a lesson to its end, and is not squeezed", async () => {
@@ -113,7 +113,7 @@ test("the picture stays in place from the start of a lesson to its end, and is n
   assert.match(end.words, /^Two leaders take turns/);
   assert.deepEqual([question.box, answer.box, end.box], [start.box, start.box, start.box]);
   assert((start.box?.height ?? 0) > 300, `the ring has ${start.box?.height} pixels`);
-  await page.close();
+  await server.release(page);
 });
 
 test("Next is no choice, and leads to the answer without a guess", async () => {
@@ -121,5 +121,5 @@ test("Next is no choice, and leads to the answer without a guess", async () => {
   assert.equal(await page.locator(".beat-choices .beat-next").count(), 0);
   await act(() => page.locator(".beat-next").click());
   assert.match(await words(), /\| It asked first\. The answer is “node2”\.$/);
-  await page.close();
+  await server.release(page);
 });

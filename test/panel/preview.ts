@@ -18,8 +18,8 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
-/** The page tests run with a low priority, so beside a window they can take many times as long as alone. */
-export const pageTimeoutMillis = 120_000;
+/** The page tests run with a low priority, so beside other stages they can take many times as long as alone. */
+export const pageTimeoutMillis = 60_000;
 
 const pageEntries = {
   panel: "src/views/panel/main.ts",
@@ -66,6 +66,7 @@ export interface Preview {
 export class PreviewServer {
   readonly #server: Server;
   readonly #browser: Browser;
+  readonly #idlePages: Page[] = [];
 
   private constructor(server: Server, browser: Browser) {
     this.#server = server;
@@ -80,7 +81,10 @@ export class PreviewServer {
       const url = new URL(request.url ?? "/", "http://localhost");
       const file = files.get(url.pathname) ?? madeFor(url);
       if (file === undefined) response.writeHead(404).end();
-      else response.writeHead(200, { "Content-Type": file.kind }).end(file.body);
+      else
+        response
+          .writeHead(200, { "Content-Type": file.kind, "Cache-Control": "max-age=3600" })
+          .end(file.body);
     });
     await new Promise<void>((ready) => server.listen(0, "127.0.0.1", ready));
     return new PreviewServer(server, browser);
@@ -88,7 +92,8 @@ export class PreviewServer {
 
   async open(options: PreviewOptions): Promise<Preview> {
     const { theme, width, height, reducesMotion = false, state = null } = options;
-    const page = await this.#browser.newPage({ viewport: { width, height }, deviceScaleFactor: 1 });
+    const page = this.#idlePages.pop() ?? (await this.#browser.newPage({ deviceScaleFactor: 1 }));
+    await page.setViewportSize({ width, height });
     page.setDefaultTimeout(pageTimeoutMillis);
     const errors: string[] = [];
     page.on("pageerror", ({ message }) => errors.push(message));
@@ -116,6 +121,20 @@ export class PreviewServer {
       wear: (next) => wear(page, next, reducesMotion),
       requests: () => page.evaluate(() => Reflect.get(globalThis, "raftLabRequests")),
     };
+  }
+
+  /**
+   * Unloads a page, and keeps its tab for the next `open`. A new tab costs twice as much, because its process must
+   * load the fonts and compile the scripts again. A test that has changed the tab itself, such as its clock, must
+   * close the page instead.
+   */
+  async release(page: Page): Promise<void> {
+    await page.goto(new URL("/blank", page.url()).href);
+    page.removeAllListeners("pageerror").removeAllListeners("console");
+    // The next page must not find the mouse on one of its elements.
+    await page.mouse.move(-1, -1);
+    await page.mouse.up();
+    this.#idlePages.push(page);
   }
 
   async stop(): Promise<void> {
@@ -230,6 +249,7 @@ async function filesOfPage(name: PageName): Promise<ReadonlyMap<string, File>> {
   return new Map<string, File>([
     ["/page.js", { kind: "text/javascript", body: built(".js") }],
     ["/page.css", { kind: "text/css", body: built(".css") }],
+    ["/blank", { kind: "text/html", body: '<!doctype html><link rel="icon" href="data:,">' }],
     ["/host.js", { kind: "text/javascript", body: host }],
     ["/codicon.css", await read(`${codicons}/codicon.css`, "text/css")],
     ["/codicon.ttf", await read(`${codicons}/codicon.ttf`, "font/ttf")],

@@ -19,7 +19,7 @@ async function withPage(
     await look(preview, sample);
     assert.deepEqual(preview.errors, []);
   } finally {
-    await preview.page.close();
+    await server.release(preview.page);
   }
 }
 
@@ -61,7 +61,7 @@ test("the title of a sharded lab's test names the group that is shown", async ()
   const { page, post } = await server.open({ theme: "dark", width: 1600, height: 900 });
   await post({ ...opened, picture: { ...picture, source: { ...picture.source, group: "101" } } });
   assert.equal(await page.locator(".scenario h2").innerText(), "TestBackup3B · Group 101");
-  await page.close();
+  await server.release(page);
 });
 
 test("a hint is not counted as a broken rule", async () => {
@@ -76,7 +76,7 @@ test("a hint is not counted as a broken rule", async () => {
   await page.locator(".chip.has-findings", { hasText: /^\s*1 finding$/ }).waitFor();
   await post({ ...opened, picture: { ...picture, findings: [hint, hint, hint] } });
   await page.locator(".chip.has-findings", { hasText: /^\s*3 hints$/ }).waitFor();
-  await page.close();
+  await server.release(page);
 });
 
 test("each test is a chapter on the timeline, with its verdict at its end", async () => {
@@ -210,7 +210,7 @@ test("the term of a node never covers its entries, however high the term is", as
       });
       if (room < 0) covered.push(`term ${currentTerm} at ${width} × ${height}: ${room} pixels`);
     }
-    await page.close();
+    await server.release(page);
   }
   assert.deepEqual(covered, []);
 });

@@ -7,7 +7,7 @@ after(() => Promise.all([...servers.values()].map((server) => server.stop())));
 
 /**
  * The server and the browser of a page. All test files of one process share them, because each start takes
- * seconds. So a test must close its pages: an open page goes on drawing, and slows down all later tests.
+ * seconds. So a test must release its pages: an open page goes on drawing, and slows down all later tests.
  */
 export async function serverOfPage(name: PageName): Promise<PreviewServer> {
   const server = servers.get(name) ?? (await PreviewServer.start(name));

@@ -42,7 +42,7 @@ test("in a window of 1024 × 700 with its side bar and the node output open, rin
     await showSample(preview, openSample(name, null));
     assert.deepEqual(await hiddenIn(page), [], name);
     assert.equal(await page.locator(".ring .node-outline:visible").count(), 5, name);
-    await page.close();
+    await server.release(page);
   }
 });
 
@@ -54,7 +54,7 @@ test("in a low page, as with a large zoom, the toolbar does not cover the senten
     [".say", ".toolbar"].map((part) => page.locator(part).first().boundingBox()),
   );
   assert(t && toolbar && t.y + t.height <= toolbar.y, JSON.stringify([t, toolbar]));
-  await page.close();
+  await server.release(page);
 });
 
 test("a page in which a node is selected looks as if the node had been selected from the start", async () => {
@@ -70,7 +70,7 @@ test("a page in which a node is selected looks as if the node had been selected 
     if (from === null) await page.locator(".ring [data-node='n2']").click();
     await page.locator(".inspector:visible").waitFor();
     found.push(await settledHeights(page));
-    await page.close();
+    await server.release(page);
   }
   assert.deepEqual(found[1], found[0]);
 });
@@ -114,7 +114,7 @@ async function hiddenOf(name: string): Promise<readonly string[]> {
       }
       hidden.push(...errors);
     } finally {
-      await page.close();
+      await server.release(page);
     }
   }
   return hidden;

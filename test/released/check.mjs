@@ -2,7 +2,7 @@
  * `node test/released/check.mjs CHECKOUT`: checks that a checkout keeps every promise of every release.
  * Exits with code 0 only if all of them hold. A promise that cannot be checked counts as broken.
  */
-import { spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { nodeForTools } from "../../tools/bootstrap.mjs";
@@ -51,29 +51,57 @@ try {
 }
 
 const surfaces = Object.keys(releases).map((name) => `--against=${join(name, "surface.json")}`);
-const stored = Object.entries(releases).flatMap(([name, { opened, isRead }]) => [
-  ...(opened.length > 0
-    ? [{ name, script: "open-stored.ts", words: opened.map((folder) => join(name, folder)) }]
-    : []),
-  ...(isRead ? [{ name, script: "read-stored.ts", words: [name] }] : []),
-]);
-const steps = [{ name: "all releases", script: "surface.ts", words: surfaces }, ...stored];
+/** @typedef {{ name: string, script: string, words: readonly string[] }} Step */
+
+/** @type {readonly Step[]} */
+const clusterSteps = Object.entries(releases)
+  .filter(([, { opened }]) => opened.length > 0)
+  .map(([name, { opened }]) => {
+    return { name, script: "open-stored.ts", words: opened.map((folder) => join(name, folder)) };
+  });
+/** @type {readonly Step[]} The longest come first. */
+const otherSteps = [
+  { name: "all releases", script: "surface.ts", words: surfaces },
+  ...Object.entries(releases)
+    .filter(([, { isRead }]) => isRead)
+    .map(([name]) => ({ name, script: "read-stored.ts", words: [name] }))
+    .toReversed(),
+];
+const steps = [...clusterSteps, ...otherSteps];
 // The Node that runs this file may be too old to read TypeScript.
 const node = await nodeForTools();
+/** @type {string[]} */
 const failed = [];
-for (const { name, script, words } of steps) {
-  console.log(`== ${name}: ${script}`);
-  const { status, error } = spawnSync(node, [script, root, ...words], {
-    cwd: here,
-    stdio: "inherit",
-    timeout: 1_200_000,
-  });
-  if (error !== undefined) console.log(`FAILED ${error.message}`);
-  if (status !== 0) failed.push(`${name} ${script}`);
-}
+// The stored clusters have the same ports, so only one runs at a time. Two workers share the other steps.
+const queue = otherSteps.values();
+await Promise.all([clusterSteps, queue, queue].map(runInTurn));
 console.log(
   failed.length === 0
     ? `All promises hold: ${steps.length} steps, ${Object.keys(releases).length} releases.`
     : `FAILED ${failed.length} of ${steps.length} steps: ${failed.join(", ")}`,
 );
 process.exitCode = failed.length === 0 ? 0 : 1;
+
+/** @param {Iterable<Step>} waiting */
+async function runInTurn(waiting) {
+  for (const step of waiting) {
+    if (!(await passes(step))) failed.push(`${step.name} ${step.script}`);
+  }
+}
+
+/**
+ * Prints the output of a step at its end, so that the lines of two steps do not mix.
+ *
+ * @param {Step} step
+ * @returns {Promise<boolean>}
+ */
+function passes({ name, script, words }) {
+  const options = { cwd: here, timeout: 1_200_000 };
+  return new Promise((done) => {
+    execFile(node, [script, root, ...words], options, (error, stdout, stderr) => {
+      console.log(`== ${name}: ${script}\n${stdout}${stderr}`.trimEnd());
+      if (error !== null) console.log(`FAILED the script ended with ${error.signal ?? error.code}`);
+      done(error === null);
+    });
+  });
+}

@@ -10,6 +10,7 @@ import { StartFailure, type OwnNodesWarning } from "../../src/features/own-nodes
 import { until } from "../support/until.ts";
 import { isAlive, runNodes, setupOf, type RunningNodes } from "./running-nodes.ts";
 import { misbehaviourCommand, smallRaft, testedWires, type TestedWire } from "./small-rafts.ts";
+import { commandFile } from "../support/entry-points.ts";
 
 /** Runs two right nodes beside this one. After it has misbehaved, they must still elect a leader and commit. */
 async function beside(
@@ -121,11 +122,10 @@ suite("no node and no child of a node is left", { concurrency: true }, () => {
       context.after(() => rm(folder, { recursive: true, force: true }));
       const file = join(folder, "pids");
       await writeFile(file, "");
-      const main = join(import.meta.dirname, "../../src/hosts/cli/main.ts");
       const words = ["run", "--wire", "maelstrom", "--nodes", "3", "--seconds", "300", "--"];
       const command = spawn(
         process.execPath,
-        [main, ...words, ...misbehaviourCommand("maelstrom", "has_child")],
+        [commandFile, ...words, ...misbehaviourCommand("maelstrom", "has_child")],
         { cwd: folder, env: { ...process.env, PIDS: file, TMPDIR: folder }, stdio: "ignore" },
       );
       context.after(() => command.kill("SIGKILL"));

@@ -1,6 +1,6 @@
 /** Tests that run again and again are built once. The user must not notice this, except by the time. */
 import assert from "node:assert/strict";
-import { chmod, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { chmod, cp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { before, test, type TestContext } from "node:test";
@@ -12,6 +12,7 @@ import {
 } from "../../src/features/go-lab/index.ts";
 import { runProcess } from "../../src/features/go-lab/lab/run-process.ts";
 import { killTimeoutMillis } from "../../src/features/go-lab/running/test-program.ts";
+import { makeReusedFolder } from "./reused-folder.ts";
 
 let go = "";
 
@@ -56,7 +57,7 @@ func TestIsKilled(t *testing.T) { syscall.Kill(os.Getpid(), syscall.SIGKILL) }
 
 /** A copy of the stand-in lab with one more file of tests. */
 async function labWith(t: TestContext, text: string) {
-  const root = await mkdtemp(join(tmpdir(), "raft-lab-builds-"));
+  const root = await makeReusedFolder();
   t.after(() => rm(root, { recursive: true, force: true }));
   await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
   const folder = join(root, "raft");

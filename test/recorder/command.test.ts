@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { openRun } from "../../src/sources/saved/index.ts";
 import { until as waitFor } from "../support/until.ts";
+import { commandFile } from "../support/entry-points.ts";
 
-const root = join(import.meta.dirname, "../..");
 const lab = join(import.meta.dirname, "lab", "raft");
 
 interface Ended {
@@ -22,9 +22,8 @@ type Options = Partial<Record<"rule" | "until" | "flags", string>>;
 
 /** Starts the command with `folder` as its temporary folder. */
 function start(folder: string, words: readonly string[], { rule = "", flags = "" }: Options) {
-  const program = join(root, "src/hosts/cli/main.ts");
   const env = { ...process.env, TMPDIR: folder, RAFT_BREAK: rule, GOFLAGS: flags };
-  return spawn(process.execPath, [program, "record", ...words], { env });
+  return spawn(process.execPath, [commandFile, "record", ...words], { env });
 }
 
 /** Runs the command to its end, or stops it once it has printed `until`. */

@@ -16,6 +16,7 @@ import {
 } from "../../src/features/go-lab/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { repeatedTestOptions } from "../support/case-count.ts";
+import { reportSecondTry } from "../support/second-try.ts";
 
 const lab = join(import.meta.dirname, "lab", "raft");
 
@@ -139,6 +140,7 @@ for (const [rule, run] of Object.entries(broken)) {
           return;
         }
         assert(tries < maxTries, `not found in ${tries} runs`);
+        reportSecondTry(`a run in real time did not show the bug ${rule}`);
       }
     },
   );

@@ -4,8 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { cp, mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
@@ -22,6 +21,7 @@ import {
 } from "../../src/features/go-lab/index.ts";
 import { shortTestSeed } from "../../src/features/go-lab/request/seed.ts";
 import { checkOf } from "../unit/rules/lab-check/checks.ts";
+import { makeReusedFolder } from "./reused-folder.ts";
 
 /** For each wrong variant: its test, what the cause says, and one of its first two locations as `function: code`. */
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {
@@ -153,7 +153,7 @@ async function inVariant<Result>(
   work: (lab: { readonly folder: string; readonly go: string }) => Promise<Result>,
 ): Promise<Result> {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
-  const root = await mkdtemp(join(tmpdir(), "raft-lab-variant-"));
+  const root = await makeReusedFolder();
   try {
     await cp(join(import.meta.dirname, "../released/225f3d1/6-go-lab"), root, { recursive: true });
     const changes = join(import.meta.dirname, "verdicts", `${variant}.diff`);

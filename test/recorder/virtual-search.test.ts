@@ -34,6 +34,7 @@ import { TestScheduler } from "../../src/features/go-lab/search/test-scheduler.t
 import { openRun } from "../../src/sources/saved/index.ts";
 import { caseCount } from "../support/case-count.ts";
 import { changedLab, type Change } from "./changed-lab.ts";
+import { commandFile } from "../support/entry-points.ts";
 
 /** For each bug that our Raft can have: the test that shows it, and the rule if that has another name. */
 const bugs: Readonly<Record<string, readonly [test: string, rule?: string]>> = {
@@ -319,10 +320,9 @@ test("a lab that cannot have virtual time says so, and is searched in real time"
 });
 
 function command(bug: string, words: readonly string[], folder = tmpdir()) {
-  const program = join(import.meta.dirname, "../../src/hosts/cli/main.ts");
   const env = { ...process.env, RAFT_BREAK: bug, TMPDIR: folder };
   return new Promise<{ code: unknown; out: string; err: string }>((resolve) => {
-    execFile(process.execPath, [program, "record", ...words], { env }, (error, out, err) => {
+    execFile(process.execPath, [commandFile, "record", ...words], { env }, (error, out, err) => {
       resolve({ code: error?.code ?? 0, out, err });
     });
   });

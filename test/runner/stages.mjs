@@ -76,7 +76,7 @@ export const forTest = [
 export const forAll = [
   inProcesses(1, nodeTests("unit:features", "computing", pureOfFeatures)),
   longTests(inProcesses(1, nodeTests("unit:pure:long", "computing", pure))),
-  nodeTests("shipped", "computing", [shipped]),
+  withRelaxedGoGc(nodeTests("shipped", "computing", [shipped])),
   // The pages are two stages, so that they can use both cores.
   inChromium("page", testsWithout("panel", webTests)),
   inChromium("page:web", webTests),
@@ -88,16 +88,13 @@ export const forAll = [
   })),
 
   {
-    ...inProcesses(1, nodeTests("recorder", "timed", testsWithout("recorder", withDelve))),
-    needs: ["go"],
-  },
-  {
     ...nodeTests("debugger", "timed", withDelve, [oneByOne]),
     needs: ["go", "delve"],
   },
   {
     ...nodeTests("python", "timed", testsAt("own-nodes"), ["--test-concurrency=2"]),
     needs: ["python", "grpc"],
+    after: ["build"],
   },
   longTests(inProcesses(4, nodeTests("unit:runtime:long", "timed", unit.runtime))),
   longTests(withBundles("unit:editor:long", unit.editor)),
@@ -113,6 +110,14 @@ export const forAll = [
     after: ["build"],
   },
 
+  // Go's builds keep every core busy. Beside them, the page tests would hardly run, and reach their timeouts.
+  {
+    ...withRelaxedGoGc(
+      inProcesses(3, nodeTests("recorder", "exclusive", testsWithout("recorder", withDelve))),
+    ),
+    needs: ["go"],
+    after: ["build"],
+  },
   { ...inVsCode("vscode", "newest", []), files: testsWithout("vscode", [goSuite, ...vsixTests]) },
   { ...inVsCode("vscode:go", "newest", [], ["go"]), files: [goSuite] },
   journey(
@@ -226,6 +231,16 @@ function nodeTests(name, kind, files, flags = []) {
  */
 function inProcesses(processes, stage) {
   return { ...stage, processes, parameters: [...stage.parameters, "--test-isolation=none"] };
+}
+
+/**
+ * For a stage that spends its time in Go's tools, or in esbuild and tsc, which are written in Go.
+ *
+ * @param {Stage} stage
+ * @returns {Stage}
+ */
+function withRelaxedGoGc(stage) {
+  return { ...stage, environment: { ...stage.environment, ...relaxedGoGcEnvironment } };
 }
 
 /**

@@ -101,13 +101,13 @@ async function runControl(): Promise<readonly string[]> {
 async function runBug(bug: Bug): Promise<readonly Outcome[]> {
   const copy = idleCopies.pop() ?? (await SourceCopy.make());
   const rows: Outcome[] = [];
-    for (const catcher of bug.caughtBy) {
-      const begin = performance.now();
-      const came = await attempt(copy, bug, catcher, rows.length === 0);
-      const seconds = secondsSince(begin).toFixed(1);
-      rows.push({ bug: bug.name, id: bug.id, by: catcherName(catcher), ...came, seconds });
-      console.error(`${came.caught ? "caught" : "MISSED"}  ${bug.name}`);
-    }
+  for (const catcher of bug.caughtBy) {
+    const begin = performance.now();
+    const came = await attempt(copy, bug, catcher, rows.length === 0);
+    const seconds = secondsSince(begin).toFixed(1);
+    rows.push({ bug: bug.name, id: bug.id, by: catcherName(catcher), ...came, seconds });
+    console.error(`${came.caught ? "caught" : "MISSED"}  ${bug.name}`);
+  }
   await copy.restore();
   idleCopies.push(copy);
   return rows;

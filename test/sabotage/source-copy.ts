@@ -137,7 +137,11 @@ export class SourceCopy {
         cwd: this.#folder,
         timeout: maxMillis,
         // Compiled code is cached by path and text, so the cache is useful only as long as the copy exists.
-        env: { ...process.env, NODE_TEST_CONTEXT: undefined, NODE_COMPILE_CACHE: join(this.#folder, "compiled") },
+        env: {
+          ...process.env,
+          NODE_TEST_CONTEXT: undefined,
+          NODE_COMPILE_CACHE: join(this.#folder, "compiled"),
+        },
       });
       let printed = "";
       child.stdout.on("data", (chunk: Buffer) => (printed += chunk.toString()));

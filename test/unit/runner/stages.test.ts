@@ -94,7 +94,7 @@ test("a missing Python, gRPC, Go or Delve costs only the stages that use it", ()
   assert.deepEqual(needing("grpc"), ["python"]);
   assert.deepEqual(needing("python"), ["python", "released", "journey:python"]);
   assert.deepEqual(needing("delve"), ["debugger", "journey:go"]);
-  assert.deepEqual(needing("go"), ["recorder", "debugger", "released", "vscode:go", "journey:go"]);
+  assert.deepEqual(needing("go"), ["debugger", "released", "recorder", "vscode:go", "journey:go"]);
 });
 
 test("npm run check:all runs every file of unit tests, once", () => {

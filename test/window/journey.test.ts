@@ -163,7 +163,9 @@ suite(`a journey in VS Code ${version}`, () => {
     await workbench.choose("node3");
     await workbench.page.locator(".tab.active", { hasText: "node3.log" }).waitFor();
     const lines = (await readFile(file, "utf8")).split("\n").length;
-    const active = workbench.page.locator(".editor-instance .active-line-number").first();
+    const active = workbench.page.locator(
+      '.monaco-editor[data-uri$="/node3.log"] .active-line-number',
+    );
     await until("its last line", async () =>
       Number(await active.innerText()) === lines ? true : undefined,
     );

@@ -231,14 +231,9 @@ async function copyIcons(): Promise<void> {
   }
 }
 
-/**
- * Bundles index.ts and every *.test.ts of one folder of tests. When the tests run, index.ts finds
- * the other files beside it.
- */
-async function buildTests(from: string, to: string): Promise<void> {
-  const found = await readdir(join(root, from), { recursive: true });
-  const tests = found.filter((name) => name.endsWith(".test.ts")).map((name) => join(from, name));
-  if (tests.length === 0) throw new Error(`there are no tests in ${from}`);
+/** Bundles index.ts and these test files. When the tests run, index.ts finds the other files beside it. */
+async function buildTests(tests: readonly string[], to: string): Promise<void> {
+  if (tests.length === 0) throw new Error(`there are no tests for ${to}`);
   await rm(join(root, to), { recursive: true, force: true });
   await build({
     ...inExtensionHost,
@@ -259,8 +254,11 @@ else if (process.argv.includes("--command")) await buildCommand();
 else await buildExtension();
 if (process.argv.includes("--library")) await buildLibrary();
 if (process.argv.includes("--tests")) {
-  await buildTests("test/vscode/suite", "out/test/vscode");
-  await buildTests("test/vscode/suite-vsix", "out/test/tester");
+  const { testsAt } = await import("./test/runner/test-files.mjs");
+  const ofPackage = testsAt("vscode/suite-vsix");
+  const ofSources = testsAt("vscode").filter((file) => !ofPackage.includes(file));
+  await buildTests(ofSources, "out/test/vscode");
+  await buildTests(ofPackage, "out/test/tester");
   const manifest = "test/vscode/tester/package.json";
   await mkdir(join(root, "out/test/tester"), { recursive: true });
   await cp(join(root, manifest), join(root, "out/test/tester", basename(manifest)));

@@ -19,7 +19,7 @@ export interface RecorderFigure {
 }
 
 const million = 1_000_000;
-const lab = join(import.meta.dirname, "../test/recorder/lab/raft");
+const lab = join(import.meta.dirname, "../test/features/go-lab/recorder/lab/raft");
 
 /**
  * Measures how fast recordings are read. Each one has at least the given size in megabytes.

@@ -73,23 +73,38 @@ export const namedPrograms = {
     ),
     "logs:etcd": program("test/logs/real-cluster/main.ts", "checks the logs of a real etcd"),
     "logs:sabotage": program("test/logs/sabotage.ts", "plants bugs that the files must show"),
-    "recorder:runs": program("test/recorder/runs.ts", "records a correct Raft in Go N times"),
-    "recorder:disguises": program("test/recorder/disguises.ts", "reads it in N disguises"),
+    "recorder:runs": program(
+      "test/features/go-lab/recorder/runs.ts",
+      "records a correct Raft in Go N times",
+    ),
+    "recorder:disguises": program(
+      "test/features/go-lab/recorder/disguises.ts",
+      "reads it in N disguises",
+    ),
     "recorder:planted": program(
-      "test/recorder/planted/main.ts",
+      "test/features/go-lab/recorder/planted/main.ts",
       "plants mistakes in finished labs",
     ),
     "recorder:replay": program(
-      "test/recorder/replay-trial.ts",
+      "test/features/go-lab/recorder/replay-trial.ts",
       "counts the right verdicts after an edit",
     ),
-    "recorder:short": program("test/recorder/short-seeds.ts", "plays N seeds of the short test"),
+    "recorder:short": program(
+      "test/features/go-lab/recorder/short-seeds.ts",
+      "plays N seeds of the short test",
+    ),
     "recorder:stalls": {
       purpose: "records bugs that stop progress; needs a quiet machine",
-      command: ["--test", "test/recorder/stalls.ts"],
+      command: ["--test", "test/features/go-lab/recorder/stalls.ts"],
     },
-    "own-nodes:runs": program("test/own-nodes/runs.ts", "runs correct own nodes N times"),
-    "own-nodes:disguises": program("test/own-nodes/disguises.ts", "reads them in N disguises"),
+    "own-nodes:runs": program(
+      "test/features/own-nodes/own-nodes/runs.ts",
+      "runs correct own nodes N times",
+    ),
+    "own-nodes:disguises": program(
+      "test/features/own-nodes/own-nodes/disguises.ts",
+      "reads them in N disguises",
+    ),
     regexes: program("test/regexes/check-regexes.ts", "checks each new regular expression"),
     vscode: program("test/vscode/run.ts", "runs chosen tests inside VS Code", ["--tests"]),
     windows: program("tools/windows.mjs", "runs chosen test files under Wine"),

@@ -2,7 +2,7 @@
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
  * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts, seed.test.ts and lab-result.test.ts (which
- * need Go and Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour,
+ * need Go and Delve) in test/window, and test/features/teaching/panel/marks.test.ts. tour-pictures.ts takes those of the tour,
  * and lab-animation.ts films the animation, which needs ffmpeg.
  */
 import { cp, mkdir } from "node:fs/promises";
@@ -39,10 +39,21 @@ const tests = [
 ];
 await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
 await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
-await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/practice.test.ts"]));
-await timed("Debugging a seed", () => runQuietly(node, ["--test", "test/window/seed.test.ts"]));
-await timed("Checking a lab", () => runQuietly(node, ["--test", "test/window/lab-result.test.ts"]));
-const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];
+await timed("Solving puzzles", () =>
+  runQuietly(node, ["--test", "test/features/teaching/window/practice.test.ts"]),
+);
+await timed("Debugging a seed", () =>
+  runQuietly(node, ["--test", "test/features/go-lab/window/seed.test.ts"]),
+);
+await timed("Checking a lab", () =>
+  runQuietly(node, ["--test", "test/features/go-lab/window/lab-result.test.ts"]),
+);
+const marks = [
+  "--test",
+  "--test-name-pattern",
+  "by keys alone",
+  "test/features/teaching/panel/marks.test.ts",
+];
 await timed("Marking a class", () => runQuietly(node, marks));
 await timed("Taking the tour", () => runQuietly(node, ["tools/tour-pictures.ts"]));
 await mkdir(join(root, "media/readme"), { recursive: true });

@@ -57,7 +57,7 @@ jobs:
           cache: false
       - run: npm test -- recorder
       - name: Virtual time with the race detector
-        run: node --test test/recorder/virtual.test.ts
+        run: node --test test/features/go-lab/recorder/virtual.test.ts
         env:
           RAFT_LAB_RACE: "1"
       # A released Delve may refuse a release candidate.

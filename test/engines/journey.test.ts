@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { runQuietly } from "../../tools/npm.mjs";
-import { customPuzzle } from "../marking/practice-class.ts";
+import { customPuzzle } from "../features/teaching/support/practice-class.ts";
 import { until } from "../support/until.ts";
 import { engines } from "./engines.ts";
 import { enterKey, WebDriver } from "./web-driver.ts";

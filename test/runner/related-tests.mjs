@@ -25,7 +25,7 @@ export const wholeTreeTests = [
 const foldersFor = {
   "package.json": ["test/unit/hosts/vscode"],
   media: ["test/unit/hosts/vscode"],
-  scenarios: ["test/unit/sources/scenario", "test/unit/teaching/puzzles"],
+  scenarios: ["test/unit/sources/scenario", "test/features/teaching/unit/puzzles"],
   syntaxes: ["test/unit/syntaxes"],
 };
 

@@ -28,20 +28,20 @@ const oneByOne = "--test-concurrency=1";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
 const withDelve = [
-  "test/recorder/debugging.test.ts",
-  "test/recorder/mac-advice.test.ts",
-  "test/recorder/server-labs.test.ts",
+  "test/features/go-lab/recorder/debugging.test.ts",
+  "test/features/go-lab/recorder/mac-advice.test.ts",
+  "test/features/go-lab/recorder/server-labs.test.ts",
 ];
 const goJourneys = [
-  "test/window/lab-result.test.ts",
-  "test/window/go-folder.test.ts",
-  "test/window/seed.test.ts",
+  "test/features/go-lab/window/lab-result.test.ts",
+  "test/features/go-lab/window/go-folder.test.ts",
+  "test/features/go-lab/window/seed.test.ts",
 ];
-const goSuite = "test/vscode/suite/recording.test.ts";
+const goSuite = "test/features/go-lab/vscode/recording.test.ts";
 const webTests = testsAt("panel/web");
 /** They install the package, and imitate the file events of laptops. */
 const newUserJourneys = ["test/window/new-user.test.ts", "test/window/random-user.test.ts"];
-const pythonJourney = "test/window/own-nodes.test.ts";
+const pythonJourney = "test/features/own-nodes/window/own-nodes.test.ts";
 /** This test packs the extension and the library, which takes too long for `npm test`. */
 const shipped = "test/commands/package/shipped.test.ts";
 const commands = testsWithout("commands", [shipped]);

@@ -7,14 +7,12 @@ const runtime = [
   "platform",
   "sources/live",
   "sources/files/node",
-  "sources/own-nodes/processes",
-  "sources/own-nodes/wires",
   "node",
   "processes",
   "wires",
   "commands",
   "hosts/language-server",
-  "language-server",
+  "node",
 ];
 
 /** The folders whose tests have a stand-in for VS Code. Some of them start clusters. */

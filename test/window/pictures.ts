@@ -19,8 +19,8 @@ import { createTranslator } from "../../src/views/wording/index.ts";
 import { pressDetailTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench, type ThemeName } from "../support/workbench.ts";
-import { brokenLab } from "./broken-lab.ts";
-import { PracticeMouse } from "./practice-page.ts";
+import { brokenLab } from "../features/go-lab/window/broken-lab.ts";
+import { PracticeMouse } from "../features/teaching/window/practice-page.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const folder = join(root, "out/pictures/look");

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { saveRunToOutFile } from "../../../src/hosts/cli/save-run-file.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
-import { folderWith } from "../../marking/class-fixtures.ts";
+import { folderWith } from "../../features/teaching/support/class-fixtures.ts";
 import { modeOf, needsFileModes, setUmask } from "../../support/file-modes.ts";
 
 const trace = join(import.meta.dirname, "../../released/225f3d1/2-traces/simulation.rafttrace");

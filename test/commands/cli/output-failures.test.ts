@@ -9,11 +9,12 @@ import { promisify } from "node:util";
 import { parse } from "jsonc-parser";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
-import { folderWith, fullMarks, prefixed } from "../../marking/class-fixtures.ts";
+import { folderWith, fullMarks, prefixed } from "../../features/teaching/support/class-fixtures.ts";
 import { commandFile } from "../../support/entry-points.ts";
 import { longTest } from "../../support/long-test.ts";
 
-const node = [process.execPath, join(import.meta.dirname, "fixed-leader.ts"), "unelected"];
+const program = join(import.meta.dirname, "../../features/own-nodes/commands/fixed-leader.ts");
+const node = [process.execPath, program, "unelected"];
 
 /** The words for a short run in which a rule is broken. */
 function brokenRun(...flags: readonly string[]): readonly string[] {

@@ -10,7 +10,7 @@ import { leaderIn } from "../../../src/trace/index.ts";
 import { panelCommands } from "../../../src/views/panel/protocol/commands.ts";
 import { hostSpecificCommands } from "../../support/host-commands.ts";
 import { until } from "../../support/until.ts";
-import { contextWithTour } from "./tour/context-with-tour.ts";
+import { contextWithTour } from "../../features/teaching/unit/commands/tour/context-with-tour.ts";
 
 const soon = () => AbortSignal.timeout(20_000);
 

@@ -130,7 +130,7 @@ test("a series that other runs cut short runs whole in a release", () => {
       .map(({ environment }) => environment?.["RAFT_LAB_TESTS"]);
   for (const [file, set] of [
     ["test/unit/fuzz/seeds.test.ts", "test"],
-    ["test/window/interrupted-lab.test.ts", "all"],
+    ["test/features/teaching/window/interrupted-lab.test.ts", "all"],
   ] as const) {
     assert.deepEqual(modesOf(file, set), ["fewer"], file);
     assert(modesOf(file, "release").includes("whole"), file);

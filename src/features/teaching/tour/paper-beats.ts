@@ -42,7 +42,7 @@ type PaperQuestion = NonNullable<Beat["question"]> & {
   readonly why: string;
 };
 
-/** The next stop answers each. Every answer must be true in the recorded run: see test/unit/teaching/tour. */
+/** The next stop answers each. Every answer must be true in the recorded run: see test/features/teaching/unit/tour. */
 function paperQuestions(
   { participants, members }: RecordedTour,
   nameOf: (id: NodeId) => string,

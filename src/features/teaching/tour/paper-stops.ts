@@ -59,7 +59,7 @@ type People = TourParticipants & {
 
 type Page = (people: People, t: Translate) => Omit<TourStop, "id" | "seq">;
 
-/** The texts of each stop. Every sentence must be true in the recorded run: see test/unit/teaching/tour. */
+/** The texts of each stop. Every sentence must be true in the recorded run: see test/features/teaching/unit/tour. */
 const pages: Readonly<Record<TourStopId, Page>> = {
   start: ({ size }, t) => ({
     watch: t("The nodes start."),

@@ -20,7 +20,7 @@ import { observedRun } from "../../../support/observed-run.ts";
 import { until } from "../../../support/until.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { contextWithTour } from "../tour/context-with-tour.ts";
+import { contextWithTour } from "../../../features/teaching/unit/commands/tour/context-with-tour.ts";
 
 // From any moment of a run the user can let it go on in another way, and can come back.
 

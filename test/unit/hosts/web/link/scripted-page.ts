@@ -8,7 +8,7 @@ import { PageAddress } from "../../../../../src/hosts/web/link/page-address.ts";
 import { serializeLink, type Link } from "../../../../../src/hosts/web/link/link.ts";
 import { Run } from "../../../../../src/run/index.ts";
 import { scenarioSource } from "../../../../../src/sources/scenario/index.ts";
-import { contextWithTour } from "../../../commands/tour/context-with-tour.ts";
+import { contextWithTour } from "../../../../features/teaching/unit/commands/tour/context-with-tour.ts";
 
 function lessonFile(name: string): string {
   return join(import.meta.dirname, `../../../../../scenarios/${name}.raft`);

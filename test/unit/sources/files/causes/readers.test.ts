@@ -7,7 +7,7 @@ import {
 import { reportOfFiles } from "../../../../../src/features/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { checkTextOf, firstLocationsIn } from "../../../../logs/first-locations.ts";
-import { blocksOf } from "../../../teaching/report/reported-run.ts";
+import { blocksOf } from "../../../../features/teaching/unit/report/reported-run.ts";
 import { lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
 
 // Tests what `check`, the report and the marks say about one changed line.

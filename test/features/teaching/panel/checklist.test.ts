@@ -1,0 +1,130 @@
+/** Tests the page of the lab's list, in Chromium: everybody can read it, and it works by keys alone. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type {
+  Checklist,
+  ChecklistItem,
+} from "../../../../src/features/teaching/pages/checklist/index.ts";
+import { findAxeViolations } from "../../../panel/axe.ts";
+import { measureContrast } from "../../../panel/contrast.ts";
+import { waitUntilDrawn } from "../../../panel/preview.ts";
+import { serverOfPage } from "../../../panel/server-of-page.ts";
+
+const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+
+function item(
+  id: string,
+  state: ChecklistItem["state"],
+  text = "",
+  isPrimary?: boolean,
+): ChecklistItem {
+  const button = isPrimary === undefined ? null : { key: id, label: `Do ${id}`, isPrimary };
+  const question = id === "crash" ? { text: "Who leads now?", answer: "" } : null;
+  return {
+    id,
+    title: `Step ${id}`,
+    state,
+    stateText: state,
+    hint: "Watch.",
+    question,
+    text,
+    button,
+  };
+}
+
+const hostile = '<img src=x onerror="alert(1)">127.0.0.1_8001.state_machine';
+const sample: Checklist = {
+  note: { text: "lab.jsonc, line 2: a comma is missing.", isProblem: true, button: null },
+  items: [
+    item("leader", "done"),
+    item("crash", "open", "node1 was the only leader.", true),
+    item("entries", "open", "You have not submitted an entry yet.", false),
+    item("agree", "broken", hostile, false),
+  ],
+  current: "crash",
+  labels: { next: "Next", answer: "Your answer" },
+};
+
+const server = await serverOfPage("checklist");
+
+test("the list can be read by all in every theme in the narrowest side bar, and a text stays text", async () => {
+  const { page, post, wear, errors } = await server.open({
+    theme: "dark",
+    width: 170,
+    height: 700,
+  });
+  const buttons = [
+    { key: "find", label: "Find a Failure", isPrimary: true },
+    { key: "record", label: "Record a Test", isPrimary: false },
+  ];
+  const projects = [{ title: "Your Raft in Go", text: "Run your tests.", buttons }];
+  const items = sample.items.with(1, item("crash", "done", "node2 leads."));
+  await post({ ...sample, items, current: "entries", lead: { projects, heading: "The lab" } });
+  await page.getByText(hostile).waitFor();
+  assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
+  for (const theme of ["dark", "light", "hc-dark", "hc-light"] as const) {
+    await wear(theme);
+    const { measured, faint } = await measureContrast(page, minContrast[theme]);
+    assert(measured > 8, `only ${measured} texts`);
+    assert.deepEqual([...faint, ...(await findAxeViolations(page, theme))], [], theme);
+  }
+  assert.deepEqual(errors, []);
+  await server.release(page);
+});
+
+test("a step asks its question when it is done, and the focus goes there from its button", async () => {
+  const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await post(sample);
+  await waitUntilDrawn(page);
+  // Only the current step and a broken one have more than their line.
+  assert.deepEqual(await page.locator("button:not(.title)").allInnerTexts(), [
+    "Do crash",
+    "Do agree",
+  ]);
+  // VS Code listens at the window, and would take a letter of the answer for a key of the cluster panel.
+  await page.evaluate(() => {
+    addEventListener("keydown", ({ key }) => (document.body.dataset["keys"] += ` ${key}`));
+    document.body.dataset["keys"] = "";
+  });
+  assert.equal(await page.getByLabel("Who leads now?").count(), 0);
+  for (const key of ["Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  const items = [item("crash", "done"), item("entries", "open", "", true)];
+  await post({ ...sample, items, current: "entries" });
+  await waitUntilDrawn(page);
+  for (const key of ["a", "Tab"]) await page.keyboard.press(key);
+  assert.match(
+    (await page.locator("body").getAttribute("data-keys")) ?? "",
+    /^( Tab){3}( Enter)? Tab$/,
+  );
+  assert.equal(await page.getByLabel("Who leads now?").inputValue(), "a");
+  for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
+  assert.deepEqual((await requests()).slice(1), [
+    { kind: "press", key: "crash" },
+    { kind: "typed", question: "Who leads now?", answer: "a" },
+    { kind: "press", key: "entries" },
+  ]);
+  await server.release(page);
+});
+
+test("Undo and Redo work in an answer without the browser's help, which a Mac lacks", async () => {
+  const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await post({ ...sample, items: sample.items.with(1, item("crash", "done")) });
+  const box = page.getByRole("textbox");
+  await box.pressSequentially("node2");
+  await box.selectText();
+  await box.press("x");
+  // A synthetic event has no default action.
+  const after = async (key: KeyboardEventInit) => {
+    await box.dispatchEvent("keydown", key);
+    return await box.inputValue();
+  };
+  assert.equal(await after({ key: "z", metaKey: true }), "node2");
+  assert.match(JSON.stringify((await requests()).at(-1)), /"node2"/);
+  assert.equal(await after({ key: "z", metaKey: true, shiftKey: true }), "x");
+  assert.equal(await after({ key: "ż", code: "KeyZ", ctrlKey: true, altKey: true }), "x");
+  assert.equal(await after({ key: "я", code: "KeyZ", ctrlKey: true }), "node2");
+  assert.equal(await after({ key: "y", ctrlKey: true }), "x");
+  await box.press("ControlOrMeta+z");
+  assert.equal(await box.inputValue(), "node2", "a real key undoes one step, not two");
+  await server.release(page);
+});

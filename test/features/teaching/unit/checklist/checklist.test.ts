@@ -1,0 +1,450 @@
+import assert from "node:assert/strict";
+import { mkdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
+import {
+  createChecklist,
+  type LabWindowState,
+} from "../../../../../src/features/teaching/checklist/index.ts";
+import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import {
+  labQuestions,
+  saveAnswers,
+  writeReport,
+} from "../../../../../src/features/teaching/report/index.ts";
+import type { Checklist } from "../../../../../src/features/teaching/pages/checklist/index.ts";
+import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
+import { answersFileText } from "../../support/practice-class.ts";
+import { playedLab } from "../../support/played-lab.ts";
+import { longTest } from "../../../../support/long-test.ts";
+import { savedOwnRun, type OwnRunPlan } from "../../support/saved-own-run.ts";
+import { labStudent, withOneCrash } from "./lab-student.ts";
+
+const student = (files: Readonly<Record<string, string>> = {}) => labStudent(files, withOneCrash);
+
+async function stepsAfter(...steps: readonly string[]): Promise<readonly string[]> {
+  const one = await student();
+  await one.does(...steps);
+  return (await one.sees()).lines.filter((line) => !line.startsWith("report"));
+}
+
+test("the first screen offers the tour and the start, and nothing else", async () => {
+  const one = await student();
+  assert.deepEqual(await one.sees({ isTourTaken: false }), {
+    lines: ["tour: [Take the Guided Tour]!", "leader: [Start Raft Cluster]"],
+    done: [],
+  });
+  assert.deepEqual((await one.sees()).lines, ["leader: [Start Raft Cluster]!"]);
+});
+
+test("in Restricted Mode, one button asks for trust in place of all that need it", async () => {
+  const one = await student();
+  const trust = [
+    "This workspace is not trusted yet: [Manage Workspace Trust]!",
+    "This workspace is not trusted yet: [Start Simulation]",
+  ];
+  const now = { isUntrusted: true, isTourTaken: false, cluster: "none" } as const;
+  assert.deepEqual((await one.sees(now)).lines, [...trust, "tour: [Take the Guided Tour]"]);
+
+  const progress = await checkLabProgress(one.paths);
+  const actionsWith = (...projects: NonNullable<LabWindowState["projects"]>) => [
+    ...createChecklist(progress, { ...now, projects }, createTranslator({})).actions.values(),
+  ];
+  const others = [{ kind: "startSimulation" }, { kind: "takeTour" }];
+  const after = (start: object | null) => [{ kind: "manageTrust", start }, ...others];
+  assert.deepEqual(actionsWith(), after({ kind: "start", size: 3 }));
+  assert.deepEqual(actionsWith("ownNodes"), after({ kind: "startOwnNodes" }));
+  assert.deepEqual(actionsWith("goLab"), after(null), "this student has not asked for a cluster");
+});
+
+test("a student who skips the tour is led on all the same", async () => {
+  const one = await student();
+  await one.does();
+  assert.deepEqual((await one.sees({ isTourTaken: false })).lines, [
+    "tour: [Take the Guided Tour]",
+    "crash: You have not crashed a leader yet. [Crash node1]!",
+    "entries: You have not submitted an entry yet. [Submit Entry]",
+    "report: [Write Lab Report]",
+  ]);
+});
+
+const asked = labQuestions(createTranslator({}));
+
+function openedBy(list: Checklist, state = new ListState([])): string | undefined {
+  state.take(list, false);
+  return state.openIn(list)?.id;
+}
+
+test("the list goes along with a student who uses the palette, in any order", async () => {
+  const one = await student();
+  const state = new ListState([]);
+  const openedAfter = async (...steps: readonly string[]) => {
+    await one.does(...steps);
+    return openedBy(await one.list(), state);
+  };
+  assert.equal(await openedAfter(), "leader");
+  // The focus has been in the step's answer.
+  state.chosen = "leader";
+  assert.equal(await openedAfter('submit "x=1"'), "entries");
+  assert.equal(await openedAfter('submit "x=1"', "crash n1"), "crash");
+  const reloaded = new ListState([...state.passed]);
+  assert.equal(openedBy(await one.list(), reloaded), "crash");
+});
+
+test("steps that are done at once ask their questions one after the other", async () => {
+  const one = await student();
+  await one.does();
+  const state = new ListState([]);
+  assert.equal(openedBy(await one.list(), state), "leader");
+  await one.does("crash n1", 'submit "x=1"', "restart n1");
+  const list = await one.list();
+  const items = list.items.map((item) =>
+    item.id === "agree" ? { ...item, state: "done" as const } : item,
+  );
+  const opened = [1, 2, 3, 4].map(() => {
+    const id = openedBy({ ...list, items, current: "report" }, state) ?? "";
+    state.pass(id);
+    return id;
+  });
+  assert.deepEqual(opened, ["crash", "entries", "agree", "report"]);
+});
+
+longTest("a step that is done stays open until its question is answered or passed", async () => {
+  const one = await student();
+  await one.does();
+  const state = new ListState([]);
+  assert.equal(openedBy(await one.list(), state), "leader");
+  state.type("leader", "node1");
+  await one.does("crash n1");
+  const list = await one.list();
+  state.take(list, true);
+  assert.equal(state.openIn(list)?.id, "leader");
+  state.pass("leader");
+  assert.equal(state.openIn(list)?.id, "crash");
+  state.pass("crash");
+  assert.equal(state.openIn(list)?.id, "entries");
+
+  // After a reload, the page knows only the draft of the report.
+  await saveAnswers(
+    one.paths.report,
+    new Map([[asked["leader"] ?? "", "node1"]]),
+    createTranslator({}),
+  );
+  const reloaded = await one.list();
+  assert.deepEqual(reloaded.items[1]?.question, { text: asked["leader"], answer: "node1" });
+  assert.equal(openedBy(reloaded), "crash");
+  assert.equal((await one.sees()).lines.at(-1), "report: [Write Lab Report]");
+
+  await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+  assert.equal(openedBy(await one.list()), "entries");
+});
+
+test("a typed answer gives way to a later one in the report, but never to an older one", async () => {
+  const list = await (await student()).list();
+  const state = new ListState([]);
+  const shownWith = (answer: string) => {
+    const items = list.items.map((item) => ({ ...item, question: { text: "?", answer } }));
+    state.take({ ...list, items }, false);
+    return state.answerAt(items[1] ?? assert.fail());
+  };
+  state.type("leader", "node1 ");
+  assert.deepEqual(["no", "node1", "node2"].map(shownWith), ["node1 ", "node1 ", "node2"]);
+});
+
+longTest(
+  "a node that is still down is named with its button, for the cause that the marks give",
+  async () => {
+    const one = await student();
+    await one.does("crash n1", 'submit "x=1"');
+    const reason =
+      "No submitted entry is committed on every node: node1 is still down, so it lacks entry 3.";
+    assert.deepEqual(await one.sees(), {
+      lines: [
+        "entries: node1 is still down, so it lacks entry 3. [Restart node1]!",
+        "report: [Write Lab Report]",
+      ],
+      done: ["tour", "leader", "crash"],
+    });
+    const { points, requirements } = await markSubmission(one.paths.folder, defaultTask);
+    assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
+  },
+);
+
+longTest("a student who has submitted is never told that they have not", async () => {
+  const one = await student();
+  await one.does("crash n1");
+  assert.equal(
+    (await one.sees({ hasSubmitted: true })).lines[0],
+    "entries: None of your entries is on every node yet. [Submit Entry]!",
+  );
+  await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "entries": 3 }');
+  await one.does('submit "x=1"', 'submit "x=2"');
+  assert.equal(
+    (await one.sees()).lines[2],
+    "entries: Your entries on every node: 2 of 3. [Submit Entry]",
+  );
+});
+
+longTest("the crash is done only when another node follows the crashed leader", async () => {
+  const one = await student();
+  await one.does("crash n2");
+  assert.deepEqual((await one.sees()).done, ["tour", "leader"]);
+  await one.does("crash n1 n2");
+  assert.equal(
+    (await one.sees()).lines[0],
+    "crash: Too few nodes are running to elect a leader. [Restart node1]!",
+  );
+  const electing = {
+    isPaused: false,
+    hasCutLinks: false,
+    hasMajority: true,
+    canLoseNode: false,
+    running: 2,
+  };
+  const { lines } = await one.sees({ cluster: { ...electing, leader: null, down: ["node1"] } });
+  assert.equal(lines[0], "crash: Waiting for the next election…");
+  assert.equal(
+    (await one.sees({ cluster: "none" })).lines[0],
+    "crash: Your cluster has stopped. Start it again, and choose Continue. [Start Raft Cluster]!",
+  );
+  await one.does("isolate n1");
+  assert.match((await one.sees()).lines[0] ?? "", /^crash: .*no node crashed while it was leader/);
+});
+
+test("a Go lab begins with its tests, and they lead on until the student does the lab", async () => {
+  const one = await student();
+  const inGoLab = { isTourTaken: false, projects: ["goLab"] } as const;
+  assert.deepEqual((await one.sees(inGoLab)).lines, [
+    "Your Raft in Go: [Check My Lab]!",
+    "Your Raft in Go: [Record a Test]",
+    "tour: [Take the Guided Tour]",
+    "leader: [Start Raft Cluster]",
+  ]);
+  await one.does();
+  const { lines } = await one.sees(inGoLab);
+  assert.deepEqual(
+    [lines[0], ...lines.filter((line) => line.endsWith("!"))],
+    ["Your Raft in Go: [Check My Lab]", "crash: You have not crashed a leader yet. [Crash node1]!"],
+  );
+});
+
+test("a project with own nodes begins with them, and offers the test only while they run", async () => {
+  const one = await student();
+  const inProject = { isTourTaken: false, projects: ["ownNodes"] } as const;
+  assert.deepEqual((await one.sees(inProject)).lines, [
+    "Your own nodes: [Start My Own Nodes]!",
+    "tour: [Take the Guided Tour]",
+  ]);
+  await one.does();
+  assert.equal(
+    (await one.sees({ ...inProject, isOwnProgram: true })).lines[0],
+    "Your own nodes: [Test with Faults]!",
+  );
+  assert.equal(
+    (await one.sees(inProject)).lines[0],
+    "Your own nodes: To start them, stop the cluster first.",
+  );
+});
+
+longTest("no button leads to a cluster that cannot go on", async () => {
+  // Without the leader, one node of three would be left.
+  assert.match((await stepsAfter("crash n2"))[0] ?? "", /^crash: .* \[Restart node2\]!$/);
+  assert.match((await stepsAfter("crash n1 n2"))[0] ?? "", /^crash: .* \[Restart node1\]!$/);
+  assert.match((await stepsAfter("isolate n3"))[0] ?? "", /^crash: .* \[Heal Everything\]!$/);
+});
+
+longTest("a partition is offered only if the other nodes could elect a leader", async () => {
+  const one = await student({ "lab.jsonc": '{ "nodes": 1, "points": { "partition": 2 } }' });
+  await one.does("crash n2");
+  assert.match((await one.sees()).lines[1] ?? "", /^partition: .* \[Restart node2\]!$/);
+  // A single node has no link that could be cut.
+  const alone = {
+    isPaused: false,
+    hasCutLinks: false,
+    hasMajority: true,
+    canLoseNode: false,
+    running: 1,
+  };
+  const { lines } = await one.sees({ cluster: { ...alone, leader: "node1", down: [] } });
+  assert.match(lines[1] ?? "", /^partition: .* \[Add Node\]!$/);
+});
+
+longTest(
+  "a cluster that is stopped, paused or behind a simulation must first come back",
+  async () => {
+    const one = await student();
+    await one.does("crash n1");
+    const running = {
+      hasCutLinks: false,
+      hasMajority: true,
+      canLoseNode: false,
+      running: 2,
+      leader: "node2",
+      down: [],
+    };
+    const offer = async (cluster: LabWindowState["cluster"]) =>
+      (await one.sees({ cluster })).lines[0];
+    assert.match((await offer("none")) ?? "", /^entries: .*\[Start Raft Cluster\]!$/);
+    assert.match((await offer("hidden")) ?? "", /\[Close the Simulation\]!$/);
+    assert.match((await offer({ ...running, isPaused: true })) ?? "", /\[Resume the Cluster\]!$/);
+    assert.doesNotMatch((await offer("busy")) ?? "", /\[/);
+  },
+);
+
+longTest("the teacher's task decides the steps and their points", async () => {
+  const one = await student({
+    "lab.jsonc": '{ "nodes": 5, "points": { "partition": 4, "entries": 2 } }',
+  });
+  await one.does();
+  assert.deepEqual((await one.sees()).lines, [
+    "note: 0 of 6 points for the task in lab.jsonc",
+    "partition: You have not partitioned the network yet. [Isolate node1]!",
+    "entries: This lab needs at least 5 nodes. [Add Node]",
+  ]);
+  await one.does("isolate n1");
+  assert.match((await one.sees()).lines[1] ?? "", /not healed. \[Heal Everything\]!$/);
+  await one.does("isolate n1", "heal");
+  assert.deepEqual((await one.sees()).done, ["tour", "partition"]);
+});
+
+test("a task with a mistake is not passed over in silence", async () => {
+  const one = await student({ "lab.jsonc": '{\n"nodes": "three" }' });
+  assert.equal(
+    (await one.sees()).lines[0],
+    'note: lab.jsonc, line 2: "nodes" must be a whole number from 1 to 100. This list shows the default lab instead. [Open the Task]',
+  );
+});
+
+longTest("an edited log fails its step, and the button opens that file", async () => {
+  const one = await student();
+  await one.does('submit "x=1"', "crash n1", "restart n1");
+  const file = "127.0.0.1_8001.log";
+  await writeFile(
+    join(one.paths.folder, file),
+    playedLab('submit "x=7"', "crash n1", "restart n1").files.get(file) ?? "",
+  );
+  const [line] = (await one.sees()).lines;
+  assert.match(line ?? "", /^agree broken: .*\[Open 127\.0\.0\.1_8001\.\w+\]!$/);
+});
+
+longTest(
+  "a report that was written too early must be updated, and then needs a name and answers",
+  async () => {
+    const one = await student();
+    await one.does("crash n1", 'submit "x=1"');
+    await one.writesReport();
+    assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
+    await one.does("crash n1", 'submit "x=1"', "restart n1");
+    assert.deepEqual((await one.sees()).lines, [
+      "agree: The files agree.",
+      "report: The report is out of date: it earns 8 of 10 points. [Update the Report]!",
+    ]);
+    await one.writesReport();
+    assert.match(
+      (await one.sees()).lines.slice(1).join(),
+      /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
+    );
+    await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+    assert.match(
+      (await one.sees()).lines.at(-1) ?? "",
+      /question that is not in the report yet. \[Update/,
+    );
+  },
+);
+
+longTest("the report has the teacher's questions, however they are spaced or spelt", async () => {
+  const questions = ["Crash the leader.  Who follows?\n  Why?", "What is a heart\u00adbeat?"];
+  const one = await student({ "lab.jsonc": JSON.stringify({ questions }) });
+  await one.does("crash n1", 'submit "x=1"', "restart n1");
+  await one.writesReport(questions);
+  assert.equal(
+    (await one.sees()).lines.at(-1),
+    "report: Your name is missing. 2 questions have no answer. [Open the Report]!",
+  );
+});
+
+test("a student with their own nodes is led by their run, and never to our cluster", async () => {
+  const one = await student();
+  // These files of our nodes would earn the first step.
+  await one.does();
+  const sees = async (plan: OwnRunPlan, isStopped: boolean) => {
+    const { run, history } = await savedOwnRun(plan);
+    await saveRun(history, one.paths.run, runMetadataOf(run));
+    const progress = await checkLabProgress({ ...one.paths, isOwnProgram: true });
+    const cluster = isStopped ? "none" : currentClusterStatus(history.view, (node) => node);
+    const windowState = { isTourTaken: true, isOwnProgram: true, cluster } as const;
+    const { items } = createChecklist(
+      withOneCrash(progress),
+      windowState,
+      createTranslator({}),
+    ).checklist;
+    return items.find(({ button }) => button?.isPrimary === true)?.button?.label;
+  };
+  assert.equal(await sees({ entries: 0, isSilent: true }, true), "Start My Own Nodes");
+  assert.equal(await sees({ entries: 0 }, false), "Restart n0");
+  assert.equal(await sees({ entries: 1 }, false), "Write Lab Report");
+});
+
+test("with raftos, nobody is asked to submit, and the kept files are compared", async () => {
+  const one = await student();
+  const { run, history } = await savedOwnRun({ entries: 0 });
+  await saveRun(history, one.paths.run, runMetadataOf(run));
+  await mkdir(one.paths.folder);
+  const stepsWith = async (...values: readonly number[]) => {
+    for (const [at, x] of values.entries()) {
+      const log = join(one.paths.folder, `127.0.0.1_800${at}.log`);
+      await writeFile(log, `{"term": 1, "command": {"x": ${x}}}\n`);
+    }
+    const progress = await checkLabProgress({
+      ...one.paths,
+      isOwnProgram: true,
+      hasOwnFiles: true,
+    });
+    const cluster = { ...currentClusterStatus(history.view, (node) => node), down: [] };
+    const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
+    return JSON.stringify(createChecklist(progress, now, createTranslator({})).checklist);
+  };
+  assert.doesNotMatch(await stepsWith(), /submit/i);
+  assert.match(await stepsWith(1, 1, 2), /Open 127\.0\.0\.1_8002\.log/);
+});
+
+longTest("practice is one step, which counts what the answers reach", async () => {
+  const one = await student({
+    "lab.jsonc":
+      '{ "practice": { "puzzles": { "two-leaders": 2 }, "questions": { "election": 3 } } }',
+  });
+  const { workspace, report: out } = one.paths;
+  const source = join(workspace, "raft-practice.json");
+  const stepsWith = async (text: string) => {
+    await writeFile(source, text);
+    return (await one.sees({ isTourTaken: false })).lines.slice(2);
+  };
+  assert.deepEqual((await one.sees()).lines, [
+    "note: 0 of 5 points for the task in lab.jsonc",
+    "practice: Puzzles solved: 0 of 1. Right answers: 0 of 3. [Practise]!",
+  ]);
+  assert.deepEqual(await stepsWith(""), ["practice: raft-practice.json is empty. [Practise]"]);
+  assert.deepEqual(await stepsWith(answersFileText("Anna", { results: "+-" })), [
+    "practice: Puzzles solved: 1 of 1. Right answers: 1 of 3. [Practise]!",
+    "report: [Write Lab Report]",
+  ]);
+  await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  assert.deepEqual(await stepsWith(answersFileText("Anna", { results: "+-++" })), [
+    "report: The report is out of date: it earns 3 of 5 points. [Update the Report]!",
+  ]);
+  await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  assert.deepEqual((await one.sees()).lines, [
+    "note: 5 of 5 points for the task in lab.jsonc",
+    "report: 1 question has no answer. [Open the Report]!",
+  ]);
+  const both = '{ "points": { "leader": 2 }, "practice": { "questions": { "election": 3 } } }';
+  await writeFile(join(workspace, "lab.jsonc"), both);
+  assert.deepEqual((await one.sees()).lines.slice(1), [
+    "leader: [Start Raft Cluster]!",
+    "report: 1 question has no answer. So far the report earns 3 of 5 points. [Open the Report]",
+  ]);
+});

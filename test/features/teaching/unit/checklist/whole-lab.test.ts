@@ -1,0 +1,141 @@
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { labQuestions, saveAnswers } from "../../../../../src/features/teaching/report/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
+import { longTest } from "../../../../support/long-test.ts";
+import { labStudent } from "./lab-student.ts";
+
+const twoCrashes = ["crash n1", "crash leader"];
+const wholeLab = [...twoCrashes, "restart n1", 'submit "x=1"', "restart n2"];
+const logs = [8000, 8001, 8002].map((port) => `127.0.0.1_${port}.log`);
+
+test("the list leads to the second crash, waits for a failed election, and leads back", async () => {
+  const one = await labStudent();
+  await one.does("crash n1");
+  assert.match((await one.sees()).lines[0] ?? "", /^majority: \[Crash node[23]\]!$/);
+  const lacking = { isPaused: false, hasCutLinks: false, hasMajority: false, canLoseNode: false };
+  const offerWith = async (running: number, leader: string | null) => {
+    const cluster = { ...lacking, running, leader, down: ["node1", "node2"] };
+    return (await one.sees({ cluster })).lines[0];
+  };
+  assert.equal(
+    await offerWith(1, null),
+    "majority: Too few nodes are left. Watch the next election…",
+  );
+  assert.equal(await offerWith(0, null), "majority: No node is running. [Restart node1]!");
+  assert.equal(
+    await offerWith(1, "node3"),
+    "majority: Another node must be running when the leader crashes. [Restart node1]!",
+  );
+  await one.does(...twoCrashes);
+  assert.match(
+    (await one.sees()).lines[0] ?? "",
+    /^majority: The election has failed.*\[Restart node1\]!$/,
+  );
+  await one.does(...twoCrashes, "restart n1");
+  assert.deepEqual((await one.sees()).done, ["tour", "leader", "crash", "majority"]);
+});
+
+test("an entry that no node has missed earns its points, but the list leads on to a catch-up", async () => {
+  const one = await labStudent();
+  const steps = [...twoCrashes, "restart n1", "restart n2", 'submit "x=1"'];
+  const lineAfter = async (...more: readonly string[]) => {
+    steps.push(...more);
+    await one.does(...steps);
+    return (await one.sees()).lines[0] ?? "";
+  };
+  assert.match(await lineAfter(), /^entries: No node has had to catch up.* \[Crash node\d\]!$/);
+  assert.equal((await markSubmission(one.paths.folder, defaultTask)).points, 10);
+  assert.match(await lineAfter("crash n1"), /^entries: No node has .* \[Submit Entry\]!$/);
+  assert.match(
+    await lineAfter('submit "x=2"'),
+    /^entries: node1 is still down, so it lacks entry \d\. \[Restart node1\]!$/,
+  );
+  assert.equal(await lineAfter("restart n1"), "agree: The files agree.");
+});
+
+test("no catch-up is asked for after its question is answered, or by a teacher's task", async () => {
+  const t = createTranslator({});
+  const [one, other] = [await labStudent(), await labStudent({ "lab.jsonc": "{}" })];
+  for (const each of [one, other]) await each.does('submit "x=1"');
+  assert(!(await one.sees()).done.includes("entries"));
+  await saveAnswers(one.paths.report, new Map([[labQuestions(t)["entries"] ?? "", "So."]]), t);
+  for (const each of [one, other]) assert((await each.sees()).done.includes("entries"));
+});
+
+test("the logs are ticked only after the student has seen all three", async () => {
+  const one = await labStudent();
+  await one.does(...wholeLab);
+  assert.equal(
+    (await one.sees({ seenLogs: logs.slice(1) })).lines[0],
+    "agree: [Open Replicated Log]!",
+  );
+  assert.deepEqual(await one.sees({ seenLogs: logs }), {
+    lines: ["agree: The files agree.", "report: [Write Lab Report]!"],
+    done: ["tour", "leader", "crash", "majority", "entries", "agree"],
+  });
+});
+
+test("an error in the editor fails the step with the files, also before it is saved", async () => {
+  const one = await labStudent();
+  await one.does(...wholeLab);
+  const editorError = { file: "node2.log", line: 4, text: "This is wrong. Here is why." };
+  assert.equal(
+    (await one.sees({ editorError })).lines[0],
+    "agree broken: See line 4 of node2.log. This is wrong. If you edited a file, undo your change and save. [Open node2.log]!",
+  );
+});
+
+test("one changed term fails one step, which names that line", async () => {
+  const one = await labStudent();
+  await one.does(...wholeLab);
+  const file = join(one.paths.folder, "127.0.0.1_8001.log");
+  const text = await readFile(file, "utf8");
+  const changed = text.split("\n").findIndex((line) => line.includes('"x"')) + 1;
+  await writeFile(file, text.replace(/\d+(?=, "command": {"x")/, "1"));
+  const { lines, done } = await one.sees();
+  assert(!done.includes("agree"));
+  assert.equal(lines.filter((line) => line.includes(" broken: ")).length, 1);
+  assert.match(
+    lines[0] ?? "",
+    new RegExp(`^agree broken: See line ${changed} of 127.0.0.1_8001.log. .* has term 1 here`),
+  );
+});
+
+test("an error that costs no points fails the step, too", async () => {
+  const one = await labStudent();
+  await one.does(...wholeLab, 'submit "y=2"');
+  const file = join(one.paths.folder, "127.0.0.1_8001.log");
+  await writeFile(file, (await readFile(file, "utf8")).replace(/.*"y".*\n/, ""));
+  assert.match(
+    (await one.sees()).lines[0] ?? "",
+    /^agree broken: See line \d of 127\.0\.0\.1_8001\.log/,
+  );
+});
+
+test("without a folder, the list says where the files go, and offers one before the start", async () => {
+  const one = await labStudent();
+  const note = async () => (await one.sees({ lacksFolder: true })).lines[0] ?? "";
+  assert.match(await note(), /^note: No folder is open.* \[Open a Folder\]$/);
+  await one.does();
+  assert.match(await note(), /storage\.$/);
+});
+
+longTest(
+  "a report from before the second crash is out of date, though it has all points",
+  async () => {
+    const one = await labStudent();
+    await one.does("crash n1", 'submit "x=1"', "restart n1");
+    await one.writesReport();
+    await one.does(...wholeLab);
+    assert.match(
+      (await one.sees()).lines.at(-1) ?? "",
+      /it lacks a step .*\[Update the Report\]!$/,
+    );
+    await one.writesReport();
+    assert.match((await one.sees()).lines.at(-1) ?? "", /^report: Your name is missing/);
+  },
+);

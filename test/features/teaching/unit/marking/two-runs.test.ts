@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findRootCauses, LabFolder } from "../../../../../src/sources/files/index.ts";
+import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { folderWith } from "../../support/class-fixtures.ts";
+
+/** A log for each value, from port 8000 on. Its only entry sets that value. */
+function logsOf(host: string, ...values: readonly number[]): Record<string, string> {
+  return Object.fromEntries(
+    values.map((value, at) => [
+      `${host}_${8000 + at}.log`,
+      `{"term": 1, "command": {"x": ${value}}}\n`,
+    ]),
+  );
+}
+
+function labOf(files: Record<string, string>): LabFolder {
+  const lab = new LabFolder();
+  for (const [name, text] of Object.entries(files)) lab.set(name, text);
+  return lab;
+}
+
+function causesOf(files: Record<string, string>): readonly string[] {
+  return findRootCauses(labOf(files)).map(({ at, rule }) => `${at.file} ${rule}`);
+}
+
+const twoRuns = { ...logsOf("127.0.0.1", 1, 1), ...logsOf("localhost", 2, 2) };
+
+test("two runs on the same ports get one note, and are not compared", () => {
+  const lab = labOf(twoRuns);
+  assert.deepEqual(causesOf(twoRuns), ["localhost_8000.log several-clusters"]);
+  assert.equal([...lab.allProblems().values()].flat().length, 1);
+  assert.equal(
+    lab.sameEntry("localhost_8001.log", { line: 0, character: 0 })?.file,
+    "localhost_8000.log",
+  );
+});
+
+test("a changed line is still found in each of two runs", () => {
+  assert.deepEqual(causesOf({ ...logsOf("127.0.0.1", 1, 7, 1), ...logsOf("localhost", 2, 2, 7) }), [
+    "127.0.0.1_8001.log log-matching",
+    "localhost_8002.log log-matching",
+    "localhost_8000.log several-clusters",
+  ]);
+});
+
+test("nodes on different ports or computers are one run", () => {
+  const { "localhost_8000.log": text = "" } = logsOf("localhost", 7);
+  for (const file of ["localhost_8002.log", "10.0.0.2_8000.log"])
+    assert.deepEqual(causesOf({ ...logsOf("127.0.0.1", 1, 1), [file]: text }), [
+      `${file} log-matching`,
+    ]);
+});
+
+test("the marks name two runs, and count the nodes of the larger one", async (t) => {
+  const folder = await folderWith(t, { ...logsOf("127.0.0.1", 1), ...logsOf("localhost", 2, 2) });
+  const { remarks, requirements } = await markSubmission(folder, defaultTask);
+  assert.match(remarks.join(), /^This folder has two runs: .* use the files named localhost\./);
+  assert.equal(requirements[2]?.reason, "The logs of only 2 of 3 nodes are here.");
+});
+
+test("an entry whose copies differ keeps its points, but is not called committed", async (t) => {
+  const folder = await folderWith(t, logsOf("localhost", 1, 1, 2));
+  const entries = (await markSubmission(folder, defaultTask)).requirements[2];
+  assert.deepEqual(
+    [entries?.points, entries?.reason],
+    [2, "1 submitted entry is on every node, but the copies differ."],
+  );
+});

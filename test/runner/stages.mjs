@@ -179,6 +179,12 @@ export const forRelease = [
     after: ["build"],
   },
   { name: "soak", kind: "timed", parameters: ["bench/soak.ts", "--minutes", "2"] },
+  {
+    name: "without-features",
+    kind: "exclusive",
+    parameters: ["test/without-features.ts"],
+    needs: ["chromium", "server newest"],
+  },
 ];
 
 /**

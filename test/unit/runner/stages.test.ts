@@ -114,6 +114,7 @@ test("a release runs the stages of npm test, those of test:all, and eleven more 
     "windows",
     "engines",
     "soak",
+    "without-features",
   ];
   const parts = ["seeds", "seeds:more", "regexes", "environments"];
   const earlier = new Set([...namesOf("test"), ...namesOf("all")]);

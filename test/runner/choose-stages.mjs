@@ -64,9 +64,9 @@ export const notCovered = {
  *
  * @param {Stage} stage
  */
-function jobOf({ kind, needs }) {
-  if (kind === "exclusive") return "all-vscode";
+function jobOf({ needs }) {
   if (needs === undefined) return "all-node";
+  if (needs.includes("server newest")) return "all-vscode";
   return needs.includes("chromium") ? "all-pages" : "all-programs";
 }
 

@@ -1,5 +1,5 @@
 import { checksOfAllFiles, relaxedGoGcEnvironment } from "./check-steps.mjs";
-import { featureOf, testsAt, testsImporting, unitTests } from "./test-files.mjs";
+import { testsAt, testsImporting, unitTests } from "./test-files.mjs";
 
 /**
  * @typedef {import("./needs.mjs").Need} Need
@@ -19,9 +19,11 @@ import { featureOf, testsAt, testsImporting, unitTests } from "./test-files.mjs"
  */
 
 const unit = unitTests();
-/** Of the features' tests that only compute, `npm test` runs those of their subcommands. */
+/** The readers of other programs' logs and the web page are outside src/features, but off the main path, too. */
+const optionalTests = /^test\/(?:features|unit\/sources\/logs|unit\/hosts\/web)\//;
+/** Of the optional tests that only compute, `npm test` runs those of the subcommands. */
 const pureOfFeatures = unit.pure.filter(
-  (file) => featureOf(file) !== "main" && !file.includes("/unit/cli/"),
+  (file) => optionalTests.test(file) && !file.includes("/unit/cli/"),
 );
 const pure = unit.pure.filter((file) => !pureOfFeatures.includes(file));
 const oneByOne = "--test-concurrency=1";
@@ -60,7 +62,7 @@ const vsixTests = testsAt("vscode/suite-vsix");
 export const forTest = [
   { name: "build", kind: "timed", parameters: ["build.ts", "--tests"] },
   shortTests(inProcesses(1, nodeTests("unit:pure", "computing", pure))),
-  seeds("seeds", 1, 30),
+  seeds("seeds", 1, 15),
   // These tests spend much of their time waiting, so more run at once than there are cores.
   shortTests(inProcesses(4, nodeTests("unit:runtime", "timed", unit.runtime))),
   shortTests(withBundles("unit:editor", unit.editor)),
@@ -81,7 +83,7 @@ export const forAll = [
   inChromium("page", testsWithout("panel", webTests)),
   inChromium("page:web", webTests),
   // The short computing stages come last, so that all cores have work until the end.
-  seeds("seeds:more", 31, 150),
+  seeds("seeds:more", 16, 150),
   ...checksOfAllFiles().map(({ name, parameters }) => ({
     ...computing(name, parameters),
     environment: relaxedGoGcEnvironment,

@@ -44,7 +44,9 @@ test("npm test needs no program but Node, and has the commands and the main path
   const files = filesIn(chooseStages("test"));
   const wanted = [...testsAt("commands"), ...testsBelow("test/unit"), ...testsAt("unit/cli")];
   assert.deepEqual(
-    wanted.filter((file) => !files.includes(file)),
+    wanted
+      .filter((file) => !/\/unit\/(?:sources\/logs|hosts\/web)\//.test(file))
+      .filter((file) => !files.includes(file)),
     testsBelow("test/commands/package"),
   );
 });

@@ -19,7 +19,7 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 const root = join(import.meta.dirname, "..", "..");
 
 /** The page tests run with a low priority, so beside other stages they can take many times as long as alone. */
-export const pageTimeoutMillis = 60_000;
+export const pageTimeoutMillis = 120_000;
 
 const pageEntries = {
   panel: "src/views/panel/main.ts",

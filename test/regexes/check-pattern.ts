@@ -1,4 +1,5 @@
 import { check } from "recheck";
+import { reportSecondTry } from "../support/second-try.ts";
 import { asJavaScript } from "./oniguruma.ts";
 import type { Pattern } from "./pattern.ts";
 
@@ -20,6 +21,7 @@ export async function checkPattern(pattern: Pattern): Promise<Verdict> {
   let verdict = await checkOnce(pattern);
   for (let tries = 1; tries < maxTries && dependsOnTime(verdict); tries++) {
     verdict = await checkOnce(pattern);
+    if (verdict.kind === "safe") reportSecondTry(`recheck was too slow for /${pattern.source}/.`);
   }
   return verdict;
 }

@@ -213,6 +213,8 @@ export class RaftosFiles implements WalSubscriber {
   async close(): Promise<void> {
     this.#closed = true;
     await this.settled();
+    // One more round may be trying a failed write again. It must end while the folder is still locked.
+    await this.#writing;
     this.#retry.cancel();
     const file = this.#logFile;
     this.#logFile = undefined;

@@ -6,6 +6,11 @@ import { test, type TestContext } from "node:test";
 import * as fc from "fast-check";
 import { membersOfState, StateMachine } from "../../../../src/cluster/index.ts";
 import {
+  setFolderLease,
+  FolderLost,
+  noopFolderListener,
+} from "../../../../src/platform/node/index.ts";
+import {
   append,
   emptyLog,
   slice,
@@ -500,6 +505,23 @@ test("what is told after the end is not written", async (t) => {
   assert.equal(await content(folder, "log"), lines("1"));
   assert.equal(await content(folder, "storage"), '{"term": 1, "voted_for": null}');
   assert.deepEqual(errors, []);
+});
+
+test("a write that fails while the files close is not tried again after the end", async (t) => {
+  const folder = await folderFor(t);
+  const { files } = await openFiles(t, folder, { saved: saved("1", 1) });
+  const path = join(folder, `${stem}.log`);
+  await rm(path);
+  setFolderLease(folder, {
+    confirm: () => undefined,
+    look: () => Promise.reject(new FolderLost({ kind: "moved" })),
+    listener: noopFolderListener,
+  });
+  files.saved([logChange(2, "1a")]);
+  await files.close();
+  setFolderLease(folder, undefined);
+  await files.settled();
+  await assert.rejects(readFile(path), { code: "ENOENT" });
 });
 
 test("a state machine's members are found whatever their names and values are", () => {

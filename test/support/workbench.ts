@@ -344,7 +344,7 @@ export class Workbench {
     await this.#ready();
   }
 
-  /** Before this, the palette lacks our commands, our files open as text, and VS Code still moves the focus. */
+  /** Before this, the palette lacks our commands, and VS Code still moves the focus. */
   async #ready(): Promise<void> {
     await this.page.waitForFunction(
       (marks) => marks.every((mark) => performance.getEntriesByName(mark).length > 0),

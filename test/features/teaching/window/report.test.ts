@@ -32,6 +32,10 @@ suite(`the editor of reports in VS Code ${version}`, () => {
   before(async () => {
     workbench = await openWindow({ files: { "lab-report-mine.html": "<p>Mine</p>" } });
     await write(["Why?", "How?"]);
+    // A window that still loads does not know our editor, and would open the report as text. It knows the
+    // editor once the extension has started.
+    await workbench.palette("Raft Lab: Focus on Your Lab View");
+    await workbench.checklist();
   });
   after(() => workbench.close());
 

@@ -29,6 +29,8 @@ export class LastEvents {
   /** What the tester did last. If the test ends right after it, it was only the shutdown. */
   #pending: TraceEvent[] = [];
   #network = wholeNetwork;
+  /** If the trace shows no entry, the logs may be empty, or have entries that we cannot read. */
+  #areLogsShown = false;
   #sentences: readonly string[] = [];
 
   constructor(began: Millis) {
@@ -75,6 +77,7 @@ export class LastEvents {
         state.term = event.term;
         return;
       case "appended":
+        this.#areLogsShown = true;
         state.lastIndex = event.first + event.entries.length - 1;
         return;
       case "truncated":
@@ -129,7 +132,7 @@ export class LastEvents {
   #stateText({ role, term, lastIndex, applied, sent }: NodeState): string {
     if (role === "down") return "is down";
     if (sent === undefined) return "has never sent a request or a reply";
-    const log = `last entry ${lastIndex}, last applied ${applied}`;
+    const log = `${this.#areLogsShown ? `last entry ${lastIndex}, ` : ""}last applied ${applied}`;
     return `was last seen as ${role} in term ${term}: ${log}, last message sent at ${this.#timeText(sent)}`;
   }
 

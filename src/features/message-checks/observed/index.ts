@@ -39,6 +39,7 @@ export {
   isPanicOnIndex,
   leadsToPanic,
 } from "./first-cause.ts";
+export { mayCarryEntries } from "./model/calls.ts";
 export { MaxByKey } from "./model/max-by-key.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";

@@ -11,7 +11,8 @@ import {
   type GivenFieldNames,
 } from "./field-lookup.ts";
 import type { FieldValue } from "./field-value.ts";
-import { hasWord, type FieldMeaning } from "./vocabulary.ts";
+import { isZero } from "./unwrap-fields.ts";
+import { hasWord, matchesMeaning, type FieldMeaning } from "./vocabulary.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
 export interface ObservedCall extends Call {
@@ -58,6 +59,10 @@ export function toPaperRequest(
   const kind = is ?? kindOfCall(method, values, names);
   const term = number("term");
   if (term === undefined) return undefined;
+  const unreadField = fieldsThatMayHideEntries(method, kind, values, names).find((name) => {
+    return !isZero(values[name]);
+  });
+  const unread = unreadField !== undefined && { unreadField };
   switch (kind) {
     case "RequestVote":
     case "PreVote":
@@ -70,23 +75,55 @@ export function toPaperRequest(
       };
     case "AppendEntries": {
       const { entries, isClear } = entriesIn(values, term, store, names);
-      const prevLogIndex =
-        isClear || isHeartbeat(method, entries) ? number("prevLogIndex") : undefined;
+      const isPlaced = !unread && (isClear || isHeartbeat(method, entries));
+      const prevLogIndex = isPlaced ? number("prevLogIndex") : undefined;
       const [prevLogTerm, leaderCommit] = [termOf("prevLogTerm"), number("leaderCommit")];
       const sent = { prevLogIndex, prevLogTerm: number("prevLogTerm"), leaderCommit };
-      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit, sent };
+      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit, sent, ...unread };
     }
     case "InstallSnapshot": {
       const lastIncludedIndex = number("lastIncludedIndex");
       const lastIncludedTerm = termOf("lastIncludedTerm");
       const sent = { lastIncludedIndex };
-      return { kind, term, lastIncludedIndex, lastIncludedTerm, sent, ...snapshotSizeIn(values) };
+      const size = snapshotSizeIn(values);
+      return { kind, term, lastIncludedIndex, lastIncludedTerm, sent, ...size, ...unread };
     }
     case "other":
       return undefined;
     default:
       return unreachable(kind);
   }
+}
+
+/**
+ * The fields in which entries may travel unread: bytes, structs, and lists of structs. If AppendEntries has no
+ * entries that we can read, any list may have them, and so may a text.
+ */
+export function fieldsThatMayHideEntries(
+  method: string,
+  kind: Request["kind"] | "other",
+  values: Fields,
+  names?: GivenFieldNames,
+): readonly string[] {
+  if (kind !== "AppendEntries" && kind !== "InstallSnapshot") return [];
+  const entries = kind === "AppendEntries" ? fieldOf(values, "entries", names) : null;
+  const mayHideEntries = (name: string): boolean => {
+    const value = values[name] ?? null;
+    if (value === entries) return false;
+    if (Array.isArray(value)) return entries === undefined || isFields(value[0]);
+    // `unwrapFields` has opened each struct whose name does not suggest entries.
+    if (typeof value !== "string") return isFields(value);
+    if (isBytes(value)) return true;
+    if (entries !== undefined || matchesMeaning(name, "tag")) return false;
+    // A text may also name the sender, in a request that has nothing to do with the log.
+    const isAboutLog = !isHeartbeat(method) && fieldOf(values, "prevLogIndex", names) !== undefined;
+    return isAboutLog || matchesMeaning(name, "entries");
+  };
+  const fields = Object.keys(values).filter(mayHideEntries);
+  if (kind === "AppendEntries") return fields;
+  const bytes = fields.filter((name) => isBytes(values[name] ?? null));
+  const snapshot = bytes.find((name) => hasWord(name, ["snap", "data"])) ?? bytes[0];
+  return fields.filter((name) => name !== snapshot);
 }
 
 /** The size of the snapshot, if the request has exactly one `[]byte`. */
@@ -208,7 +245,7 @@ export function unknownFields(kind: Request["kind"], values: Fields, names: Give
   return Object.keys(values).filter((name) => !known.has(name));
 }
 
-/** Whether a request has numbers or lists that we do not know, apart from the number of its sender. */
+/** Whether a request has numbers, lists or bytes that we do not know, apart from its sender and its snapshot. */
 export function hasUnknownDataField(
   kind: Request["kind"],
   values: Fields,
@@ -216,5 +253,7 @@ export function hasUnknownDataField(
 ) {
   const others = unknownFields(kind, values, names);
   const numbers = others.filter((name) => typeof values[name] === "number");
-  return numbers.length > 1 || others.some((name) => Array.isArray(values[name]));
+  const hasBytes =
+    kind !== "InstallSnapshot" && others.some((name) => isBytes(values[name] ?? null));
+  return numbers.length > 1 || hasBytes || others.some((name) => Array.isArray(values[name]));
 }

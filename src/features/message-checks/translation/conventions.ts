@@ -1,17 +1,19 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import type {
-  AssumptionName,
-  Call,
-  NodeNumber,
-  Reply,
-  Request,
-  TranslationFact,
+import {
+  mayCarryEntries,
+  type AssumptionName,
+  type Call,
+  type NodeNumber,
+  type Reply,
+  type Request,
+  type TranslationFact,
 } from "../observed/index.ts";
 import { ReplyFlagInference, type CallerInTerm } from "./reply-flag-inference.ts";
 import { CallClassifier, type CallForm } from "./call-classifier.ts";
 import {
   absentFields,
   carriesSnapshot,
+  fieldsThatMayHideEntries,
   hasUnknownDataField,
   possibleSubjectsOfCall,
   toPaperRequest,
@@ -209,8 +211,7 @@ export class Conventions {
     const expected = this.#expected.predictReply(call, shown, form.key, term);
     const flag = this.#flagOf(form, request, values, names);
     if (flag !== undefined) {
-      const hasEntries = "entries" in shown && shown.entries.length > 0;
-      flag.learn(values, expected, hasEntries, { from: call.from, term: shown.term });
+      flag.learn(values, expected, mayCarryEntries(shown), { from: call.from, term: shown.term });
       this.#stateForm(form);
       const read = (): void => {
         reply.isGranted = flag.read(values, expected);
@@ -297,8 +298,7 @@ export class Conventions {
       this.#flags.get(flagKeyOf(form)) ?? ReplyFlagInference.in(method, meaning, values, names);
     if (flag !== undefined) this.#flags.set(flagKeyOf(form), flag);
     else if (names[meaning] === undefined) {
-      const isNeeded =
-        "entries" in request ? request.entries.length > 0 : request.kind !== "PreVote";
+      const isNeeded = "entries" in request ? mayCarryEntries(request) : request.kind !== "PreVote";
       this.#lack(method, "reply", [meaning], isNeeded ? [meaning] : []);
     }
     return flag;
@@ -342,7 +342,13 @@ export class Conventions {
     if (Object.keys(values).length > 0) this.#checkNames(`request of ${method}`, values, names);
     if (own === undefined) return;
     this.#seen.add(form);
-    const absent = absentFields(form.name, own.kind, values, names);
+    // It would not help to name a field whose entries are packed into bytes or a text.
+    const isPacked = fieldsThatMayHideEntries(form.name, own.kind, values, names).some((name) => {
+      return typeof values[name] === "string";
+    });
+    const absent = absentFields(form.name, own.kind, values, names).filter((each) => {
+      return each !== "entries" || !isPacked;
+    });
     const mayBeHidden = own.kind !== "PreVote" && hasUnknownDataField(own.kind, values, names);
     const assumptions = mayBeHidden ? absent.flatMap((each) => assumptionOfField[each] ?? []) : [];
     this.#lack(method, "request", absent, assumptions);

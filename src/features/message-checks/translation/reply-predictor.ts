@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { MaxByKey, type Call, type Request } from "../observed/index.ts";
+import { MaxByKey, mayCarryEntries, type Call, type Request } from "../observed/index.ts";
 
 /** Why a node must refuse a request. */
 export type RefusalReason = "olderTerm" | "hasVoted" | "noMatch";
@@ -50,7 +50,7 @@ export class ReplyPredictor {
 
   #append(node: number, request: Extract<Request, { kind: "AppendEntries" }>): ExpectedReply {
     const { prevLogIndex, prevLogTerm = 0, entries } = request;
-    if (prevLogIndex === undefined && entries.length > 0) this.#unknown.add(node);
+    if (prevLogIndex === undefined && mayCarryEntries(request)) this.#unknown.add(node);
     if (this.#unknown.has(node)) return undefined;
     const index = prevLogIndex ?? 0;
     if (prevLogTerm > 0 && index > this.#held.of(`${node} ${prevLogTerm}`)) return "noMatch";

@@ -36,6 +36,16 @@ for (const ways of understood) {
   });
 }
 
+for (const entries of ["bytes", "text", "alsoInSnapshot"] as const) {
+  const disguise = new Disguise(0, { entries });
+  test(`${disguise.toString()} gets no finding, and its entries are named as not read`, () => {
+    const run = right.find((each) => each.test === "TestSnapshot2D") ?? assert.fail();
+    const { errors, hints, gaps } = verdictOn(run, disguise);
+    assert.deepEqual([errors, hints], [[], []]);
+    assert.match(gaps.join("\n"), /^The field Entries of \w+ may carry entries/m);
+  });
+}
+
 test("a correct Raft gets no error in any disguise, and many are checked in full", () => {
   const checked = seeds.filter((seed) => {
     const disguise = new Disguise(seed);

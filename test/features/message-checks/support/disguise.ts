@@ -47,6 +47,7 @@ const variants = {
   emptyTerm: { zero: 70, minus1: 30 },
   entryIndex: { none: 50, carried: 50 },
   repeat: { never: 75, always: 13, withEntries: 12 },
+  entries: { list: 91, bytes: 3, text: 3, alsoInSnapshot: 3 },
   body: { plain: 55, header: 9, wrapped: 9, places: 7, untyped: 7, tagged: 5, parts: 6, bytes: 2 },
   extra: { none: 70, ping: 10, forward: 10, notice: 10 },
   heartbeat: { none: 60, moved: 13, bare: 17, minus1: 10 },
@@ -113,6 +114,7 @@ export class Disguise {
       emptyTerm: variant("emptyTerm", variants.emptyTerm),
       entryIndex: variant("entryIndex", variants.entryIndex),
       repeat: variant("repeat", variants.repeat),
+      entries: variant("entries", variants.entries),
       body: variant("body", variants.body),
       extra: variant("extra", variants.extra),
       heartbeat: variant("heartbeat", variants.heartbeat),
@@ -152,7 +154,11 @@ export class Disguise {
     if (method === "AppendEntries") return this.#append(args, previous);
     if (method === "RequestVote") return { forth: this.#vote(args), back: [] };
     const LastIncludedIndex = Number(args["LastIncludedIndex"]) + this.#shift;
-    const call = this.#call(method, { ...args, LastIncludedIndex }, (reply) => reply);
+    const next = { Term: Number(args["Term"]), Command: 7 };
+    const tail = this.variants.entries === "alsoInSnapshot" && {
+      Entries: [this.#entry(next, Number(args["LastIncludedIndex"]) + 1)],
+    };
+    const call = this.#call(method, { ...args, LastIncludedIndex, ...tail }, (reply) => reply);
     const back =
       this.variants.extra === "notice" ? [extraCall("SnapshotDone", args, { From: 1 })] : [];
     return { forth: [call], back };
@@ -232,7 +238,8 @@ export class Disguise {
       PrevLogTerm: this.#termAt(prev, args["PrevLogTerm"]),
       LeaderCommit: Number(args["LeaderCommit"]) + (count === "from0" ? -1 : 0),
     };
-    const Entries = [...first, ...sent.map((entry, at) => this.#entry(entry, prev + 1 + at))];
+    const list = [...first, ...sent.map((entry, at) => this.#entry(entry, prev + 1 + at))];
+    const Entries = this.#encoded(list);
     const answer = (reply: Body) => this.#reply("Success", reply, Term);
     const heartbeatReply = (reply: Body) => {
       return answer({ Term: Number(reply["Term"]), Success: Number(reply["Term"]) <= Term });
@@ -258,6 +265,11 @@ export class Disguise {
       ],
     };
     return { forth, back: isRare ? backs[extra] : [] };
+  }
+
+  #encoded(entries: readonly Body[]): FieldValue {
+    if (this.variants.entries === "bytes") return `${10 * entries.length} bytes`;
+    return this.variants.entries === "text" ? JSON.stringify(entries) : entries;
   }
 
   #entry({ Term, Command }: PaperEntry, index: number): Body {

@@ -3,7 +3,7 @@ import {
   type FindingDecision,
   type UncheckedReason,
 } from "../../../../rules/index.ts";
-import { callInFact, isHeartbeat } from "./calls.ts";
+import { callInFact, callWithUnreadEntriesIn, isHeartbeat } from "./calls.ts";
 import type { Call, ClusterFact } from "./facts.ts";
 import type { DetectorNeeds } from "./detector-needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
@@ -61,7 +61,9 @@ export class AssumptionTracker {
   /** Notes the values that a fact lacks, whether or not its source has said why. */
   take(fact: ClusterFact, cluster: ObservedCluster): void {
     const gap =
+      unreadEntriesIn(fact) ??
       unreadVoteIn(fact) ??
+      unplacedSnapshotIn(fact) ??
       hiddenEntriesIn(fact) ??
       hiddenVoteIn(fact) ??
       unplacedLogIn(fact, cluster);
@@ -116,6 +118,21 @@ export class AssumptionTracker {
 
 function hasUnreadReply({ reply }: Call): boolean {
   return reply?.isGranted === undefined && reply?.mayGrant === undefined;
+}
+
+function unreadEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
+  const call = callWithUnreadEntriesIn(fact);
+  if (call === undefined) return undefined;
+  const text = `The field ${call.request.unreadField} of ${call.method} may carry entries, and Raft Lab cannot read them there.`;
+  return { text, about: call.method, mayBe: ["carriedEntries"] };
+}
+
+/** A node has taken a snapshot, and we cannot tell which entries it holds now. */
+function unplacedSnapshotIn(fact: ClusterFact): EvidenceGap | undefined {
+  const call = callInFact(fact, "answered", "InstallSnapshot");
+  if (call === undefined || call.request.lastIncludedIndex !== undefined) return undefined;
+  const text = `Raft Lab could not tell at which index some snapshots of ${call.method} end.`;
+  return { text, about: call.method, mayBe: ["successes"], assumptions: ["lastIncluded"] };
 }
 
 function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {

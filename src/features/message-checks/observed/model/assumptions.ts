@@ -65,6 +65,8 @@ export type FactSubject =
   | "otherMessage"
   /** Only the votes that a candidate gets. */
   | "votes"
+  /** Only the entries in the requests that are read. Each rule that assumes `entries` needs all of them. */
+  | "carriedEntries"
   /** Only the entries that reach a node. */
   | "entries"
   /** Only what a leader learns about the entries of its followers. */

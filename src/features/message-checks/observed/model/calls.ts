@@ -55,5 +55,15 @@ export function isIndexedAppend(call: Call): call is IndexedAppend {
 }
 
 export function isHeartbeat({ request }: Call): boolean {
-  return request.kind === "AppendEntries" && request.entries.length === 0;
+  return request.kind === "AppendEntries" && !mayCarryEntries(request);
+}
+
+/** Whether the request has entries, or may have some that we cannot read. */
+export function mayCarryEntries(request: Request): boolean {
+  return request.unreadField !== undefined || ("entries" in request && request.entries.length > 0);
+}
+
+/** The fact's call, if its request may carry entries that we cannot read. */
+export function callWithUnreadEntriesIn(fact: ClusterFact): Call | undefined {
+  return "call" in fact && fact.call.request.unreadField !== undefined ? fact.call : undefined;
 }

@@ -28,9 +28,10 @@ export function needsMessages({
   all = [],
   ...rest
 }: Partial<DetectorNeeds> = {}): DetectorNeeds {
+  const ofEntries = assumptions.includes("entries") ? (["carriedEntries"] as const) : [];
   return {
     assumptions: ["message", "term", ...assumptions],
-    all: ["RequestVote", "AppendEntries", "InstallSnapshot", ...all],
+    all: ["RequestVote", "AppendEntries", "InstallSnapshot", ...ofEntries, ...all],
     occasions: ["requests"],
     ...rest,
   };

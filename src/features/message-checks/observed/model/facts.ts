@@ -151,7 +151,14 @@ export interface Call {
  * A request as the paper defines it: the first entry has the index 1, and the term before it is 0. A value is
  * undefined if the student's request has no field for it, or if we are not sure what the field means.
  */
-export type Request = { readonly sent?: SentValues } & PaperRequest;
+export type Request = PaperRequest & {
+  readonly sent?: SentValues;
+  /**
+   * The field that may carry entries in a form that we cannot read. The entries of such a request are unknown, and
+   * AppendEntries then has no `prevLogIndex`. From then on, no rule about entries reports anything in the test.
+   */
+  readonly unreadField?: string;
+};
 
 /** The program's own values, before we have shifted an index or turned a term of -1 into 0. Only for quoting. */
 export type SentValues = {

@@ -1,5 +1,5 @@
 import type { Entry, LogIndex, Term } from "../../../../raft/index.ts";
-import { callInFact } from "./calls.ts";
+import { callInFact, callWithUnreadEntriesIn } from "./calls.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { MaxByKey } from "./max-by-key.ts";
 import { LogAudit } from "./log-audit.ts";
@@ -18,7 +18,6 @@ interface BusyInterval {
 
 /** What the rules need to know about the cluster. */
 export class ObservedCluster {
-  readonly logOf: NodeLogLookup;
   /** What the messages show of each node's log, even if the nodes save nothing. */
   readonly logs = new RebuiltLogs();
   readonly past = new RecentCalls();
@@ -30,6 +29,8 @@ export class ObservedCluster {
   members = 0;
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
   hasSaved = false;
+  readonly #logOf: NodeLogLookup;
+  #hasUnreadEntries = false;
   readonly #saved = new Map<NodeNumber, PersistedState>();
   readonly #terms = new MaxByKey<NodeNumber>();
   /** For each node: the last term and leader from which it has got entries or a heartbeat. */
@@ -41,7 +42,13 @@ export class ObservedCluster {
   readonly #busy = new Map<NodeNumber, BusyInterval>();
 
   constructor(logOf: NodeLogLookup) {
-    this.logOf = logOf;
+    this.#logOf = logOf;
+  }
+
+  /** Undefined if the log is not known. Once entries have travelled unread, only a saved state shows it. */
+  logOf(node: NodeNumber): KnownLog | undefined {
+    const isUnknown = this.#hasUnreadEntries && this.savedBy(node)?.placed === undefined;
+    return isUnknown ? undefined : this.#logOf(node);
   }
 
   /** The newest term that the node has named in a request or a reply. */
@@ -81,6 +88,7 @@ export class ObservedCluster {
   }
 
   note(fact: ClusterFact): void {
+    this.#hasUnreadEntries ||= callWithUnreadEntriesIn(fact) !== undefined;
     this.past.note(fact);
     this.audit.take(fact);
     switch (fact.kind) {

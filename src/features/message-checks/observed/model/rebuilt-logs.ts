@@ -1,6 +1,7 @@
 import { getOrInsert } from "../../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../../raft/index.ts";
 import { AppendHistory } from "./append-history.ts";
+import { mayCarryEntries } from "./calls.ts";
 import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import { lastIndexOfSlice, RebuiltLog, type LogEnd, type LogSlice } from "./rebuilt-log.ts";
 
@@ -191,7 +192,7 @@ export class RebuiltLogs {
     const { log, history } = replica;
     const { request } = call;
     const slice = logSliceOfCall(call);
-    const hasEntries = request.kind === "AppendEntries" && request.entries.length > 0;
+    const hasEntries = mayCarryEntries(request);
     if (request.kind === "InstallSnapshot") {
       replica.snapshot = Math.max(replica.snapshot ?? 0, request.lastIncludedIndex ?? Infinity);
       log.forget();

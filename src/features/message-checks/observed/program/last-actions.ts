@@ -72,7 +72,7 @@ function eventText(fact: ClusterFact): string {
 }
 
 function callText({ method, request }: Call): string {
-  if (request.kind === "InstallSnapshot")
+  if (request.kind === "InstallSnapshot" && request.lastIncludedIndex !== undefined)
     return `${method} up to entry ${request.lastIncludedIndex}`;
   const index = request.kind === "AppendEntries" ? request.prevLogIndex : undefined;
   return index === undefined ? method : `${method} with PrevLogIndex ${index}`;

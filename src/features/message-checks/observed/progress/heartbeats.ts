@@ -1,4 +1,5 @@
 import type { Millis } from "../../../../raft/index.ts";
+import { isHeartbeat } from "../model/calls.ts";
 import { possibleCause } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
@@ -195,7 +196,7 @@ export function heartbeatInterval(cluster: ObservedCluster): Millis | undefined 
   for (const { call, sent } of exchangesOf(cluster.past.exchanges, "AppendEntries")) {
     const link = `${call.from} ${call.to} ${call.request.term}`;
     const gap = sent - (before.get(link) ?? sent);
-    if (gap > sameRound && call.request.entries.length === 0) gaps.push(gap);
+    if (gap > sameRound && isHeartbeat(call)) gaps.push(gap);
     before.set(link, sent);
   }
   return gaps.toSorted((one, other) => one - other)[Math.floor(gaps.length / 2)];

@@ -109,7 +109,7 @@ test("without a cause, a diagnosis has the last events, but not the tester's shu
     "at 0.30 s, node 0 becomes leader of term 1",
     "at 0.50 s, the network is split into {0} {1, 2}",
     "at 0.70 s, node 2 crashes",
-    "at the end, node 0 was last seen as leader in term 1: last entry 0, last applied 0, last message sent at 0.90 s",
+    "at the end, node 0 was last seen as leader in term 1: last applied 0, last message sent at 0.90 s",
     "at the end, node 1 has never sent a request or a reply",
     "at the end, node 2 is down",
   ]);

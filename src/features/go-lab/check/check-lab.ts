@@ -29,8 +29,7 @@ import { CheckPlan } from "./check-plan.ts";
 import { CheckRun } from "./check-run.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { SharedCheck } from "./shared-check.ts";
-import { checkShortTestCompatibility } from "./short-test-compatibility.ts";
-import { unwrittenPartsOf } from "./unwritten-parts.ts";
+import { findUnwritten } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
   /** `own` has harsh seeds and our short test, too. `real` runs each test once, however long that takes. */
@@ -99,10 +98,10 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
         ? [...build.notices.map(({ text }) => text), ...build.program.missing]
         : []),
     ];
-    const unwritten = await unwrittenPartsOf(lab, tests);
+    const unwritten = await findUnwritten(lab, tests);
     const shared = await SharedCheck.open(lab.folder, {
       ...emptyCheck(digest, tests),
-      unwritten,
+      ...unwritten,
       isReplayOnly,
     });
     shared.change((check) => ({
@@ -130,9 +129,6 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
       tests: chosen,
       modes: isRealTime || isReplayOnly ? [] : modes,
     });
-    const hasShortTests =
-      (await checkShortTestCompatibility(shared, checkEnvironment, signal)) &&
-      isChosen(shortTestName);
     const run = new CheckRun({
       checkEnvironment,
       shared,
@@ -141,7 +137,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
       millis,
       thread,
       signal,
-      shortTests: !hasShortTests ? "none" : isReplayOnly ? "replay" : "search",
+      shortTests: !isChosen(shortTestName) ? "none" : isReplayOnly ? "replay" : "search",
       onProgress: (check, passed) =>
         link.send({ kind: "checking", check, millis: passed, isRealTime }),
     });

@@ -9,6 +9,7 @@ import { testWorkerJob, type CheckEnvironment, type TestWorkerMessage } from "./
 import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { Dispatcher, WorkerConnection } from "./dispatcher.ts";
 import type { SharedCheck } from "./shared-check.ts";
+import { checkShortTestCompatibility } from "./short-test-compatibility.ts";
 import { createShortTestRunner } from "./short-test-runner.ts";
 import { ShortTests } from "./short-tests.ts";
 
@@ -37,8 +38,9 @@ const headStartMillis: Millis = 5000;
 const shortShare = { inFirstRound: 0.5, later: 2 };
 
 /**
- * Runs a check after its build: first the replays, then the short tests, and then the course's tests beside them.
- * A worker stands for one core. The short tests have little to read, so they need no thread of their own.
+ * Runs a check after its build: the trial of the short tests, the replays, the short tests, and then the course's
+ * tests beside them. A worker stands for one core. The short tests have little to read, so they need no thread of
+ * their own.
  */
 export class CheckRun {
   readonly #config: CheckConfig;
@@ -46,37 +48,25 @@ export class CheckRun {
   readonly #over = new AbortController();
   readonly #late = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #short: ShortTests | undefined;
   readonly #workerCount: number;
   readonly #errors: unknown[] = [];
+  #short: ShortTests | undefined;
   #shortBudget: Millis;
   #deciding = Promise.resolve();
 
   constructor(config: CheckConfig) {
-    const { checkEnvironment, shared, shortTests, millis } = config;
+    const { checkEnvironment, millis } = config;
     const { program } = checkEnvironment;
-    const signal = AbortSignal.any([config.signal, this.#over.signal]);
     this.#config = config;
-    this.#signal = signal;
+    this.#signal = AbortSignal.any([config.signal, this.#over.signal]);
     this.#workerCount = program === null ? realTimeWorkerCount() : defaultWorkerCount();
     this.#shortBudget = this.#workerCount * Math.min(headStartMillis, millis / 4);
-    if (program === null || shortTests === "none") return;
-    const runner = createShortTestRunner({ ...checkEnvironment, program }, signal, () =>
-      this.#over.abort(),
-    );
-    const onUpdate = () => this.#showProgress();
-    this.#short = new ShortTests({
-      shared,
-      runner,
-      signal,
-      onUpdate,
-      firstNumber: randomSeedNumber(),
-    });
   }
 
   /** `isOld` if the code has changed, which ends the check. */
   async run(): Promise<{ readonly check: LabCheck; readonly isOld: boolean }> {
     const watching = this.#guard(this.#watch());
+    await this.#guard(this.#prepareShortTests());
     await this.#guard(this.#short?.replay(this.#workerCount));
     this.#decideInRealTime();
     await Promise.all(
@@ -89,6 +79,25 @@ export class CheckRun {
     const check = await this.#config.shared.close();
     if (this.#errors.length > 0) throw this.#errors[0];
     return { check, isOld: wasEdited || (await this.#hasChanged()) };
+  }
+
+  async #prepareShortTests(): Promise<void> {
+    const { checkEnvironment, shared, shortTests, millis } = this.#config;
+    const { program } = checkEnvironment;
+    const signal = this.#signal;
+    const fits = await checkShortTestCompatibility(shared, checkEnvironment, millis, signal);
+    if (!fits || program === null || shortTests === "none") return;
+    const runner = createShortTestRunner({ ...checkEnvironment, program }, signal, () =>
+      this.#over.abort(),
+    );
+    const onUpdate = () => this.#showProgress();
+    this.#short = new ShortTests({
+      shared,
+      runner,
+      signal,
+      onUpdate,
+      firstNumber: randomSeedNumber(),
+    });
   }
 
   /** An error ends all workers, and is thrown when the check is saved. */

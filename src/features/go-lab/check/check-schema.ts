@@ -101,6 +101,7 @@ const version3 = v.object({
   short: v.nullable(shortRecord),
   replays: v.array(replay),
   isReplayOnly: v.boolean(),
+  waiting: v.exactOptional(v.object({ function: v.string(), tests: v.array(v.string()) })),
   notedLoops: v.exactOptional(v.array(v.string())),
   hasHintNote: v.exactOptional(v.boolean()),
 });

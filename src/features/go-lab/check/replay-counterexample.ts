@@ -33,7 +33,8 @@ export async function replayCounterexample(
   cores: number,
 ): Promise<ReplayResult> {
   const { counterexample } = replay;
-  const deadline = performance.now() + replayTimeoutMillis;
+  // The edit may have made each round very slow, so the timeout also stops the processes.
+  const timeout = AbortSignal.timeout(replayTimeoutMillis);
   const runs: ShortTestRun[] = [];
   const count = (kind: ShortTestRun["kind"]) => runs.filter((run) => run.kind === kind).length;
   const passed = () => replay.passed + count("passed");
@@ -45,6 +46,7 @@ export async function replayCounterexample(
     runner,
     cores,
     replay.passed,
+    timeout,
   )) {
     const run = await diagnosedRunOf(round, brokenRule, runner);
     if (
@@ -62,7 +64,7 @@ export async function replayCounterexample(
     runs.push(run);
     const isDecided =
       passed() >= requiredPasses(replay) || count("failed") >= maxOtherFailures || isStuck();
-    if (isDecided || performance.now() > deadline) break;
+    if (isDecided || timeout.aborted) break;
   }
   return { failure: count("failed") > 0 || isStuck() ? "other" : null, passed: passed(), runs };
 }
@@ -131,6 +133,7 @@ async function* runsOfScripts(
   runner: ShortTestRunner,
   cores: number,
   skipped: number,
+  signal?: AbortSignal,
 ): AsyncGenerator<{ readonly round: PlayedRound; readonly brokenRule?: string }, void> {
   const [shrunk, original] = [roundOfSeed(seed), roundOfSeed(originalSeed)];
   if (shrunk === undefined || original === undefined) return;
@@ -139,7 +142,7 @@ async function* runsOfScripts(
     script: next % 2 === 0 ? shrunk.script : withMovedPauses(original.script, next),
     number: shrunk.number + next++,
   });
-  const playBatch = () => runner.play(Array.from({ length: roundsPerProcess }, nextRound));
+  const playBatch = () => runner.play(Array.from({ length: roundsPerProcess }, nextRound), signal);
   for (;;) {
     const played = (await Promise.all(Array.from({ length: cores }, playBatch))).flat();
     if (played.length === 0) return;

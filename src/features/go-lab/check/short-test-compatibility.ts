@@ -1,3 +1,4 @@
+import type { Millis } from "../../../raft/index.ts";
 import {
   emptyShortTestRecord,
   withNotes,
@@ -11,10 +12,20 @@ import type { SharedCheck } from "./shared-check.ts";
 import { createShortTestRunner, type ShortTestRunner } from "./short-test-runner.ts";
 import { unwrittenPartLetters } from "./unwritten-parts.ts";
 
-/** Whether the short tests fit the lab. Gives the check their record. No later run takes a fit back. */
+/**
+ * The trial of most labs takes a fraction of a second. One that never ends may use a third of the check's time,
+ * within these limits, so that the course's tests get the rest.
+ */
+const trialMillis = { min: 3000, max: 10_000 };
+
+/**
+ * Whether the short tests fit the lab. Gives the check their record. No later run takes a fit back. `millis` is the
+ * time of the whole check.
+ */
 export async function checkShortTestCompatibility(
   shared: SharedCheck,
   checkEnvironment: CheckEnvironment,
+  millis: Millis,
   signal: AbortSignal,
 ): Promise<boolean> {
   const { lab, program } = checkEnvironment;
@@ -36,9 +47,11 @@ export async function checkShortTestCompatibility(
   const takesCommands = !lacking.includes("A") && !lacking.includes("B");
   // If the tests have fitted before an edit, a failure in their plainest run is the edit's.
   const hasFitted = shared.check.replays.length > 0;
+  const { min, max } = trialMillis;
+  const timeout = AbortSignal.timeout(Math.min(Math.max(Math.round(millis / 3), min), max));
   const [mismatch, ofSnapshots] = await Promise.all([
-    takesCommands && !hasFitted ? findFeatureMismatch("commands", runner) : "",
-    lacking.length === 0 ? findFeatureMismatch("snapshots", runner) : "",
+    takesCommands && !hasFitted ? findFeatureMismatch("commands", runner, timeout) : "",
+    lacking.length === 0 ? findFeatureMismatch("snapshots", runner, timeout) : "",
   ]);
   if (signal.aborted) return false;
   if (mismatch !== "" || ofSnapshots === "") return decide({ lacking, misfit: mismatch });
@@ -71,10 +84,13 @@ const fixedSeeds = [1, 2, 3, 4];
 export async function findFeatureMismatch(
   feature: keyof typeof fixedScripts,
   runner: ShortTestRunner,
+  timeout: AbortSignal,
 ): Promise<string> {
   let why = "";
   for (const number of fixedSeeds) {
-    const [round] = await runner.play([{ number, script: fixedScripts[feature] }]);
+    const [round] = await runner.play([{ number, script: fixedScripts[feature] }], timeout);
+    if (round === undefined && timeout.aborted)
+      return why || "even their simplest run takes too long";
     if (round === undefined || fits(round)) return "";
     // Such a run may take seconds, so it is repeated only once.
     if (round.mismatch !== "" && round.mismatch === why) break;

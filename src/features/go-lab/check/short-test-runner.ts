@@ -20,7 +20,7 @@ import { uncheckedRulesIn } from "./ended-runs.ts";
 export interface ShortTestRunner {
   /** As in a seed. */
   readonly identity: string;
-  /** Plays rounds in one process, until one shows a violation. */
+  /** Plays rounds in one process, until one shows a violation, or until `signal` or the check stops it. */
   play(rounds: readonly Round[], signal?: AbortSignal): Promise<readonly PlayedRound[]>;
   /** Lets the rules read a round. */
   read(round: Round): Promise<ReadRound | undefined>;
@@ -45,7 +45,8 @@ export function createShortTestRunner(
   let seedRunner: ReturnType<typeof createSeedRunner> | undefined;
   return {
     identity,
-    async play(rounds, signal = ofCheck) {
+    async play(rounds, own) {
+      const signal = own === undefined ? ofCheck : AbortSignal.any([ofCheck, own]);
       const folder = idleFolders.pop() ?? (await mkdtemp(join(checkEnvironment.folder, "rounds-")));
       const played = await createRoundPlayer({ ...checkEnvironment, folder }, signal)(rounds);
       idleFolders.push(folder);

@@ -1,14 +1,18 @@
-import { labPartOfTest, type UnwrittenPart } from "../lab-check/index.ts";
+import { labPartOfTest, type LabCheck, type WaitingTests } from "../lab-check/index.ts";
+import { readPackage } from "../lab/go-package.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { isHandler, readStudentCode, type StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
+import { partLettersOfTests } from "./part-letters.ts";
 
-export async function unwrittenPartsOf(
-  lab: GoLab,
-  tests: readonly string[],
-): Promise<readonly UnwrittenPart[]> {
+type Unwritten = Pick<LabCheck, "unwritten" | "waiting">;
+
+export async function findUnwritten(lab: GoLab, tests: readonly string[]): Promise<Unwritten> {
   const raft = await readStudentCode([lab.raftFolder], lab.folder);
-  if (lab.folder === lab.raftFolder) return unwrittenParts(raft, tests);
+  if (lab.folder === lab.raftFolder) {
+    const source = await readPackage(lab.folder);
+    return unwrittenParts(raft, tests, `${source.tests}\n${source.text}`);
+  }
   const service = await readStudentCode(lab.serviceFolders, lab.folder);
   return unwrittenServiceParts(raft, service, tests, lab.groups.length > 0);
 }
@@ -22,16 +26,29 @@ export async function unwrittenPartLetters(lab: GoLab): Promise<readonly string[
 
 /**
  * The parts of the Raft lab that are plainly not written, in their order. A part that is only begun is not
- * among them: its tests say what it lacks.
+ * among them: its tests say what it lacks. `source` has the tests and their tester.
  */
 export function unwrittenParts(
   raft: StudentCode,
   tests: readonly string[],
-): readonly UnwrittenPart[] {
-  return idleFunctionsIn(raft).flatMap(({ letter, name }) => {
+  source: string,
+): Unwritten {
+  const idle = idleFunctionsIn(raft);
+  const unwritten = idle.flatMap(({ letter, name }) => {
     const part = tests.map(labPartOfTest).find((each) => each.endsWith(letter));
     return part === undefined ? [] : [{ part, function: name }];
   });
+  const [first] = idle;
+  if (first === undefined) return { unwritten };
+  const letters = partLettersOfTests(source);
+  const needing = tests.filter((test) => (letters.get(test) ?? "A") >= first.letter);
+  return { unwritten, ...waitingFor(first.name, needing) };
+}
+
+/** A test with a part in its name waits with that part. */
+function waitingFor(name: string, needing: readonly string[]): { readonly waiting?: WaitingTests } {
+  const tests = needing.filter((test) => labPartOfTest(test) === "");
+  return tests.length === 0 ? {} : { waiting: { function: name, tests } };
 }
 
 function idleFunctionsIn({ declared }: StudentCode) {
@@ -64,7 +81,7 @@ export function unwrittenServiceParts(
   service: StudentCode,
   tests: readonly string[],
   isSharded: boolean,
-): readonly UnwrittenPart[] {
+): Unwritten {
   const own = service.declared.filter(({ file }) => !/(?:^|\/)(?:config|test)\.go$/.test(file));
   const parts = tests.map(labPartOfTest);
   const [first = ""] = parts.filter((part) => part !== "").toSorted();
@@ -78,10 +95,20 @@ export function unwrittenServiceParts(
   if (idle !== undefined) {
     // The tests whose names have no part need it, too.
     const lacking = new Set([...(parts.includes("") ? [""] : []), first]);
-    return [...lacking].map((part) => ({ part, function: idle }));
+    return { unwritten: [...lacking].map((part) => ({ part, function: idle })) };
   }
-  const part = labPartOfTest(tests.find((test) => test.startsWith("TestSnapshot")) ?? "");
-  if (isSharded || part <= first) return [];
+  const name = isSharded ? undefined : idleSnapshotFunctionIn(own);
+  if (name === undefined) return { unwritten: [] };
+  const needing = tests.filter((test) => test.startsWith("TestSnapshot"));
+  const part = labPartOfTest(needing[0] ?? "");
+  return {
+    unwritten: part > first ? [{ part, function: name }] : [],
+    ...waitingFor(name, needing),
+  };
+}
+
+/** Undefined if the service takes snapshots. Empty if it takes none, and has no function for that. */
+function idleSnapshotFunctionIn(own: readonly StudentFunction[]): string | undefined {
   const empty = own.find(
     (each) => each.type === "KVServer" && each.name === "Snapshot" && isEmpty(each),
   );
@@ -89,8 +116,8 @@ export function unwrittenServiceParts(
     statements.some(({ calls }) => calls.some((name) => /snapshot/i.test(name))),
   );
   const isOfRsm = own.some(({ type }) => type === "RSM");
-  if (empty !== undefined && isOfRsm) return [{ part, function: "KVServer.Snapshot" }];
-  return isCalled ? [] : [{ part, function: "" }];
+  if (empty !== undefined && isOfRsm) return "KVServer.Snapshot";
+  return isCalled ? undefined : "";
 }
 
 /** A student may have left `Get` empty, and serve all requests in another handler. */

@@ -41,6 +41,7 @@ export {
   type UncheckedRules,
   type UndiagnosedSeed,
   type UnwrittenPart,
+  type WaitingTests,
 } from "./lab-check.ts";
 export {
   emptyShortTestRecord,

@@ -38,7 +38,7 @@ export interface ShortTestResult extends RunCounts, Omit<ShortTestRecord, "failu
 }
 
 export interface LabPartResult {
-  /** Such as `3B`; empty for the tests whose names have no part. */
+  /** Such as `3B`; empty for the tests whose names have no part. Those that wait for a function are a part, too. */
   readonly name: string;
   /** `waits`: an earlier part is not written, so its tests do not run. */
   readonly state: "holds" | "fails" | "breaksRule" | "unwritten" | "waits" | "notTried";
@@ -77,9 +77,13 @@ export function labResultOf(check: LabCheck): LabCheckResult {
     return testResult(each, check.failures, failures, inDoubt.has(each.name));
   });
   const short = check.short && shortResult(check.short, check);
-  const parts = [...groupBy(tests, ({ name }) => labPartOfTest(name))].map(([name, own]) =>
-    partResult(name, own, findBlockingUnwrittenPart(own[0]?.name ?? "", check) ?? null),
+  const groups = groupBy(tests, ({ name }) =>
+    check.waiting?.tests.includes(name) === true ? "waiting" : labPartOfTest(name),
   );
+  const parts = [...groups.values()].map((own) => {
+    const first = own[0]?.name ?? "";
+    return partResult(labPartOfTest(first), own, findBlockingUnwrittenPart(first, check) ?? null);
+  });
   const verdicts = fixVerdictsIn(check);
   const bugs = bugsIn(check).map((bug) => {
     return { ...bug, isNew: before && !verdicts.some((verdict) => isStillFailing(bug, verdict)) };

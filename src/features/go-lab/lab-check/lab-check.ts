@@ -13,6 +13,8 @@ export interface LabCheck {
   readonly unread: readonly UndiagnosedSeed[];
   readonly unjudged: readonly (UncheckedRules & { readonly runs: number })[];
   readonly unwritten: readonly UnwrittenPart[];
+  /** Absent unless a test without a part in its name needs a function that is not written. */
+  readonly waiting?: WaitingTests;
   /** Null unless a check has built the short test. */
   readonly short: ShortTestRecord | null;
   /** The bugs in the course's tests before the last edit; null if no earlier code was checked. */
@@ -84,6 +86,11 @@ export interface UnwrittenPart {
   readonly function: string;
 }
 
+/** The tests that have no part in their names, and cannot pass before this function is written. */
+export interface WaitingTests extends Pick<UnwrittenPart, "function"> {
+  readonly tests: readonly string[];
+}
+
 /** A run that shows a bug. `isEarlier` if the bug is the mistake before the one that has stopped the run. */
 export interface BugExample {
   readonly failure: Pick<CheckedFailure, "diagnosis" | "seconds" | "seed">;
@@ -148,9 +155,10 @@ export function labPartOfTest(test: string): string {
 /** The unwritten part that keeps this test from running: its own, or an earlier one. */
 export function findBlockingUnwrittenPart(
   test: string,
-  { unwritten }: LabCheck,
+  { unwritten, waiting }: LabCheck,
 ): UnwrittenPart | undefined {
   const part = labPartOfTest(test);
+  if (waiting?.tests.includes(test) === true) return { part, function: waiting.function };
   return unwritten.findLast((each) => each.part <= part);
 }
 

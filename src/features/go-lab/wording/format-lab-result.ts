@@ -77,7 +77,7 @@ function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): st
     ...parts
       .filter(({ state }) => state === "unwritten")
       .slice(0, 1)
-      .map((part) => `${part.name} ${stateText(part, t)}`),
+      .map((part) => `${part.name} ${stateText(part, t)}`.trimStart()),
   ];
   return [
     ...(parts.length > 0 ? [t("The course's tests: {0}.", ofCourse.join("; "))] : []),

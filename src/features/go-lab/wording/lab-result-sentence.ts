@@ -15,7 +15,11 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
     groupBy(some, (part) => verdictOn(part, unread));
   const verdicts = byVerdict(parts);
   const named = byVerdict(parts.filter(({ name }) => name !== ""));
-  const rest = byVerdict(parts.filter(({ name }) => name === ""));
+  const unnamed = parts.filter(({ name }) => name === "");
+  // "The rest" comes last.
+  const rest = byVerdict(
+    unnamed.toSorted((one, other) => Number(!one.unwritten) - Number(!other.unwritten)),
+  );
   const ofParts = [...named, ...rest].map(([verdict, same]) => {
     const names = joinWithAnd(
       same.map((part) => partName(part, parts, t)),
@@ -33,12 +37,17 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
 }
 
 export function partName(
-  { name }: LabPartResult,
+  { name, unwritten }: LabPartResult,
   all: readonly LabPartResult[],
   t: Translate,
 ): string {
   if (name !== "") return name;
-  return all.length === 1 ? t("The lab") : t("The rest");
+  if (all.length === 1) return t("The lab");
+  const isOnlyUnnamed = all.filter((each) => each.name === "").length === 1;
+  if (unwritten === null || isOnlyUnnamed) return t("The rest");
+  return unwritten.function === ""
+    ? t("The part that needs snapshots")
+    : t("The part that needs {0}", unwritten.function);
 }
 
 function verdictOn({ state, tests }: LabPartResult, unread: LabCheckResult["unread"]): Verdict {

@@ -118,6 +118,24 @@ test("a check names the rules that cannot read a vote, and ends as old when a fi
   assert.match(gap?.advice ?? JSON.stringify(end.check.unjudged), /raft-conventions\.jsonc/);
 });
 
+test("a check shows its progress during a trial that does not end, and then runs the course's tests", async (context) => {
+  // The short test submits a command after each message on applyCh, so these rounds take minutes.
+  const other = await changedLab([["raft/raft.go", "CommandValid: true, ", ""]], []);
+  context.after(() => rm(other, { recursive: true, force: true }));
+  let isTrialShown = false;
+  const { short, parts } = await checkUntil(
+    (result) => {
+      isTrialShown ||= result.short === null;
+      return result.parts[0]?.tests[0]?.hasResult === true;
+    },
+    { folder: join(other, "raft"), millis: 15_000, only: ["TestInitialElection2A"] },
+  );
+  assert.deepEqual(
+    [isTrialShown, short?.misfit, parts[0]?.tests[0]?.state],
+    [true, "even their simplest run takes too long", "passed"],
+  );
+});
+
 test("a result is old after a change of the conventions, because the rules then read other values", async () => {
   const found = (await findLab(lab)) ?? assert.fail("no lab");
   const file = join(lab, "raft-conventions.jsonc");

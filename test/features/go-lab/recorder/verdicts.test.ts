@@ -17,8 +17,11 @@ import {
   parseSeed,
   recordingSource,
   recordTests,
+  testsInSource,
   virtualSource,
 } from "../../../../src/features/go-lab/index.ts";
+import { findUnwritten } from "../../../../src/features/go-lab/check/unwritten-parts.ts";
+import { requireLab } from "../../../../src/features/go-lab/lab/lab.ts";
 import { shortTestSeed } from "../../../../src/features/go-lab/request/seed.ts";
 import { checkOf } from "../unit/lab-check/checks.ts";
 import { makeReusedFolder } from "./reused-folder.ts";
@@ -148,6 +151,13 @@ const right: Readonly<Record<string, string>> = {
   "right-commands-of-a-recursive-type": "TestLinkedCommands2B",
 };
 
+/** For each variant whose entries we cannot read: a script in which a leader commits such entries. */
+const unreadEntries: Readonly<Record<string, string>> = {
+  "right-entries-travel-as-bytes": "N3wS1aS1a",
+  "right-snapshot-carries-the-entries-behind-it": "N3E2wD4S3aHp500",
+  "wrong-entries-travel-as-bytes-and-are-appended-twice": "N3wS2aS1a",
+};
+
 async function inVariant<Result>(
   variant: string,
   work: (lab: { readonly folder: string; readonly go: string }) => Promise<Result>,
@@ -223,6 +233,12 @@ function firstCauseOf(variant: string, script: string) {
       await builds.close();
     }
   });
+}
+
+function firstRoundOf(variant: string, script: string) {
+  return inVariant(variant, (lab) =>
+    recordTests({ ...lab, run: "", seed: shortTestSeed(1, script) }),
+  );
 }
 
 function firstSeedOf(variant: string, name: string) {
@@ -312,6 +328,37 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       assert.equal(result.virtual.search?.judged, 2);
     });
   }
+
+  for (const [variant, script] of Object.entries(unreadEntries)) {
+    test(`no rule blames a leader of ${variant}, and the rules about entries are not checked`, async () => {
+      const { exitCode, findings, diagnoses, coverage } = await firstRoundOf(variant, script);
+      assert.equal(exitCode, variant.startsWith("right") ? 0 : 1);
+      const blaming = findings.filter(({ rule }) => rule !== "state-machine-safety");
+      assert.deepEqual([blaming, diagnoses[0]?.harm?.mistake], [[], undefined]);
+      const gap = coverage.unjudged.find(({ rules }) => rules.includes("quorum-holds-committed"));
+      assert.match(gap?.text ?? "", /^The field Entries of \w+ may carry entries/);
+    });
+  }
+
+  test("a short test reads the older form of ApplyMsg", async () => {
+    const recorded = await firstRoundOf("right-apply-message-has-the-older-form", "N3wS1aR1");
+    assert.deepEqual([recorded.exitCode, recorded.findings], [0, []]);
+    assert.equal(recorded.coverage.exercised.commits, 2);
+  });
+
+  test("tests without a part in their names wait for the function that they need", async () => {
+    const waitingIn = (variant: string) =>
+      inVariant(`right-tests-name-no-part-and-${variant}`, async ({ folder }) => {
+        const found = await findUnwritten(await requireLab(folder), await testsInSource(folder));
+        return found.waiting;
+      });
+    assert.deepEqual(await waitingIn("nothing-is-saved-yet"), {
+      function: "persist",
+      tests: ["TestRestart", "TestSnapshot"],
+    });
+    const ofStart = await waitingIn("start-is-not-written");
+    assert.deepEqual([ofStart?.function, ofStart?.tests[0]], ["Start", "TestBasicAgree"]);
+  });
 
   const [spinning, election] = [
     "right-waits-for-its-deadline-without-sleep",

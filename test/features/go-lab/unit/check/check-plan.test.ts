@@ -72,6 +72,18 @@ test("the tests of an unwritten part, and of later parts, do not run", () => {
   assert.deepEqual([...new Set(requestsOf(check, 9).map(({ test: name }) => name))], [a]);
 });
 
+test("a test that waits for an unwritten function does not run", () => {
+  const waiting = { function: "Start", tests: ["TestAgree"] };
+  const names = ["TestElection", "TestAgree"];
+  const check = checkOf(names, [], { waiting });
+  const plan = new CheckPlan(check, names, "own", {
+    number: 1,
+    hasHarshFaults: false,
+    isRealTime: true,
+  });
+  assert.deepEqual([plan.next(check)?.test, plan.next(check)], ["TestElection", undefined]);
+});
+
 test("real time runs each test once, and goes on where it was stopped", () => {
   const names = (check: LabCheck) =>
     requestsOf(check, 9, planFor(check, "real")).map(({ test: name }) => name);

@@ -12,3 +12,11 @@ void test("the subjects of a version 2 check's notes are recovered, and survive 
   assert.deepEqual([check?.notedLoops, check?.hasHintNote], [["ticker (raft.go:7)"], true]);
   assert.deepEqual(decodeCheck(check), check);
 });
+
+void test("the tests that wait for a function survive a save", () => {
+  const check = {
+    ...emptyCheck("digest", []),
+    waiting: { function: "Start", tests: ["TestAgree"] },
+  };
+  assert.deepEqual(decodeCheck(check), check);
+});

@@ -119,12 +119,38 @@ test("a failure that needs no fault is a bug, and leaves the earlier ones alone"
 });
 
 test("the tests do not fit only if each fixed run fails in a way that our service may cause", async () => {
-  const mismatch = (raft: Raft) => findFeatureMismatch("commands", runnerOf(raft));
+  const mismatch = (raft: Raft) => findFeatureMismatch("commands", runnerOf(raft), signal);
   assert.match(await mismatch(() => "outOfOrder"), /always fails \("It skips\."\)/);
   assert.equal(await mismatch(({ number }) => (number < 4 ? "outOfOrder" : "passed")), "");
   assert.deepEqual([await mismatch(() => "twoLeaders"), await mismatch(() => "hang")], ["", ""]);
   assert.equal(await mismatch(failsWith("snapshots")), "");
-  assert.notEqual(await findFeatureMismatch("snapshots", runnerOf(failsWith("snapshots"))), "");
+  assert.notEqual(
+    await findFeatureMismatch("snapshots", runnerOf(failsWith("snapshots")), signal),
+    "",
+  );
+});
+
+/** No round ever ends, so only a signal can end its process. */
+const endless: ShortTestRunner = {
+  ...runnerOf(correct),
+  play: (_, stop) => (stop?.aborted === true ? Promise.resolve([]) : assert.fail("it plays on")),
+};
+
+test("the tests do not fit if their trial does not end in time", async () => {
+  assert.equal(
+    await findFeatureMismatch("commands", endless, AbortSignal.abort()),
+    "even their simplest run takes too long",
+  );
+});
+
+test("a replay whose rounds do not end in time has no verdict", async ({ mock }) => {
+  mock.method(AbortSignal, "timeout", () => AbortSignal.abort());
+  const counterexample = { ...counterexampleWith(unsaved), baseline: { failed: 1, runs: 2 } };
+  const { tests, shared } = running(endless, {
+    replays: [{ counterexample, passed: 0, failure: null }],
+  });
+  await tests.replay(1);
+  assert.deepEqual(shared.check.replays, [{ counterexample, passed: 0, failure: null }]);
 });
 
 test("a failure that does not come again in a process of its own is no bug", async () => {

@@ -65,6 +65,20 @@ test("a part after an unwritten one waits for it", () => {
   assert.equal(formatted(check).sentence, "3C is not written yet. 3D needs an earlier part first.");
 });
 
+test("tests without a part that wait for a function are not written yet, and the others have their result", () => {
+  const waiting = { function: "persist", tests: ["TestRestart"] };
+  const check = checkOf(["TestAgree", "TestRestart"], passing("TestAgree", 2), { waiting });
+  const { sentence, summary } = formatted(check);
+  assert.equal(
+    sentence,
+    "The part that needs persist is not written yet. The rest passes. No bug was found.",
+  );
+  assert.match(summary, /2 of 2 runs passed; not written yet: persist does nothing\./);
+  assert(!isLabPassing(labResultOf(check)));
+  const onlyWaiting = checkOf(["TestRestart"], [], { waiting });
+  assert.equal(formatted(onlyWaiting).sentence, "The lab is not written yet.");
+});
+
 test("with no failure, the result says what so many seeds do not show", () => {
   assert.match(
     formatted(checked([])).limits[0] ?? "",

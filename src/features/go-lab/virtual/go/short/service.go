@@ -90,8 +90,7 @@ func (round *raftlabRound) applier(node *raftlabPeer, applyCh reflect.Value) {
 		RaftLabApply(node.number, message.Interface(), applyCh.Interface())
 		if raftlabFieldOf(message, "SnapshotValid") == true {
 			round.install(node, message)
-		} else if raftlabFieldOf(message, "CommandValid") == true {
-			index, _ := raftlabFieldOf(message, "CommandIndex").(int)
+		} else if index, isCommand := raftlabCommandIndexIn(message); isCommand {
 			round.apply(node, index, raftlabFieldOf(message, "Command"))
 			node.hasSentUnknown = false
 		} else if !message.IsZero() {
@@ -101,6 +100,16 @@ func (round *raftlabRound) applier(node *raftlabPeer, applyCh reflect.Value) {
 			round.happen(raftlabAllApplied, node.number)
 		}
 	}
+}
+
+// Before 2018, ApplyMsg has the fields Index, Command and UseSnapshot. The recorder reads both forms in the same way.
+func raftlabCommandIndexIn(message reflect.Value) (index int, isCommand bool) {
+	if isValid := raftlabFieldOf(message, "CommandValid"); isValid != nil {
+		index, _ = raftlabFieldOf(message, "CommandIndex").(int)
+		return index, isValid == true
+	}
+	index, hasIndex := raftlabFieldOf(message, "Index").(int)
+	return index, hasIndex && raftlabFieldOf(message, "UseSnapshot") != true
 }
 
 func (round *raftlabRound) complain(format string, values ...interface{}) {

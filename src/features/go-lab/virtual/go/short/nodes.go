@@ -99,13 +99,14 @@ func (round *raftlabRound) live(node *raftlabPeer, ends []*ClientEnd, termBefore
 }
 
 // A forgotten term is not a violation, but it explains a second leader. No message needs to show it.
+// `before` is the last answer of GetState, and the node may have reached a later term since.
 func (round *raftlabRound) compareTerm(node *raftlabPeer, before int) {
 	if before == 0 {
 		return
 	}
 	round.watch(node, "GetState", func() {
 		if term, _ := node.raft.GetState(); term < before {
-			round.log("step", "Node %d is now in term %d, but it was in term %d before its crash.", node.number, term, before)
+			round.log("step", "Node %d is now in term %d, but it was at least in term %d before its crash.", node.number, term, before)
 		}
 	})
 }

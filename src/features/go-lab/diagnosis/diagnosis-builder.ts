@@ -113,7 +113,7 @@ export class DiagnosisBuilder {
       : undefined;
     const finding = mistake ? withMistake(placed, mistake) : placed;
     test?.findings.push(finding);
-    const quote = this.#variables.about(reported);
+    const quote = this.#variables.about({ ...reported, places: finding.places ?? [] });
     if (quote !== undefined) test?.quotes.set(finding, quote);
     return finding;
   }

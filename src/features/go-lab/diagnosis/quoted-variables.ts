@@ -52,13 +52,20 @@ export class QuotedVariables {
   }
 
   /** A sentence without its full stop; undefined if the finding is about no variable that we know. */
-  about({ clues = [], node, at }: Finding): string | undefined {
+  about({ clues = [], places = [], node, at }: Finding): string | undefined {
     const id = node === undefined ? (at.kind === "sent" ? at.node : undefined) : idOf(node);
     // Such a finding quotes its variable itself.
     if (id === undefined || clues.some(({ kind }) => kind === "write")) return undefined;
     const named = clues.flatMap((clue) => ("variables" in clue ? (clue.variables ?? []) : []));
-    const meant = quotable.filter((name) => named.includes(name));
-    const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
+    const known = this.#at(id, at.seq);
+    const written = places.flatMap(({ did }) => (did?.kind === "wrote" ? [did.name] : []));
+    // A location shows the number that its line has set. The variable had another value just before that.
+    const isShown = (meaning: IndexVariable): boolean => {
+      const { name = "", value } = known[meaning] ?? {};
+      return typeof value === "number" && written.includes(name);
+    };
+    const meant = quotable.filter((meaning) => named.includes(meaning) && !isShown(meaning));
+    const values = valuesText(known, meant, peerOf(id, at));
     return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;
   }
 

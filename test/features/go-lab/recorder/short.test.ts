@@ -180,7 +180,10 @@ test("the trace says if a node has forgotten its term", async () => {
     const played = await playerWith(bug)([roundOf("N3wR1")]);
     return played.flatMap(({ trace }) => formatRoundSteps(trace)).join(" ");
   };
-  assert.match(await traceOf("term-survives-crash"), /is now in term 0, but it was at least in term \d/);
+  assert.match(
+    await traceOf("term-survives-crash"),
+    /is now in term 0, but it was at least in term \d/,
+  );
   assert.doesNotMatch(await traceOf(""), /is now in term/);
 });
 

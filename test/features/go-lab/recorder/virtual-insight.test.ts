@@ -153,7 +153,7 @@ test("nextIndex follows the entries, and only what changes is written", () => {
 
 test("a diagnosis quotes the variables that it is about", async () => {
   const { result } = await ran({ RAFT_BREAK: "majority-holds-committed" });
-  const quote = /\. Just before that, on node \d, matchIndex was \[[\d, ]{7}\] and commitIndex was/;
+  const quote = /\. Just before that, on node \d, matchIndex was \[[\d, ]{7}\]$/;
   assert.match(result.diagnoses[0]?.cause?.text ?? "", quote);
 });
 

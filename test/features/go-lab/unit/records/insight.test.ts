@@ -227,6 +227,20 @@ function findingAbout(text: string, ...variables: readonly IndexVariable[]): Fin
   return { ...rule, certainty: "proved", text, at: request, because: [], clues };
 }
 
+test("a quote leaves out the number that the finding's line has set", () => {
+  const quoted = new QuotedVariables();
+  quoted.take(variablesAt(1, ofLeader));
+  const did = { kind: "wrote", name: "commitIndex", value: "4" } as const;
+  const places = [
+    { file: "raft.go", line: 7, precision: "exact", function: "commit", code: "", did },
+  ] as const;
+  assert.equal(
+    quoted.about({ ...findingAbout("", "commitIndex", "matchIndex"), places }),
+    "Just before that, on node 0, matchIndex was [0, 4, 0]",
+  );
+  assert.equal(quoted.about({ ...findingAbout("", "commitIndex"), places }), undefined);
+});
+
 test("a quote has the variables that a finding is about, as they were at its moment", () => {
   const quoted = new QuotedVariables();
   quoted.take(variablesAt(1, ofLeader));

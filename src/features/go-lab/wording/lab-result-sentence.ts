@@ -21,6 +21,9 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
     unnamed.toSorted((one, other) => Number(!one.unwritten) - Number(!other.unwritten)),
   );
   const ofParts = [...named, ...rest].map(([verdict, same]) => {
+    // "The lab is not checked yet" would contradict a bug that the check has found.
+    if (verdict === "notTried" && bugs.length > 0 && parts.length === 1 && named.size === 0)
+      return t("Some of the course's tests have no result yet.");
     const names = joinWithAnd(
       same.map((part) => partName(part, parts, t)),
       t,

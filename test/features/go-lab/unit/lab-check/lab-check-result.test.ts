@@ -11,7 +11,7 @@ import {
 } from "../../../../../src/features/go-lab/lab-check/index.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { formatLabResult } from "../../../../../src/features/go-lab/wording/format-lab-result.ts";
-import { causeIn, checkOf, failing, passing } from "./checks.ts";
+import { causeIn, checkOf, failedShortRun, failing, passing, shortRecordOf } from "./checks.ts";
 
 const [a, b, c, c2, d] = ["TestA3A", "TestB3B", "TestC3C", "TestFigure3C", "TestD3D"] as const;
 const tests = [a, b, c, c2, d];
@@ -58,6 +58,14 @@ test("a part does not hold until each of its tests has run, and then nothing is 
   assert(isLabPassing(labResultOf(checked([]))));
   const raced = tests.flatMap((name) => passing(name, 1, "race"));
   assert.deepEqual(labResultOf(checked(raced)).lastSteps, ["real"]);
+});
+
+test("a lab in which a short test has found a bug is not called unchecked", () => {
+  const check = checkOf(["TestAgree"], [], { short: shortRecordOf([failedShortRun(unsaved)]) });
+  assert.equal(
+    formatted(check).sentence,
+    "A bug was found. Some of the course's tests have no result yet.",
+  );
 });
 
 test("a part after an unwritten one waits for it", () => {

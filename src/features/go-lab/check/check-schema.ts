@@ -101,22 +101,27 @@ const version3 = v.object({
   short: v.nullable(shortRecord),
   replays: v.array(replay),
   isReplayOnly: v.boolean(),
-  waiting: v.exactOptional(v.object({ function: v.string(), tests: v.array(v.string()) })),
   notedLoops: v.exactOptional(v.array(v.string())),
   hasHintNote: v.exactOptional(v.boolean()),
 });
 
-const knownVersion = v.variant("version", [version1, version2, version3]);
+const version4 = v.object({
+  ...version3.entries,
+  version: v.literal(4),
+  waiting: v.exactOptional(v.object({ function: v.string(), tests: v.array(v.string()) })),
+});
+
+const knownVersion = v.variant("version", [version1, version2, version3, version4]);
 
 export function isNewerCheck(json: unknown): boolean {
-  return v.is(v.object({ version: v.pipe(v.number(), v.gtValue(3)) }), json);
+  return v.is(v.object({ version: v.pipe(v.number(), v.gtValue(4)) }), json);
 }
 
 /** Reads a stored check of any known version; undefined if it is none. */
 export function decodeCheck(json: unknown): LabCheck | undefined {
   const { success, output } = v.safeParse(knownVersion, json);
   if (!success) return undefined;
-  if (output.version === 3) return output;
+  if (output.version === 3 || output.version === 4) return { ...output, version: 4 };
   return fromVersion2(output.version === 1 ? fromVersion1(output) : output);
 }
 
@@ -159,7 +164,7 @@ function fromVersion2(old: Version2): LabCheck {
     });
   return {
     ...old,
-    version: 3,
+    version: 4,
     tests: old.tests.filter((each) => each !== tried),
     failures: old.failures.filter((each) => !isOfShortTest(each)),
     unread: old.unread.filter((each) => !isOfShortTest(each)),

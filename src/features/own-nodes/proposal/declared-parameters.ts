@@ -1,3 +1,4 @@
+import { findComposeVariables } from "./compose-variables.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 
@@ -72,7 +73,7 @@ export function findPositionalArguments({ main }: NodeProgram): readonly Program
   return [...positions].toSorted(([a], [b]) => a - b).map(([, parameter]) => parameter);
 }
 
-/** The variables of the environment that the code reads, with a value from a manual or the code. */
+/** The variables of the environment that the code reads, with a value from Docker Compose, a manual or the code. */
 export function findEnvironmentVariables(
   { code }: NodeProgram,
   files: readonly ProjectFile[],
@@ -85,6 +86,8 @@ export function findEnvironmentVariables(
       ...text.matchAll(/\b([A-Z][A-Z\d_]{1,40})(?:=|: )["']?([^"'\s$<]{1,300})/g),
     ]);
   const variables = new Map<string, ProgramParameter>();
+  for (const [name, value] of findComposeVariables(code, files))
+    variables.set(name, { kind: "variable", name, values: [value], code: "", isNeeded: false });
   for (const { text } of code) {
     for (const { 1: name = "", 2: preset, index } of text.matchAll(readPattern)) {
       if (variables.has(name) || variables.size >= 30) continue;

@@ -1,3 +1,4 @@
 export { proposeSetup, type SetupProposal } from "./propose-setup.ts";
-export { isCode, readProjectFiles } from "./project-files.ts";
+export { findOtherProtocol } from "./node-programs.ts";
+export { isCode, readProjectFiles, type ProjectFile } from "./project-files.ts";
 export { hasRaftosScripts } from "./has-raftos-scripts.ts";

@@ -1,6 +1,8 @@
 import { posix } from "node:path";
-import type { TimeSlicer } from "../../../platform/index.ts";
+import { TimeSlicer } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
+import { findDeclaredStarts, type DeclaredStart } from "./declared-starts.ts";
+import { otherProtocolOf } from "./other-protocols.ts";
 import { findPerNodeScripts } from "./per-node-scripts.ts";
 import { isCode, shortLinesOf, type CodeKind, type ProjectFile } from "./project-files.ts";
 
@@ -13,6 +15,10 @@ export interface NodeProgram {
   readonly code: readonly ProjectFile[];
   /** Undefined if the code shows none of our wires. */
   readonly wire: WireName | undefined;
+  /** Says that the nodes use a protocol which no wire carries, if the code shows that. */
+  readonly otherProtocol: string | undefined;
+  /** How the project itself starts its files. */
+  readonly starts: ReadonlyMap<ProjectFile, DeclaredStart>;
 }
 
 /** What shows each wire in code. The first wire that fits counts: a node with gRPC may serve clients by HTTP. */
@@ -67,7 +73,10 @@ export async function findNodePrograms(
   const imported = new Set([...imports.values()].flat());
   const manuals = files.filter(({ kind }) => kind === "manual");
   const scored: (readonly [number, NodeProgram])[] = [];
-  const mains = code.filter(({ kind, text }) => mainSigns[kind].test(text)).slice(0, maxPrograms);
+  const starts = findDeclaredStarts(files);
+  const mains = code
+    .filter((file) => starts.has(file) || mainSigns[file.kind].test(file.text))
+    .slice(0, maxPrograms);
   for (const main of mains) {
     if (slicer.isOver) await slicer.rest();
     const scripts = findPerNodeScripts(main, mains);
@@ -75,13 +84,16 @@ export async function findNodePrograms(
     const reached = new Set<ProjectFile>([main]);
     for (const file of reached) for (const other of imports.get(file) ?? []) reached.add(other);
     const has = (sign: RegExp) => [...reached].some((file) => signs.get(file)?.has(sign));
-    const wire = detectWire(has);
+    const otherProtocol = otherProtocolOf([...reached]);
+    const wire = otherProtocol === undefined ? detectWire(has) : undefined;
     const isRaft = wire === "raftos" || raftSigns.every(has);
-    if (!isRaft && (wire === undefined || !raftSigns.some(has))) continue;
+    if (!isRaft && ((wire ?? otherProtocol) === undefined || !raftSigns.some(has))) continue;
     const name = posix.basename(main.path);
     const points = [
       isRaft ? 4 : 0,
-      wire === undefined ? 0 : 8,
+      (wire ?? otherProtocol) === undefined ? 0 : 8,
+      otherProtocol === undefined ? 0 : -1,
+      starts.has(main) ? 3 : 0,
       // These wires need no guess about addresses.
       wire === "maelstrom" || wire === "udp" ? 2 : 0,
       nodeName.test(name) ? 1 : 0,
@@ -93,9 +105,19 @@ export async function findNodePrograms(
       manuals.some(({ text }) => text.includes(name)) ? 2 : 0,
       -main.path.split("/").length / 10,
     ];
-    scored.push([points.reduce((a, b) => a + b), { main, scripts, code: [...reached], wire }]);
+    const program = { main, scripts, code: [...reached], wire, otherProtocol, starts };
+    scored.push([points.reduce((a, b) => a + b), program]);
   }
   return scored.toSorted(([a], [b]) => b - a).map(([, program]) => program);
+}
+
+/** Says that no wire can carry the project's messages, if every program that looks like a node shows that. */
+export async function findOtherProtocol(
+  files: readonly ProjectFile[],
+): Promise<string | undefined> {
+  const programs = await findNodePrograms(files, new TimeSlicer());
+  const texts = programs.map(({ otherProtocol }) => otherProtocol);
+  return texts.includes(undefined) ? undefined : texts[0];
 }
 
 /** `has` says whether the code has a sign. */

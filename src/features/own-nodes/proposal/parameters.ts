@@ -7,6 +7,8 @@ import {
   findPositionalArguments,
   type ProgramParameter,
 } from "./declared-parameters.ts";
+import { isConfiguredByVariables } from "./compose-variables.ts";
+import { withoutListSyntax } from "./declared-starts.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 
@@ -28,6 +30,9 @@ export function parametersOf(
   program: NodeProgram,
   files: readonly ProjectFile[],
 ): readonly ProgramParameters[] {
+  const unshown = [...findInputPrompts(program), ...findEnvironmentVariables(program, files)];
+  if (startsWithoutArguments(program, files))
+    return [{ parameters: unshown, file: undefined, wordCount: 0, hasValues: true }];
   const flags = program.code.flatMap(({ text }) => findDeclaredFlags(text));
   const declared = [...findPositionalArguments(program), ...flags];
   // A manual beside another file of the same name speaks of that file.
@@ -44,7 +49,6 @@ export function parametersOf(
   const examples = manuals.flatMap(({ path, text }) =>
     examplesIn(text, program, flags).map((words) => ({ path, words })),
   );
-  const unshown = [...findInputPrompts(program), ...findEnvironmentVariables(program, files)];
   const none = { path: undefined, words: [] };
   return (examples.length > 0 ? examples.slice(0, 200) : [none]).map(({ path, words }) => {
     const shown = parametersOfExample(words, declared);
@@ -61,6 +65,22 @@ export function parametersOf(
     const parameters = [...shown, ...others, ...unshown];
     return { parameters, file: path, wordCount: words.length, hasValues: !words.some(isStandIn) };
   });
+}
+
+const readsArguments = /argv|parse_?args|arg_?parse|\b(?:click|typer|fire|absl|commander|yargs)\b/i;
+
+/**
+ * Whether the project itself starts the program, and passes it no argument. A sentence of a manual may then
+ * still look like an example.
+ */
+function startsWithoutArguments(
+  { main, code, starts }: NodeProgram,
+  files: readonly ProjectFile[],
+): boolean {
+  if (!starts.has(main)) return false;
+  if (!code.some(({ text }) => readsArguments.test(text))) return true;
+  const { words = [], target } = starts.get(main) ?? {};
+  return words.at(-1) === target && isConfiguredByVariables(code, files);
 }
 
 /** Whether a word of an example only names what belongs there, as `<port>` and `PORT` do. */
@@ -84,7 +104,7 @@ function examplesIn(
   const isDeclared = (word: string) =>
     flags.some((flag) => bare(flag.name) === bare(word.split("=")[0] ?? ""));
   const examples: (readonly string[])[] = [];
-  for (const line of shortLinesOf(text.replaceAll("\\\n", " "))) {
+  for (const line of shortLinesOf(text.replaceAll("\\\n", " ")).map(withoutListSyntax)) {
     if (!line.includes(name) && !/\.\/|go run|usage:/i.test(line)) continue;
     for (const command of line.split(/`| [#&|>(]| \/\/| 2>|; /)) {
       const joined = command.replaceAll(/<[\w .,:-]{1,40}>/g, (found) =>

@@ -1,6 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
+import { isBuilt, type DeclaredStart } from "./declared-starts.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import type { ProjectFiles } from "./project-files.ts";
 
@@ -58,12 +59,27 @@ export async function guessStartCommand(
       : "Build the program first, and put its name into the command.";
     return { words: [`./${built?.path ?? posix.parse(path).name}`], folder: ".", advice };
   }
-  const folder = folderOfScript(program, known);
+  const declared = program.starts.get(program.main);
+  const folder = declared?.folder ?? folderOfScript(program, known);
   const script = posix.relative(folder, path);
   if (kind === "py") return pythonStart(program, script, folder, known, project);
-  const runner = { js: ["node"], ts: ["node", "--import", "tsx"], rb: ["ruby"] }[kind];
-  const advice = kind === "ts" ? "This command needs the package tsx in your project." : undefined;
-  return { words: [...runner, script], folder, advice };
+  if (kind === "ts") return { ...typeScriptStart(program, script, declared), folder };
+  return { words: [kind === "js" ? "node" : "ruby", script], folder };
+}
+
+/** A watcher such as nodemon is left out, because it would hide the end of its node. */
+function typeScriptStart(
+  { main }: NodeProgram,
+  script: string,
+  declared: DeclaredStart | undefined,
+): Omit<StartCommandPrefix, "folder"> {
+  if (declared !== undefined && isBuilt(main, declared))
+    return { words: ["node", declared.target], advice: "Build the program first." };
+  if (declared?.words.some((word) => word.startsWith("ts-node")) === true)
+    return { words: ["node", "--require", "ts-node/register", script] };
+  const hasTsx = declared?.words.includes("tsx") === true;
+  const advice = hasTsx ? undefined : "This command needs the package tsx in your project.";
+  return { words: ["node", "--import", "tsx", script], advice };
 }
 
 async function pythonStart(
@@ -84,6 +100,11 @@ async function pythonStart(
   const advice = lacksStubs
     ? `Generate the stubs first: ${python} -m grpc_tools.protoc -I. --python_out=. --grpc_python_out=. ${proto}`
     : undefined;
+  const { target = script } = program.starts.get(program.main) ?? {};
+  if (target.includes(":")) {
+    const address = ["--host", "{host}", "--port", "{port}"];
+    return { words: [python, "-m", "uvicorn", target, ...address], folder, advice };
+  }
   if (!script.includes("/")) return { words: [python, script], folder, advice };
   if (/^from \./m.test(program.main.text)) {
     const module = script.replace(/\.py$/, "").replaceAll("/", ".");

@@ -30,7 +30,8 @@ export async function proposeSetup(
 ): Promise<SetupProposal> {
   const read = await readProjectFiles(project);
   const [program, ...others] = await findNodePrograms(read.files, new TimeSlicer());
-  if (program === undefined) return blankProposal();
+  if (program === undefined) return blankProposal(noProgram);
+  if (program.otherProtocol !== undefined) return blankProposal(program.otherProtocol);
   const isRaftos = program.wire === "raftos";
   const pythons = isRaftos ? await findPythons?.() : [];
   const known = { ...read, python: pythons?.[0]?.program };
@@ -47,13 +48,18 @@ export async function proposeSetup(
   return { ...likeliest, advice, text: setupTextOf(advice, proposeKeysForTasks(ofTasks)) };
 }
 
-function blankProposal(): SetupProposal {
-  const advice = [
-    "Raft Lab could not tell how to start a node in this folder. Fill in the wire and the command.",
-  ];
+const noProgram =
+  "Raft Lab could not tell how to start a node in this folder. Fill in the wire and the command.";
+
+function blankProposal(reason: string): SetupProposal {
+  const advice = [reason];
   const example = "python3 node.py --id {index} --port {port} --peers {peers}";
   const text = setupTextOf(advice, [
-    ["wire", "?", "How your nodes talk: maelstrom, udp, grpc, http or raftos."],
+    [
+      "wire",
+      "?",
+      "How your nodes talk: maelstrom, grpc, http, raftos, or udp as in Northeastern's course.",
+    ],
     ["command", "?", `Starts one node. For example: ${example}`],
     ["nodes", 3],
   ]);

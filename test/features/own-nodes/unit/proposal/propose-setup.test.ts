@@ -34,6 +34,7 @@ const pythonOfVenv = isWindows ? ".venv/Scripts/python.exe" : ".venv/bin/python"
 const raft = "voted_for = None\ndef append_entries(): pass\n";
 const grpc = `${raft}server.add_insecure_port(own)\nif __name__ == "__main__":\n`;
 const lines = `${raft}reply("init_ok")\n`;
+const express = "// votedFor heartbeat\nexpress().listen(port)\n";
 const goRaft = "package raft\nvar votedFor int\nfunc AppendEntries() {}\n";
 
 const fixedPorts = `${grpc}  ports = [7000, 7001, 7002]\n`;
@@ -303,6 +304,76 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     },
     { command: `${python} node.py`, folder: "lab 2" },
   ],
+  [
+    "the Dockerfile's program runs in its folder, without its watcher and the words of a manual",
+    {
+      "replica/app.js": `${express}process.env.PORT, process.env.PEERS`,
+      "replica/Dockerfile": 'CMD ["npx", "nodemon", "--watch", ".", "app.js"]',
+      "NOTES.md": "It failed, because it ran `node app.js app.js`.",
+    },
+    { command: "node app.js", folder: "replica" },
+  ],
+  [
+    "the files that package.json starts are chosen before the library that listens",
+    {
+      "shared/server.ts": `${express}process.env.PORT, process.env.PEERS`,
+      ...Object.fromEntries([1, 2, 3].map((n) => [`r${n}/index.ts`, 'import "../shared/server"'])),
+      "package.json": JSON.stringify({
+        scripts: Object.fromEntries(
+          [1, 2, 3].flatMap((n) => [
+            [`start:r${n}`, `node dist/r${n}/index.js`],
+            [`dev:r${n}`, `tsx watch r${n}/index.ts`],
+          ]),
+        ),
+      }),
+    },
+    { command: "node --import tsx r{number}/index.ts" },
+  ],
+  [
+    "Docker Compose gives the variables of a node, and not those of the gateway",
+    {
+      "node.js": `${express}const { NODE_ID, PORT, PEERS } = process.env`,
+      "docker-compose.yml": [
+        "gateway:\n environment:\n  - PORT=8080\n  - PEERS=a:7001,b:7002,c:7003,d:7004",
+        'a:\n environment:\n  NODE_ID: "r1"\n  PORT: 7001\n  PEERS: http://b:7002,http://c:7003',
+      ].join("\n"),
+    },
+    {
+      nodes: 3,
+      id: "r{number}",
+      environment: { NODE_ID: "{id}", PORT: "{port}", PEERS: "{peers:http://{address}}" },
+    },
+  ],
+  [
+    "a node that finds itself in the list by its host name gets only its peers",
+    {
+      "node.js": `${express}const { ID, PORT, PEERS } = process.env\nall.filter((url) => !url.includes(ID))`,
+      "compose.yml": "environment:\n - ID=r1\n - PORT=7000\n - PEERS=r1:7000,r2:7000,r3:7000",
+    },
+    { nodes: 3, environment: { ID: "{id}", PORT: "{port}", PEERS: "{peers}" } },
+  ],
+  [
+    "a program that Docker Compose starts with variables alone gets none of its flags",
+    {
+      "node.py": `${grpc}  getenv("PORT"), getenv("PEERS")\n  argparse.add_argument("--x", required=True)`,
+      Dockerfile: 'CMD ["python", "node.py"]',
+      "compose.yml": "environment:\n - PORT=7001\n - PEERS=b:7002,c:7003",
+    },
+    { command: `${python} node.py` },
+  ],
+  [
+    "a command that is a list gives the arguments",
+    {
+      "node.py": `${grpc}  sys.argv`,
+      Dockerfile: 'CMD ["python", "node.py", "--port", "7001", "--peers", "b:7002,c:7003"]',
+    },
+    { command: `${python} node.py --port {port} --peers {peers}` },
+  ],
+  [
+    "a module that the Dockerfile gives to uvicorn gets its address there",
+    { "peer.py": `${raft}api = FastAPI()\ngetenv("PEERS")`, Dockerfile: "CMD uvicorn peer:api" },
+    { command: `${python} -m uvicorn peer:api --host {host} --port {port}` },
+  ],
 ];
 
 for (const [name, files, expected] of cases) {
@@ -349,6 +420,28 @@ test("a Raft on plain sockets is told that its messages cannot be seen", async (
   assert.match(advice[0] ?? "", /cannot see messages on plain sockets/);
 });
 
+test("a protocol that no wire carries is named, and gets no advice about addresses", async () => {
+  const netRpc = `${goRaft}func main() { http.ListenAndServe(me, nil); rpc.DialHTTP("tcp", peer) }`;
+  const udp = 'if __name__ == "__main__": socket.sendto(b"heartbeat", peer)';
+  for (const [files, name] of [
+    [{ "node.go": netRpc }, /does not support net\/rpc/],
+    [{ "node.py": udp }, /UDP straight to each other.* Northeastern's course/],
+  ] as const) {
+    const { advice, wire } = await proposed(files);
+    assert.deepEqual([wire, advice.length], ["?", 1]);
+    assert.match(advice.join(), name);
+  }
+  assert.equal((await proposed({ "node.go": `${netRpc}\nhttp.Post(peer)` })).wire, "http");
+});
+
+test("TypeScript that the project only starts after a build must be built first", async () => {
+  const { command, advice } = await proposed({
+    "src/main.ts": `${express}process.env.PEERS`,
+    "package.json": '{ "scripts": { "start": "node dist/main.js" } }',
+  });
+  assert.deepEqual([command, advice], ["node dist/main.js", ["Build the program first."]]);
+});
+
 test("a project without a Raft gets a form, and is told so", async () => {
   const { program, text } = await proposed({ "app.py": "app = Flask()\napp.run()" });
   assert.equal(program, undefined);
@@ -358,7 +451,7 @@ test("a project without a Raft gets a form, and is told so", async () => {
 test("the form for a module that another program starts guesses nothing, and starts nothing", async () => {
   const { keys, text } = await proposed({
     "peer.py": `${raft}api = FastAPI()`,
-    Dockerfile: "CMD uvicorn peer:api",
+    "up.sh": "hypercorn peer:api",
   });
   assert.deepEqual([keys["wire"], keys["command"]], ["?", "?"]);
   assert.match(JSON.stringify(readSetup(text.replace('"?"', '"http"'), ".")), /still a \?/);

@@ -167,6 +167,19 @@ const cases: readonly Case[] = [
     verify: (_, ended) =>
       assert.match(ended.result.clientReading?.lines?.join("") ?? "", /kept at a majority/),
   },
+  {
+    name: "a write is found by its effect, and shows a leader that commits too early",
+    program: "board.py",
+    setup: { wire: "http", command: [debianPython, "board.py", "{port}", "{peers}"] },
+    hasFaults: true,
+    seconds: 120,
+    until: ({ history }) => history.findings.some(({ certainty }) => certainty === "proved"),
+    verify(text, { findings }) {
+      assert.match(text, /"call": "POST \/sticker", "request": \{ "sticker"/);
+      const error = findings.find(({ certainty }) => certainty === "proved");
+      assert.match(error?.text ?? "", /entry \d+ is committed, but only 1 node of 3/);
+    },
+  },
 ];
 
 async function runCase(each: Case, project: string): Promise<FinishedOwnNodesRun> {

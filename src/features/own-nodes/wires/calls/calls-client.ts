@@ -27,7 +27,7 @@ import {
 } from "./client-request.ts";
 import type { RelayPorts } from "./relay-ports.ts";
 import type { ListeningPort } from "./listening-ports.ts";
-import { normalizeReply, saysPending } from "./reply-forms.ts";
+import { mayMeanAccepted, normalizeReply, saysPending } from "./reply-forms.ts";
 import type { TrialValueWatcher } from "./value-watch.ts";
 
 const rememberedWrites = 50_000;
@@ -123,8 +123,9 @@ export class RpcClient implements WireClient {
       return { kind: "unknown", reply };
     }
     const confirmation = this.#confirmationIn(response, call, form);
+    const isSure = confirmation !== undefined && !("guess" in confirmation);
+    if (isUnclear && !isSure && call.ok === undefined) this.learning.notePuzzlingReply();
     if (confirmation !== undefined) return { ...confirmation, ...doubt };
-    if (isUnclear && call.ok === undefined) this.learning.notePuzzlingReply();
     // A leader that is deposed while it waits also says "not the leader", and its entry may still be committed.
     // Such a node has called others meanwhile, and so has a node that forwards the write.
     const wasSilent = this.#callees.callsBy(node) === callsBefore;
@@ -136,7 +137,9 @@ export class RpcClient implements WireClient {
     const success = indicatesSuccess(response, call);
     const isBareSuccess =
       response.protocol === "http" && response.status === "ok" && response.values === "";
-    if (this.#areGiven && (success ?? (isBareSuccess && call.ok === undefined)))
+    // Only "ok" in the setup can declare that a reply such as "queued" promises a commit.
+    const isTrusted = this.#areGiven && (call.ok !== undefined || !mayMeanAccepted(response));
+    if (isTrusted && (success ?? (isBareSuccess && call.ok === undefined)))
       return { kind: "ok" } as const;
     const receipt = this.learning.found?.receipt;
     const isReceipt = receipt?.forms.includes(form ?? "") === true;

@@ -2,25 +2,30 @@ import type { Assumption } from "../../../../rules/index.ts";
 import { setupName, type ClientCallSetup } from "../../setup/index.ts";
 import type { ClientApiSummary } from "../../wire.ts";
 import { indicatesSuccess, quotedResponse, type WireResponse } from "./client-response.ts";
-import type { ClientCall } from "./client-calls.ts";
+import type { ClientCall, ClientCalls } from "./client-calls.ts";
 import type { FoundCalls, TrialReply, TrialsResult } from "./client-trials.ts";
-import { guessSuccessField, saysPending } from "./reply-forms.ts";
+import { hasKey } from "./likely-calls/index.ts";
+import { guessSuccessField, mayMeanAccepted, saysPending } from "./reply-forms.ts";
 
-/** What the user is told about the trial calls. `givenRead` is the read that their file names. */
-export function summarizeClientApi(result: TrialsResult, givenRead?: ClientCall): ClientApiSummary {
+const maxRoutes = 8;
+
+/** What the user is told about the trial calls. `given` has the calls that their file names, if it does. */
+export function summarizeClientApi(result: TrialsResult, given?: ClientCalls): ClientApiSummary {
   if (result.kind === "none") {
-    const { calls, example } = result;
+    const { calls, routes, example } = result;
     const tried = calls === 1 ? "1 trial call" : `${calls} trial calls`;
+    const more = routes.length > maxRoutes ? ` and ${routes.length - maxRoutes} more` : "";
+    const list =
+      routes.length === 0 ? "" : ` It tried ${routes.slice(0, maxRoutes).join(", ")}${more}.`;
+    const problem = `Raft Lab made ${tried}, but did not see the leader send one of their values to another node.${list}`;
     return {
-      problem: `Raft Lab made ${tried}, but did not see the leader send one of their values to another node.`,
+      ...(given === undefined ? withBlankWrite(problem) : { problem }),
       example: example && exampleText(example),
-      lines:
-        example && linesOf(setupOf(example.call, okOf(example)), givenRead && setupOf(givenRead)),
     };
   }
   const { write, response, receipt, read, unreadExample } = result;
   const reply = response && { call: write, response };
-  const readCall = read?.call ?? givenRead;
+  const readCall = read?.call ?? given?.reads[0];
   const example = receipt === undefined ? reply : unreadExample;
   const problems = [
     receipt === undefined && "Raft Lab cannot tell which reply confirms a write.",
@@ -30,6 +35,7 @@ export function summarizeClientApi(result: TrialsResult, givenRead?: ClientCall)
       "No read that Raft Lab tried has returned the newest written value.",
     readCall === undefined &&
       unreadExample === undefined &&
+      hasKey(write.name, write.request) &&
       "Raft Lab found no call that reads a key.",
   ].filter((problem) => problem !== false);
   const reads = read === undefined ? "" : `, and reads with ${read.call.name}`;
@@ -66,14 +72,24 @@ export function unseenWriteAssumption({ name }: ClientCall): Assumption {
 }
 
 /** For a project in which no call is worth a try. */
-export const noLikelyCallSummary: ClientApiSummary = {
-  problem: "Raft Lab found no call in the project that looks like a client's write.",
-};
+export const noLikelyCallSummary: ClientApiSummary = withBlankWrite(
+  "Raft Lab found no call in the project that looks like a client's write.",
+);
+
+/** A call that has not worked is never offered. */
+function withBlankWrite(problem: string): ClientApiSummary {
+  return {
+    problem: `${problem} Name your write in place of the first ? below, as in "POST /add" or "Add", and the field for its value in place of the second.`,
+    lines: linesOf({ call: "?", request: { "?": "{value}" } }, undefined),
+  };
+}
 
 function guessText({ write, response, isInAppends }: FoundCalls): string {
   if (!isInAppends)
     return `${unseenWriteAssumption(write).text} So a wrong reply is reported only as a hint.`;
   const reply = response === undefined ? "The leader's reply" : `The reply ${replyText(response)}`;
+  if (response !== undefined && mayMeanAccepted(response))
+    return `${reply} may only mean "accepted". So a lost or late write is reported only as a hint. If the reply does promise a commit, name its field with "ok" under "client" in ${setupName}.`;
   return `${reply} may only mean "accepted", because the leader did not always wait until a majority had the entry. So a lost or late write is reported only as a hint. If the reply does promise a commit, put the lines for "client" into ${setupName}.`;
 }
 

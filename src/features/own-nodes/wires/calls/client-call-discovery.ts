@@ -89,7 +89,7 @@ export class ClientCallDiscovery implements ClientApiDiscovery {
       const result = await tryCalls({ ...view, ...dependencies }, allowed, signal);
       this.#dependencies.watch.forget();
       if (result.kind === "found") this.found = result;
-      this.summary = summarizeClientApi(result, areGiven ? reads[0] : undefined);
+      this.summary = summarizeClientApi(result, areGiven ? this.#calls : undefined);
     }
     this.isPending = false;
   }

@@ -9,6 +9,7 @@ import {
 } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { ClientResult, KeyAndValue } from "./client-request.ts";
+import { hasKey } from "./likely-calls/index.ts";
 import { findValueLocation, normalizeReply, saysPending } from "./reply-forms.ts";
 import type { TrialValueReplication, TrialValueWatcher } from "./value-watch.ts";
 
@@ -46,7 +47,13 @@ export interface TrialReply {
 
 /** What the trial calls have shown. */
 export type TrialsResult =
-  | { readonly kind: "none"; readonly calls: number; readonly example: TrialReply | undefined }
+  | {
+      readonly kind: "none";
+      readonly calls: number;
+      /** The writes that were tried, without their queries. */
+      readonly routes: readonly string[];
+      readonly example: TrialReply | undefined;
+    }
   | {
       readonly kind: "found";
       readonly write: ClientCall;
@@ -97,6 +104,7 @@ export class ClientTrials {
   readonly #firstLeader: number | undefined;
   readonly #began = performance.now();
   readonly #replies: TrialReply[] = [];
+  readonly #routes = new Set<string>();
   readonly #readReplies = new Map<ClientCall, WireResponse>();
   #calls = 0;
   #wasDisturbed = false;
@@ -116,15 +124,17 @@ export class ClientTrials {
     const stored: TrialWrite[] = [];
     for await (const write of this.#takenWrites(writes)) {
       const timeout = write.spread.appends.size > 0 ? trialLimits.stepMillis : 0;
-      const read = await this.#readOf(write.keyAndValue, reads, timeout);
+      const fitting = hasKey(write.call.name, write.call.request) ? reads : [];
+      const read = await this.#readOf(write.keyAndValue, fitting, timeout);
       if (read !== undefined) return this.#examine(write, read);
       if (write.spread.appends.size > 0) stored.push(write);
-      if (stored.length >= (reads.length === 0 ? 1 : trialLimits.storedForms)) break;
+      if (stored.length >= (fitting.length === 0 ? 1 : trialLimits.storedForms)) break;
       // Enough time must be left to examine the write that we have.
       if (stored.length > 0 && this.#millis > trialLimits.millis / 3) break;
     }
     if (stored[0] !== undefined) return this.#examine(stored[0], undefined);
-    return { kind: "none", calls: this.#calls, example: mostInformative(this.#replies) };
+    const example = mostInformative(this.#replies);
+    return { kind: "none", calls: this.#calls, routes: [...this.#routes], example };
   }
 
   /** The writes that the leader has sent on, or has at least not refused. */
@@ -137,6 +147,7 @@ export class ClientTrials {
         if (missing.has(routeOf(call))) continue;
         const leader = await this.#leader();
         if (leader === undefined) return;
+        this.#routes.add(routeOf(call));
         const write = await this.#write(call, newKey(), leader);
         const { response, spread } = write;
         if (isWelcome(write)) await this.#awaitSpread(spread, leader);

@@ -61,7 +61,10 @@ export async function readHttpReply(
   // Some programs refuse a vote or an entry with a status such as 400, and still send their term.
   const hasTerm = isJsonObject(values) && Object.keys(values).some((name) => /term/i.test(name));
   if (!hasTerm && (status >= 500 || [404, 405, 415, 422].includes(status))) {
-    return { kind: "failure", text: `the HTTP status ${status}` };
+    // A page of HTML would fill the sentence with its head.
+    const quote =
+      text.trim() === "" || text.includes("</") ? "" : `: “${text.trim().slice(0, 200)}”`;
+    return { kind: "failure", text: `the HTTP status ${status}${quote}` };
   }
   const fields = isJsonObject(values) ? values : { body: values };
   return { kind: "reply", values: { ...fields, httpStatus: status } };

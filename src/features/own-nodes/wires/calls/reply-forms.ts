@@ -30,9 +30,21 @@ export function normalizeReply(
 
 /** Whether a reply says that the write is not done yet. */
 export function saysPending({ status, values }: WireResponse): boolean {
-  const isPending = (leaf: unknown) =>
-    /queued|pending|scheduled|will be|not yet/i.test(String(leaf));
-  return status === "accepted" || leafValuesOf(values).some(([, leaf]) => isPending(leaf));
+  return status === "accepted" || says(values, /queued|pending|scheduled|will be|not yet/i);
+}
+
+/** Whether the words of a reply leave it open that the write is not committed yet. */
+export function mayMeanAccepted(response: WireResponse): boolean {
+  const { values } = response;
+  const isAccepted = says(values, /accepted|received|submitted|proposed|appended/i);
+  return saysPending(response) || (isAccepted && !says(values, /\bcommitted/i));
+}
+
+/** A reply says a word in a text, or as the name of a flag that is true. */
+function says(values: unknown, word: RegExp): boolean {
+  return leafValuesOf(values).some(([path, leaf]) =>
+    word.test(leaf === true ? path : String(leaf)),
+  );
 }
 
 /** Where a reply has the value, as `value` of the setup says it: a field, and the words around the value. */

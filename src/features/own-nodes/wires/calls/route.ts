@@ -1,5 +1,10 @@
 import type { MessageId } from "../../../../trace/index.ts";
-import { messageBytesLimit, type WireMessage, type WireRouter } from "../../wire.ts";
+import {
+  handlerFailureTopic,
+  messageBytesLimit,
+  type WireMessage,
+  type WireRouter,
+} from "../../wire.ts";
 import type { CalleeRegistry } from "./callees.ts";
 import type { ListeningPort } from "./listening-ports.ts";
 
@@ -62,7 +67,7 @@ export function warnOfFailure(route: CallRoute, name: string, failure: string): 
   const { node } = route.to;
   route.router.warn(
     node,
-    `failure of ${name}`,
+    handlerFailureTopic(name),
     `${route.callees.ids[node]} answered ${name} with ${failure.slice(0, 300)}.`,
   );
 }

@@ -57,7 +57,7 @@ async function closePorts(ports: readonly Port[]): Promise<void> {
 class UdpWire implements Wire {
   readonly nodes: readonly WireNode[];
   readonly client: UdpClient;
-  readonly silenceAdvice = `A node is started with a port, its own id and the other ids. It must send a message of the type hello to that UDP port of ${loopback}, and then all its other messages.`;
+  readonly silenceAdvice = `The wire udp is the protocol of Northeastern's course, so nodes that send UDP straight to each other cannot be tested unchanged. A node is started with a port, its own id and the other ids. It must send a message of the type hello to that UDP port of ${loopback}, and then all its other messages.`;
   readonly #ports: readonly Port[];
   readonly #router: WireRouter;
   #closed: Promise<void> | undefined;

@@ -64,7 +64,7 @@ function emptyRoute(path: string): HttpRoute {
 }
 
 /** Undefined if it is a file, or has a parameter that is neither the key nor the value. */
-function pathOf(written: string): string | undefined {
+export function pathOf(written: string): string | undefined {
   const parts = written.split("/").slice(1);
   const placeholders = ["{key}", "{value}"];
   const filled = parts.map((part, at) => {

@@ -1,2 +1,2 @@
-export { likelyCallsOf, type LikelyCalls } from "./likely-calls.ts";
+export { hasKey, likelyCallsOf, type LikelyCalls } from "./likely-calls.ts";
 export type { ProjectText } from "./project-lines.ts";

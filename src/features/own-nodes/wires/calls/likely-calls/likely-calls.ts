@@ -2,6 +2,7 @@ import type { ClientCallSetup } from "../../../setup/index.ts";
 import type { GrpcMethod, RequestField } from "../grpc-methods.ts";
 import { purposeOf, nameParts, type CallPurpose } from "./call-names.ts";
 import { commandFormsIn, type CommandForms, type ReadOrWrite } from "./command-forms.ts";
+import { handlerWritesIn, type HandlerWrite } from "./handler-writes.ts";
 import { httpRoutesIn, type RequestEncoding, type HttpRoute } from "./http-routes.ts";
 import { projectLinesOf, type FileLines, type ProjectText } from "./project-lines.ts";
 import { requestShapesOf, fieldRoleOf, type RequestShape } from "./request-shapes.ts";
@@ -23,7 +24,7 @@ interface Ranked {
   readonly rank: number;
 }
 
-const maxCalls = { write: 40, read: 10 };
+const maxCalls = { write: 40, read: 10, byHandler: 20 };
 
 /** Gathers the calls that are worth a try. None of them is Raft's own, or sounds as if it destroys or manages. */
 export function likelyCallsOf({ methods, texts, httpPorts }: CallSources): LikelyCalls {
@@ -39,10 +40,49 @@ export function likelyCallsOf({ methods, texts, httpPorts }: CallSources): Likel
         ...routes.flatMap((route) => httpCalls(route, port, intent, forms[intent])),
       ]),
     ].toSorted((one, other) => one.rank - other.rank);
-    const once = new Map(ranked.map(({ setup }) => [JSON.stringify(setup), setup]));
-    return [...once.values()].slice(0, maxCalls[intent]);
+    return distinct(ranked.map(({ setup }) => setup)).slice(0, maxCalls[intent]);
   };
-  return { write: callsFor("write"), read: callsFor("read") };
+  const handlers = httpPorts.length > 0 ? handlerWritesIn(files) : [];
+  return {
+    write: withHandlerWrites(callsFor("write"), handlers, httpPorts),
+    read: callsFor("read"),
+  };
+}
+
+/**
+ * Adds the calls that the handlers suggest after those that the names do, which a read may fit. A key and a
+ * value for a handler that ignores them come last, because they would put an empty command into the log.
+ */
+function withHandlerWrites(
+  byName: readonly ClientCallSetup[],
+  handlers: readonly HandlerWrite[],
+  ports: readonly string[],
+): readonly ClientCallSetup[] {
+  const byHandler = distinct(
+    ports.flatMap((port) =>
+      handlers.flatMap(({ verb, path, requests }) =>
+        requests.map((request) => ({ call: `${verb} ${port}${path}`, request })),
+      ),
+    ),
+  ).slice(0, maxCalls.byHandler);
+  const isIgnored = ({ call }: ClientCallSetup) => {
+    const own = handlers.filter(({ verb, path }) =>
+      ports.some((port) => call.split("?")[0] === `${verb} ${port}${path}`),
+    );
+    return own.length > 0 && own.every(({ readsOnlyOwnFields }) => readsOnlyOwnFields);
+  };
+  const withKeys = byName.filter((each) => !isIgnored(each) && hasKey(each.call, each.request));
+  const withoutKeys = byName.filter((each) => !hasKey(each.call, each.request));
+  return distinct([...withKeys, ...withoutKeys, ...byHandler, ...byName]);
+}
+
+/** No read can ask for a command that has no key. */
+export function hasKey(call: string, request: unknown): boolean {
+  return JSON.stringify([call, request]).includes("{key}");
+}
+
+function distinct(calls: readonly ClientCallSetup[]): readonly ClientCallSetup[] {
+  return [...new Map(calls.map((call) => [JSON.stringify(call), call])).values()];
 }
 
 /** Whether the name and the request together ask for this. A read must never be a write in disguise. */

@@ -93,10 +93,15 @@ test("a reply that says queued confirms nothing, and is quoted", async (context)
   assert.doesNotMatch(lab.reading?.lines?.join() ?? "", /"ok"/);
 });
 
-test("if no call writes, there is no client, and one real reply is quoted", async (context) => {
+test("if no call writes, there is no client, the routes are named, and none is offered", async (context) => {
   const lab = await learned(context, { why: "no token" }, "never");
   assert.deepEqual(lab.wire.client?.operations, []);
   assert.match(lab.reading?.example ?? "", /answered status 400, \{"why":"no token"\}/);
+  assert.match(lab.reading?.problem ?? "", /It tried POST \/put\/\{key\}\/\{value\}\. /);
+  assert.equal(
+    lab.reading?.lines?.[1],
+    '  "write": { "call": "?", "request": { "?": "{value}" } },',
+  );
 });
 
 function shortenSteps(context: TestContext): void {

@@ -280,7 +280,7 @@ test("a huge message, garbage and a failed handler each get a sentence", async (
     [
       "node1 sent a request of more than 4 MB in /append",
       "node1 sent something that is neither plain gRPC nor plain HTTP",
-      "node2 answered /vote with the HTTP status 500.",
+      "node2 answered /vote with the HTTP status 500: “oops”.",
     ],
   );
   assert.equal(lab.seen().length, 1);
@@ -356,7 +356,7 @@ const client = {
 const write = { kind: "write", key: "a b", value: "7" } as const;
 const brief = (outcome: ClientOutcome) =>
   Object.entries(outcome)
-    .flatMap(([name, value]) => (name === "reply" ? [] : [String(value)]))
+    .flatMap(([name, value]) => (name === "reply" ? [] : [name === "guess" ? name : String(value)]))
     .join(" ");
 
 test("a client is told ok or refused only by a response that leaves no doubt", async (context) => {
@@ -380,6 +380,9 @@ test("a client is told ok or refused only by a response that leaves no doubt", a
     ["write", 204, "", "ok"],
     ["write", 202, '{"success":true}', "unknown"],
     ["write", 200, '{"status":"queued"}', "unknown"],
+    ["write", 200, '{"ok":true,"accepted":true,"queued":true}', "unknown"],
+    ["write", 200, '{"ok":true,"message":"Stroke accepted"}', "ok guess"],
+    ["write", 200, '{"accepted":true,"committed":true,"queued":false}', "ok"],
     ["write", 200, '{"status":"ok","committed":false}', "unknown"],
     ["write", 200, '{"success":false,"leader_id":1}', "unknown"],
     ["write", 503, '{"error":"timeout"}', "unknown"],

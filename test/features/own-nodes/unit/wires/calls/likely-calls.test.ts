@@ -58,3 +58,88 @@ test("no key is put where a route takes an address", () => {
     [],
   ]);
 });
+
+const ifLeader = 'if (role !== "leader") return;';
+const express = (path: string, ...lines: readonly string[]) =>
+  `app.post("${path}", (req, res) => {\n  ${lines.join("\n  ")}\n});\n`;
+const marked = '{"id":"{value}"}';
+
+for (const [what, text, write] of [
+  [
+    "a route that is named after its thing",
+    express("/pin", ifLeader, "log.push(req.body.pin);"),
+    `POST /pin {"pin":${marked}}`,
+  ],
+  [
+    "a known route that reads another field",
+    express("/client-pin", ifLeader, "const { pin, boardId } = req.body;"),
+    `POST /client-pin {"pin":${marked}}`,
+  ],
+  [
+    "a route with append in its name, which reads no term",
+    express("/append-pin", "const body = req.body;", "add(body.pin);") +
+      `function add(pin) {\n  ${ifLeader}\n}`,
+    `POST /append-pin {"pin":${marked}}`,
+  ],
+  [
+    "a handler that stores its whole body",
+    express("/intake", ifLeader, "log.push({ term, data: req.body });"),
+    `POST /intake ${marked}`,
+  ],
+  [
+    "a handler that checks its fields in another function",
+    express("/pin", ifLeader, "if (!isPin(req.body.pin)) return;") +
+      'function isPin(pin) {\n  if (pin.type !== "dot" || typeof pin.size !== "number") return;\n  return Array.isArray(pin.tags) && pin.text.trim();\n}',
+    'POST /pin {"pin":{"type":"dot","size":1,"tags":["{value}","{value}"],"text":"{value}"}}',
+  ],
+  [
+    "a route that only names its handler",
+    `router.put("/pin", onPin);\nconst onPin = async (req, res) => {\n  ${ifLeader}\n  const { x, y } = req.body;\n};`,
+    'PUT /pin {"x":"{value}","y":"{value}"}',
+  ],
+  [
+    "a server without a framework",
+    `if (request.url === "/pin") reply = role === "leader" && submit(body.pin);`,
+    `POST /pin {"pin":${marked}}`,
+  ],
+  [
+    "a handler of Flask",
+    `@app.route("/pin", methods=["POST"])\ndef on_pin():\n  if not is_leader(): return\n  data = request.get_json(force=True)\n  log.append(data.get("pin"))`,
+    `POST /pin {"pin":${marked}}`,
+  ],
+  [
+    "a model of FastAPI",
+    `class Pin(BaseModel):\n  size: float\n  colour: str = "red"\n@app.post("/pin")\nasync def on_pin(pin: Pin):\n  if not is_leader(): return`,
+    'POST /pin {"size":1,"colour":"{value}"}',
+  ],
+  [
+    "a struct of Go",
+    'type Pin struct {\n\tSize int `json:"size"`\n\tColour string `json:"colour"`\n}\nmux.HandleFunc("/pin", n.onPin)\nfunc (n *Node) onPin(w Writer, r *Request) {\n\tvar pin Pin\n\tjson.NewDecoder(r.Body).Decode(&pin)\n\tif n.role != Leader {}\n}',
+    'POST /pin {"size":1,"colour":"{value}"}',
+  ],
+] as const) {
+  test(`the first write has the value where it is read, for ${what}`, () => {
+    assert.equal(callsIn(text, "js")[0]?.[0], write);
+  });
+}
+
+test("no handler is tried that reads Raft's fields, manages, or does not ask who leads", () => {
+  for (const text of [
+    express("/push", ifLeader, "const { pin, term: theirs } = req.body;"),
+    express("/push", "node.take(req.body);") + `take({ pin, leaderId }) {\n  ${ifLeader}\n}`,
+    express("/push", ifLeader, "add(req.body.pin);") + express("/push", "see(req.body.term);"),
+    express("/append-pin", ifLeader),
+    express("/merge", "log.push(req.body.pin);"),
+    ...["/clear", "/undo", "/stepdown", "/remove-pin"].map((path) =>
+      express(path, ifLeader, "log.push(req.body.pin);"),
+    ),
+  ])
+    assert.deepEqual(callsIn(text, "js")[0], [], text);
+});
+
+test("a write with a key comes before one that only a handler suggests", () => {
+  const text =
+    express("/pin", ifLeader, "add(req.body.pin);") +
+    express("/put", ifLeader, "const { key, value } = req.body;");
+  assert.equal(callsIn(text, "js")[0]?.[0], 'POST /put {"key":"{key}","value":"{value}"}');
+});

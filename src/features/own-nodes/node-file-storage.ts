@@ -6,13 +6,24 @@ import { sleep } from "../../platform/index.ts";
 import {
   makeRunFolder,
   readRegular,
+  runFoldersName,
   writeAtomically,
   listFolder,
 } from "../../platform/node/index.ts";
 import { fileKindOfName } from "../../sources/text/index.ts";
-import { toolFolderNames } from "./is-unchanged-since.ts";
 import type { SavedNodeFiles } from "./own-nodes-run.ts";
 import { holdsPackages, type Setup } from "./setup/index.ts";
+
+/** Tools write into these folders. A node does not keep its state there. */
+const toolFolderNames: ReadonlySet<string> = new Set([
+  ".git",
+  ".venv",
+  ".vscode",
+  "__pycache__",
+  "node_modules",
+  "venv",
+  runFoldersName,
+]);
 
 const limits = { files: 500, megabytes: 50, entries: 20_000 };
 

@@ -55,7 +55,7 @@ export interface OwnNodesControl extends RunControl {
 export interface OwnNodesWarning {
   /**
    * `exited`: a node has ended by itself. `silent`: the nodes run, but send no message. `forgetful`: a node
-   * restarts, and seems to save nothing. `limit`: something was too large or too much. `wire`: the wire could
+   * has restarted without its term. `limit`: something was too large or too much. `wire`: the wire could
    * not carry or read something. `traceback`: a node has printed an error with its stack, and lives on.
    */
   readonly kind: "exited" | "silent" | "forgetful" | "limit" | "wire" | "traceback";
@@ -112,6 +112,10 @@ export interface OwnNodesResult {
   readonly obstacle?: { readonly text: string; readonly isOfProgram: boolean } | undefined;
   /** Whether a leader has confirmed writes, and has then kept sending heartbeats with an empty log. */
   readonly hasUnsentWrites: boolean;
+  /** Whether each reply that confirmed a write may only mean "accepted". */
+  readonly hasOnlyGuessedWrites: boolean;
+  /** Quotes the first error with which a node has answered a call of Raft. */
+  readonly handlerFailure?: string | undefined;
   /** Whether a node has restarted without its term. */
   readonly hasLostTerm: boolean;
   /** Missing if the nodes wrote no file that is kept. */

@@ -1,12 +1,11 @@
 import { errorText } from "../../platform/node/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import { NodeFileStorage } from "./node-file-storage.ts";
-import { isUnchangedSince } from "./is-unchanged-since.ts";
 import { mentionsCas } from "./mentions-cas.ts";
 import { OutputFileFollower } from "./output-file-follower.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
-import { readProjectFiles } from "./proposal/index.ts";
+import { findOtherProtocol, readProjectFiles, type ProjectFile } from "./proposal/index.ts";
 import { MessageReader } from "./message-reading/index.ts";
 import { openRoutedSource, type Launcher, type ReadyNodes } from "./router/index.ts";
 import { prepareLaunches, type PreparedLaunches, type Setup } from "./setup/index.ts";
@@ -30,7 +29,10 @@ async function makeReady(
   router: WireRouter,
   { onFolder }: OwnNodesOptions,
 ): Promise<ReadyNodes> {
-  const wire = await openWire(setup, router);
+  const usesSockets = setup.wire !== "maelstrom" && setup.wire !== "raftos";
+  const files = usesSockets ? (await readProjectFiles(setup.project)).files : [];
+  const otherProtocol = await findOtherProtocol(files);
+  const wire = await openWire(setup, router, files);
   const launches = await prepareLaunches(setup, wire.nodes).catch(async (error: unknown) => {
     await wire.close();
     throw new StartFailure(`The folders of the nodes could not be made. ${errorText(error)}`, {
@@ -42,6 +44,7 @@ async function makeReady(
   return {
     wireName: setup.wire,
     wire,
+    otherProtocol,
     oldFiles: launches.oldFiles,
     launcher: launcherOf(launches, setup, wire, await followersOf(launches, wire)),
     readerFor: (run) => new MessageReader(run, setup.messages),
@@ -54,7 +57,11 @@ async function makeReady(
   };
 }
 
-async function openWire(setup: Setup, router: WireRouter): Promise<Wire> {
+async function openWire(
+  setup: Setup,
+  router: WireRouter,
+  files: readonly ProjectFile[],
+): Promise<Wire> {
   switch (setup.wire) {
     case "maelstrom":
       return openMaelstromWire(setup, router, await mentionsCas(setup.project));
@@ -62,7 +69,7 @@ async function openWire(setup: Setup, router: WireRouter): Promise<Wire> {
       return openUdpWire(setup, router);
     case "grpc":
     case "http":
-      return openRpcWire(setup, router, (await readProjectFiles(setup.project)).files);
+      return openRpcWire(setup, router, files);
     case "raftos":
       return openRaftosWire(setup, router);
     default:
@@ -91,7 +98,6 @@ function launcherOf(
   wire: Wire,
   followers: readonly OutputFileFollower[],
 ): Launcher {
-  const prepared = Date.now();
   const launchOf = (node: number) => {
     const launch = nodes[node];
     invariant(launch !== undefined, "each node of the wire has a launch");
@@ -103,10 +109,5 @@ function launcherOf(
       return followers[node]?.follow(process) ?? process;
     },
     named: (text) => withNodeNames(text, setup, wire.nodes, scratchFolders),
-    hasSavedNothing: (node) =>
-      isUnchangedSince(
-        [...scratchFolders.slice(node, node + 1), launchOf(node).folder],
-        prepared,
-      ).catch(() => false),
   };
 }

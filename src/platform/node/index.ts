@@ -23,7 +23,7 @@ export {
   writeDurably,
   type FileAccessMode,
 } from "./regular-file.ts";
-export { listFolder, streamFolder, type FolderEntry } from "./list-folder.ts";
+export { listFolder, type FolderEntry } from "./list-folder.ts";
 export { pathExists } from "./path-exists.ts";
 export { makeRunFolder, runFolderNumber, runFoldersIn, runFoldersName } from "./run-folders.ts";
 export { withFileLock } from "./with-file-lock.ts";

@@ -1,5 +1,5 @@
 import type { Dirent } from "node:fs";
-import { lstat, opendir, readdir } from "node:fs/promises";
+import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 
 /** A name in a folder, and what it belongs to. A link is neither a file nor a folder. */
@@ -15,13 +15,6 @@ export async function listFolder(folder: string): Promise<FolderEntry[]> {
     entries.push(entry.isSymbolicLink() ? await withTrueType(folder, entry) : entry);
   }
   return entries;
-}
-
-/** As `listFolder`, for a caller that may stop early in a huge folder. An unreadable folder has no entries. */
-export async function* streamFolder(folder: string): AsyncIterable<FolderEntry> {
-  for await (const entry of await opendir(folder).catch(() => [])) {
-    yield entry.isSymbolicLink() ? await withTrueType(folder, entry) : entry;
-  }
 }
 
 /**

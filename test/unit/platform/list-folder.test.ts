@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { listFolder, streamFolder, type FolderEntry } from "../../../src/platform/node/index.ts";
+import { listFolder, type FolderEntry } from "../../../src/platform/node/index.ts";
 import { imitateOneDrive } from "../../support/one-drive.ts";
 import { folderFor } from "../sources/live/folders.ts";
 
@@ -21,8 +21,5 @@ for (const where of ["on a plain disk", "in OneDrive"]) {
     if (where === "in OneDrive") imitateOneDrive(t);
     const expected = ["file true false false", "folder false true false", "link false false true"];
     assert.deepEqual(typesOf(await listFolder(folder)), expected);
-    const streamed: FolderEntry[] = [];
-    for await (const entry of streamFolder(folder)) streamed.push(entry);
-    assert.deepEqual(typesOf(streamed), expected);
   });
 }

@@ -138,6 +138,11 @@ export class MessageReader {
     return this.#gaps.has("lostTerm");
   }
 
+  /** The first node of which `hasLostTerm` speaks. */
+  get nodeWithoutTerm(): NodeId | undefined {
+    return this.#ruleRunner.nodeWithoutTerm;
+  }
+
   /** Whether a node has restarted without its term or its log. */
   get hasForgotten(): boolean {
     return this.hasLostTerm || this.#gaps.has("forgetful");
@@ -409,7 +414,17 @@ export class MessageReader {
     const ownTerm = isVote && !isYes && term === shown.term ? undefined : term;
     if (isYes && term !== undefined) this.#voteForms.grant(pair.asked.form, request, term);
     const said = { term: ownTerm, isGranted: isYes };
-    const call = this.#callTracker.replied(pair, said, isSure && !isForOther && !isToBeat);
+    // Some nodes say "ok" to every bare heartbeat, and refuse an old one only by their newer term.
+    const isBareBeat =
+      shown.kind === "AppendEntries" &&
+      shown.prevLogIndex === undefined &&
+      shown.entries.length === 0;
+    const mayRefuse = isBareBeat && isYes && (term ?? 0) > shown.term;
+    const call = this.#callTracker.replied(
+      pair,
+      said,
+      isSure && !isForOther && !isToBeat && !mayRefuse,
+    );
     if (!isSure) this.#ruleRunner.noteLoosePair();
     if (name !== "error") this.#ruleRunner.replies.note(request, !isBare);
     if (!isBare) {

@@ -81,6 +81,7 @@ export class MessageRuleRunner {
   #at: TraceEvent | undefined;
   /** What the rules will get once an assumption is decided. Undefined while they get everything at once. */
   #held: (() => void)[] | undefined;
+  #nodeWithoutTerm: NodeId | undefined;
   #isStopped = false;
   #hasEntries = false;
 
@@ -93,6 +94,11 @@ export class MessageRuleRunner {
       logOf,
       messageDetectors,
     );
+  }
+
+  /** The first node that has restarted without its term and its log. */
+  get nodeWithoutTerm(): NodeId | undefined {
+    return this.#nodeWithoutTerm;
   }
 
   get coverage(): Coverage {
@@ -281,7 +287,9 @@ export class MessageRuleRunner {
     if (happened.kind !== "called") return;
     const kept = restarts.send(happened.call);
     if (kept === "term") happened.call.hasKeptTerm = true;
-    if (kept === "nothing") this.#gaps.cut("lostTerm", this.#run.nodes[happened.call.from]);
+    if (kept !== "nothing") return;
+    this.#nodeWithoutTerm ??= this.#run.nodes[happened.call.from];
+    this.#gaps.cut("lostTerm", this.#run.nodes[happened.call.from]);
   }
 
   #follow(happened: UntimedFact): void {
@@ -361,6 +369,6 @@ const nodeNumbers = /\b[Nn]odes? \d{1,3}(?:(?:, | and )\d{1,3}\b(?! of)){0,20}\b
 function withOwnNames(text: string, nodes: readonly NodeId[]): string {
   return text.replace(nodeNumbers, (found) => {
     const named = found.replace(/\d{1,3}/g, (number) => nodes[Number(number)] ?? number);
-    return named.replace(/^nodes? (?=node)/i, "");
+    return named.replace(/^nodes? (?=node|replica|server|peer)/i, "");
   });
 }

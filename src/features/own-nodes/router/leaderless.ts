@@ -22,6 +22,11 @@ export class LeaderlessTimer {
     return this.#longestMillis < longMillis ? undefined : Math.floor(this.#longestMillis / 1000);
   }
 
+  /** When the present time without a leader began. Undefined outside such a time. */
+  get since(): Millis | undefined {
+    return this.#since;
+  }
+
   look(time: Millis, { nodes, leader, reaches }: ConnectivitySnapshot): void {
     const hasMajority = (node: NodeId) => {
       const group = nodes.filter((other) => reaches(node, other) && reaches(other, node));

@@ -12,6 +12,8 @@ export interface RouterLimits {
   readonly unreadBytes: number;
   /** If no node has sent a message after this time, the user is told. Some wait 10 s before an election. */
   readonly silenceMillis: Millis;
+  /** The same for nodes whose code shows a protocol that no wire carries. The run then ends. */
+  readonly otherProtocolMillis: Millis;
   /** How long a user's submit or read waits for the node's response. */
   readonly responseTimeoutMillis: Millis;
 }
@@ -23,6 +25,7 @@ export const routerLimits: RouterLimits = {
   unread: 50_000,
   unreadBytes: 64 * 2 ** 20,
   silenceMillis: 15_000,
+  otherProtocolMillis: 5000,
   responseTimeoutMillis: 5000,
 };
 

@@ -14,8 +14,6 @@ export interface Launcher {
   start(node: number, listener: ProcessListener): RunningNode;
   /** Names the nodes in an error, in place of the ports and folders of this run. */
   named(this: void, text: string): string;
-  /** True if the node has written no file, as far as we can see. Never rejects. */
-  hasSavedNothing(node: number): Promise<boolean>;
 }
 
 export type RunningNode = Pick<NodeProcess, "ended" | "lastLines" | "write" | "print" | "kill">;
@@ -105,19 +103,10 @@ export class NodeProcesses {
   }
 
   async #restart(node: number, action: ActionId): Promise<void> {
-    const { launcher, members, wire, warnings, hasBegun } = this.#options;
     // The old process holds its port and its files until it has ended.
     await this.#ends.get(node);
-    // Before the first message, a node has had nothing to save.
-    const hasSavedNothing = hasBegun() && (await launcher.hasSavedNothing(node));
-    await wire.prepareRestart?.(node);
-    if (this.#isClosed) return;
-    if (hasSavedNothing) {
-      const { id = null, name = "" } = members[node] ?? {};
-      const text = `${name} seems to save nothing: no file in its folder has changed. If so, it restarts without its term, its vote and its log, and Raft is no longer safe (§5.2, §5.4). A node must save these before it replies.`;
-      warnings.reportOnce("", { kind: "forgetful", node: id, text });
-    }
-    this.#start(node, action);
+    await this.#options.wire.prepareRestart?.(node);
+    if (!this.#isClosed) this.#start(node, action);
   }
 
   #start(node: number, action: ActionId | null): void {

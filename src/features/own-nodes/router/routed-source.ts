@@ -6,7 +6,10 @@ import { Router, type RouterOptions } from "./router.ts";
 import { WarningReporter } from "./warnings.ts";
 
 /** Nodes that are ready to start, with their open wire. */
-export interface ReadyNodes extends Pick<RouterOptions, "wire" | "launcher" | "readerFor"> {
+export interface ReadyNodes extends Pick<
+  RouterOptions,
+  "wire" | "launcher" | "readerFor" | "otherProtocol"
+> {
   readonly wireName: string;
   readonly oldFiles?: number;
   /** Closes the wire, keeps what the nodes wrote, and removes what was made for them. Never rejects. */

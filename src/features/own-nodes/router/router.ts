@@ -23,6 +23,7 @@ import type {
 } from "../message-reading/index.ts";
 import {
   displayNameOfNodeId,
+  handlerFailureTopic,
   otherProtocolTopic,
   type ClientOperation,
   type ClientOutcome,
@@ -39,6 +40,7 @@ import { ObservationBacklog } from "./backlog.ts";
 import { operationOf, RedirectFollowingClient, type ClientAction } from "./clients.ts";
 import { LeaderlessTimer } from "./leaderless.ts";
 import type { RouterLimits } from "./limits.ts";
+import { LostElectionDetector } from "./lost-election.ts";
 import { NodeProcesses, type Launcher } from "./node-processes.ts";
 import { RouterNetwork } from "./network.ts";
 import { RaftosFindingAttribution } from "./raftos-blame.ts";
@@ -47,6 +49,8 @@ import type { WarningReporter } from "./warnings.ts";
 
 export interface RouterOptions {
   readonly wire: Wire;
+  /** Says that the project's code shows a protocol which no wire carries. One message disproves it. */
+  readonly otherProtocol?: string | undefined;
   readonly launcher: Launcher;
   readonly readerFor: (run: MessageReaderContext) => MessageReader;
   readonly warnings: WarningReporter;
@@ -76,6 +80,8 @@ const addressWait = { timeoutMillis: 10_000, intervalMillis: 20 };
 /** A run may be saved while it goes on, so its description is renewed this often. */
 const describeMillis = 1000;
 
+const maxTopics = 200;
+
 const singleNode = {
   text: "A single node cannot be tested, because Raft Lab checks the messages between nodes. Start 3 nodes or more.",
   prevents: "there is only one node",
@@ -93,11 +99,15 @@ export class Router implements WireRouter, OwnNodesControl {
   readonly #writer: RunWriter;
   readonly #blame: RaftosFindingAttribution | undefined;
   readonly #leaderless = new LeaderlessTimer();
+  readonly #lostElection: LostElectionDetector;
   readonly #outcomes = new OutcomeWaiter();
   readonly #listeners = new Set<(event: TraceEvent) => void>();
   readonly #senders = new Set<number>();
   /** The warning about each node that sends in a protocol which the wire cannot carry. */
   readonly #otherProtocols = new Map<number | null, string>();
+  /** The first warning of the wire about each topic. */
+  readonly #wireWarnings = new Map<string, string>();
+  readonly #brokenRules = new Set<Finding["rule"]>();
   #onFailure: ((failure: StartFailure) => void) | undefined;
   #into: RunSink | undefined;
   /** The start of the run on the clock of `performance.now`. */
@@ -118,6 +128,7 @@ export class Router implements WireRouter, OwnNodesControl {
     this.#options = options;
     this.#ids = nodes;
     this.#backlog = backlog;
+    this.#lostElection = new LostElectionDetector(nodes);
     this.#blame = wire.isScripted === true ? new RaftosFindingAttribution() : undefined;
     this.#network = new RouterNetwork({ nodes, seed, limits, backlog, now, isUp, onLimit });
     this.#clients = wire.client && new RedirectFollowingClient(wire.client, backlog, isUp);
@@ -162,9 +173,12 @@ export class Router implements WireRouter, OwnNodesControl {
     if (this.#network.count > 0) return undefined;
     if (this.#lives.obstacle !== undefined) return this.#lives.obstacle;
     if (this.#ids.length === 1) return singleNode;
-    const [text] = this.#otherProtocols.values();
+    const { otherProtocol, limits } = this.#options;
     const isMajority = this.#otherProtocols.size > this.#ids.length / 2;
-    if (text === undefined || !isMajority) return undefined;
+    const isSilent = this.#now() >= limits.otherProtocolMillis;
+    const [seen] = isMajority ? this.#otherProtocols.values() : [];
+    const text = seen ?? (isSilent ? otherProtocol : undefined);
+    if (text === undefined) return undefined;
     return { text, prevents: "Raft Lab cannot forward the protocol of the nodes" };
   }
 
@@ -199,9 +213,11 @@ export class Router implements WireRouter, OwnNodesControl {
       await this.#stop(reading);
     }
     if (failure !== undefined) throw failure;
-    const { clients, diagnoses, progress, hasUnsentWrites } = this.#writer.end(
-      this.#backlog.readTime,
-    );
+    const { clients, diagnoses, progress, hasUnsentWrites, hasOnlyGuessedWrites } =
+      this.#writer.end(this.#backlog.readTime);
+    // The rules about messages find a lost election only if it is the last one of the run.
+    const lostElection = this.#lostElection.finding;
+    if (lostElection && !this.#brokenRules.has(lostElection.rule)) this.#note(lostElection);
     if (diagnoses.length > 0)
       into.describe({ diagnoses: this.#blame?.diagnoses(diagnoses) ?? diagnoses });
     const missing = this.#describe(this.isScripted ? [] : clients.missing);
@@ -219,6 +235,8 @@ export class Router implements WireRouter, OwnNodesControl {
       silent: this.#ids.filter((_, node) => !this.#senders.has(node)),
       obstacle: obstacle && { text: obstacle.text, isOfProgram: obstacle === this.#lives.obstacle },
       hasUnsentWrites,
+      hasOnlyGuessedWrites,
+      handlerFailure: this.#handlerFailure(),
       hasLostTerm: this.#writer.reader.hasLostTerm,
       idle: this.#writer.reader.idle,
       leaderlessSeconds: this.#leaderless.seconds,
@@ -233,6 +251,8 @@ export class Router implements WireRouter, OwnNodesControl {
 
   warn(node: number | null, topic: string, text: string): void {
     if (topic === otherProtocolTopic) this.#otherProtocols.set(node, text);
+    if (this.#wireWarnings.size < maxTopics && !this.#wireWarnings.has(topic))
+      this.#wireWarnings.set(topic, text);
     this.#options.warnings.reportOnce(topic, { kind: "wire", node: this.#idOf(node), text });
   }
 
@@ -299,7 +319,10 @@ export class Router implements WireRouter, OwnNodesControl {
       into.begin({ members: this.members });
     }
     await this.#backlog.read(
-      (observation, time) => this.#writer.take(observation, time),
+      (observation, time) => {
+        this.#writer.take(observation, time);
+        this.#reportForgetfulNode();
+      },
       () => into.rest(),
     );
   }
@@ -400,12 +423,14 @@ export class Router implements WireRouter, OwnNodesControl {
   }
 
   #note(finding: Finding): void {
+    this.#brokenRules.add(finding.rule);
     this.#into?.note(this.#blame?.take(finding) ?? finding);
   }
 
   #take(event: TraceEvent): void {
     this.#into?.take(event);
     this.#outcomes.take(event);
+    this.#lostElection.take(event);
     for (const listener of this.#listeners) listener(event);
     if (event.kind === "roleChanged") this.#lookForLeader();
   }
@@ -419,6 +444,7 @@ export class Router implements WireRouter, OwnNodesControl {
       reaches: (from, to) =>
         this.isUp(from) && this.isUp(to) && (from === to || this.#network.isSound(from, to)),
     });
+    this.#lostElection.look(this.readTime(), this.#leaderless.since);
   }
 
   /** The nodes end while the rest is read. Nothing that they do in their last moments is part of the run. */
@@ -436,11 +462,27 @@ export class Router implements WireRouter, OwnNodesControl {
     }
   }
 
+  /** A node may save anywhere, so only its messages can show that it has not. */
+  #reportForgetfulNode(): void {
+    const node = this.#writer.reader.nodeWithoutTerm;
+    if (node === undefined) return;
+    const text = `${displayNameOfNodeId(node)} seems to save nothing: after its restart, it asked for votes without its term and its log. Raft is then no longer safe (§5.2, §5.4). A node must save its term, its vote and its log before it replies.`;
+    this.#options.warnings.reportOnce("", { kind: "forgetful", node, text });
+  }
+
+  /** The first failure of a handler of Raft. A client's call that a node forwards may fail for a good reason. */
+  #handlerFailure(): string | undefined {
+    return this.guesses()
+      .filter(({ kind }) => kind !== "other")
+      .map(({ name }) => this.#wireWarnings.get(handlerFailureTopic(name)))
+      .find((text) => text !== undefined);
+  }
+
   #reportSilence(): void {
     if (this.#network.count > 0 || this.cannotStart) return;
-    const { wire, launcher, warnings } = this.#options;
+    const { wire, otherProtocol, launcher, warnings } = this.#options;
     const seconds = Math.max(1, Math.round(this.#now() / 1000));
-    const text = `Raft Lab has seen no message between the nodes in ${seconds} s. ${wire.silenceAdvice}`;
+    const text = `Raft Lab has seen no message between the nodes in ${seconds} s. ${otherProtocol ?? wire.silenceAdvice}`;
     const printed = this.#ids.map((_, node) => this.#lives.processOf(node)?.lastLines ?? []);
     const lastLines = printed.find(({ length }) => length > 0)?.map(launcher.named) ?? [];
     warnings.reportOnce("", { kind: "silent", node: null, text }, lastLines);

@@ -11,6 +11,7 @@ import type {
   TraceEvent,
 } from "../../../trace/index.ts";
 import type { MessageReader, MessageReaderContext } from "../message-reading/index.ts";
+import { displayNameOfNodeId } from "../wire.ts";
 import { clientRequestHappening, clientResponseHappening } from "./client-events.ts";
 import { processDeathFinding } from "./death-finding.ts";
 import { ProgressMonitor } from "./progress-watch.ts";
@@ -41,6 +42,7 @@ export class RunWriter {
   readonly #leaders = new Map<NodeId, Term>();
   /** For each node that has led: the event with which it first did. */
   readonly #firstLed = new Map<NodeId, number>();
+  #hasSureWrite = false;
   #seq = 0;
   #time: Millis = 0;
 
@@ -57,14 +59,14 @@ export class RunWriter {
       record: (node, happening) => this.#atNode(node, happening),
       found: (finding) => output.note(finding),
     });
-    const idOf = (node: number) => this.#idOf(node);
+    const nameOf = (node: number) => displayNameOfNodeId(this.#idOf(node));
     const onFinding = (finding: Finding) => {
       this.#clientFindings.push(finding);
       output.note(finding);
     };
-    this.#loneWrites = new UnreplicatedWriteDetector(idOf, onFinding);
+    this.#loneWrites = new UnreplicatedWriteDetector(nameOf, onFinding);
     this.#checker = new ClientHistoryChecker(
-      idOf,
+      nameOf,
       onFinding,
       (node, { seq }) => (this.#firstLed.get(this.#idOf(node)) ?? Infinity) < seq,
     );
@@ -147,9 +149,11 @@ export class RunWriter {
         for (const onResponse of this.#responseHandlers.get(question) ?? [])
           onResponse(outcome, at);
         this.#responseHandlers.delete(question);
-        if (question.operation.kind === "write" && outcome.kind === "ok")
-          this.#progress.noteSuccess();
-        return;
+        // A reply that may only mean "accepted" does not show that the nodes work.
+        const isSure = outcome.kind === "ok" && outcome.guess === undefined;
+        if (question.operation.kind !== "write" || !isSure) return;
+        this.#hasSureWrite = true;
+        return this.#progress.noteSuccess();
       }
       case "overflowed":
         this.#loneWrites.stop();
@@ -165,7 +169,9 @@ export class RunWriter {
     const clients = this.#checker.end();
     const hasUnsentWrites = this.#loneWrites.end(this.reader.hasOnlyEmptyLogs);
     const diagnoses = this.reader.end([...this.#clientFindings, ...this.#deaths]);
-    return { clients, diagnoses, hasUnsentWrites, progress: this.#progress.seen };
+    const hasOnlyGuessedWrites = clients.writes > 0 && !this.#hasSureWrite;
+    const progress = this.#progress.seen;
+    return { clients, diagnoses, hasUnsentWrites, hasOnlyGuessedWrites, progress };
   }
 
   #noteDeath(finding: Finding): void {

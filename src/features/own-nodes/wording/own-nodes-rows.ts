@@ -115,7 +115,7 @@ function elects(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
 }
 
 function replicates(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
-  const { progress, coverage, clients, hasUnsentWrites } = nodes.result;
+  const { progress, coverage, clients, hasUnsentWrites, hasOnlyGuessedWrites } = nodes.result;
   if (lacksLeader(nodes)) return notTested(t("This needs a leader."));
   if (hasUnsentWrites)
     return no(
@@ -128,7 +128,8 @@ function replicates(nodes: OwnNodesSummaryInput, t: Translate): RowResult {
     return notTested(t("The leader sent entries, but no follower was seen to accept one."));
   if (coverage.exercised.commits > 0)
     return yes(t("Followers accepted entries, and the leader committed them."));
-  if (clients.writes > 0) return yes(t("Followers accepted entries, and writes were confirmed."));
+  if (clients.writes > 0 && hasOnlyGuessedWrites !== true)
+    return yes(t("Followers accepted entries, and writes were confirmed."));
   return notTested(t("Followers accepted entries, but no commit was seen."));
 }
 

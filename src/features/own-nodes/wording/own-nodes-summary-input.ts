@@ -19,6 +19,8 @@ export interface OwnNodesSummaryInput {
     readonly silent: readonly NodeId[];
     readonly obstacle?: { readonly text: string; readonly isOfProgram: boolean } | undefined;
     readonly hasUnsentWrites: boolean;
+    readonly hasOnlyGuessedWrites?: boolean;
+    readonly handlerFailure?: string | undefined;
     readonly hasLostTerm: boolean;
     readonly clients: ClientsSummary;
     readonly clientReading?:

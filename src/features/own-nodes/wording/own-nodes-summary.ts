@@ -15,13 +15,15 @@ export function ownNodesSummary(nodes: OwnNodesSummaryInput, t: Translate): OwnN
   const { result, series } = nodes;
   const rows = ownNodesRows(nodes, t);
   const hasMessages = result.messages > 0;
+  const isNew = (note: string) => rows.every(({ text }) => text !== note);
+  // What went wrong in the run matters more than advice about clients.
+  const events = [...endTexts(nodes, t), ...(hasMessages ? (series?.remarks ?? []) : [])];
+  const others = [...clientTexts(nodes), ...oldFilesTexts(nodes, t), ...savedFilesTexts(nodes, t)];
+  const gaps = hasMessages && nodes.hasLed ? clientGaps(nodes, t) : [];
   const notes = [
-    ...endTexts(nodes, t),
-    ...(hasMessages ? (series?.remarks ?? []) : []),
-    ...clientTexts(nodes),
-    ...oldFilesTexts(nodes, t),
-    ...savedFilesTexts(nodes, t),
-  ].filter((note) => rows.every(({ text }) => text !== note));
+    ...events.filter(isNew),
+    ...coverageGapLines({ gaps, notes: others.filter(isNew) }, t),
+  ];
   if (!hasMessages) {
     const sentence = t("Raft Lab read no message between the nodes, so nothing was checked.");
     return { rows, result: [sentence], notes, details: [] };
@@ -29,7 +31,7 @@ export function ownNodesSummary(nodes: OwnNodesSummaryInput, t: Translate): OwnN
   return {
     rows,
     result: [resultText(nodes, rows, t), t("Exercised: {0}.", exercisedBy(nodes, t).join(", "))],
-    notes: coverageGapLines({ gaps: nodes.hasLed ? clientGaps(nodes, t) : [], notes }, t),
+    notes,
     details: detailLines(nodes, t),
   };
 }
@@ -113,7 +115,7 @@ function clientTexts(nodes: OwnNodesSummaryInput): readonly string[] {
 
 /** What has happened to the run and its processes, apart from the findings. */
 function endTexts({ result, series }: OwnNodesSummaryInput, t: Translate): readonly string[] {
-  const { warnings, leaderlessSeconds } = result;
+  const { warnings, handlerFailure, leaderlessSeconds } = result;
   const ends = warnings.filter((one) => one.kind === "exited" && !one.hasDied && !one.isPlanned);
   const errors = warnings.filter(({ kind }) => kind === "traceback");
   return [
@@ -123,6 +125,7 @@ function endTexts({ result, series }: OwnNodesSummaryInput, t: Translate): reado
     ends.length > 1 && t("Nodes ended in this way {0} times.", ends.length),
     // An error that names no node is one of the library, with its explanation.
     ...errors.filter(({ node }, at) => at === 0 || node === null).map(({ text }) => text),
+    handlerFailure,
     leaderlessSeconds !== undefined &&
       t(
         "Your nodes were without a leader for {0} s, although a majority was running and connected.",

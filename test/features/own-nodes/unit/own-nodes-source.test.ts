@@ -6,8 +6,6 @@ import { test, type TestContext } from "node:test";
 import { Run } from "../../../../src/run/index.ts";
 import { noCorrections } from "../../../../src/features/message-checks/translation/index.ts";
 import { openOwnNodes, StartFailure } from "../../../../src/features/own-nodes/index.ts";
-import { until } from "../../../support/until.ts";
-import { longTest } from "../../../support/long-test.ts";
 
 /** Runs a real process for each command, in an empty project. */
 async function started(context: TestContext, commands: readonly (readonly string[])[]) {
@@ -18,19 +16,14 @@ async function started(context: TestContext, commands: readonly (readonly string
     { wire: "maelstrom", nodes, ...folders, proto: [], messages: noCorrections },
     { name: "lab", seed: 1 },
   );
-  const [run, stopping, printed] = [new Run(source), new AbortController(), [] as string[]];
-  const ended = run.start(stopping.signal, {
-    onEvent: (event) => void (event.kind === "printed" && printed.push(event.text)),
-  });
-  const stop = () => {
-    stopping.abort();
-    return ended;
-  };
+  const stopping = new AbortController();
+  const ended = new Run(source).start(stopping.signal);
   context.after(async () => {
-    await stop().catch(() => {});
+    stopping.abort();
+    await ended.catch(() => {});
     await rm(project, { recursive: true });
   });
-  return { control: source.control, ended, printed, stop };
+  return { ended };
 }
 
 test("a program that does not exist fails the start, with what to do", async (context) => {
@@ -40,25 +33,4 @@ test("a program that does not exist fails the start, with what to do", async (co
     assert.match(error.message, /n0 could not start\. .*no-such-node.*Build it first/);
     return true;
   });
-});
-
-longTest("only a node that has written no file restarts with a warning", async (context) => {
-  const message = JSON.stringify({ src: "n0", dest: "n1", body: { type: "hello" } });
-  const idle = 'console.error("up"); process.stdin.resume()';
-  const saving = `fs.writeFileSync(process.argv[1] + "/term", "1"); console.log('${message}'); ${idle}`;
-  const { control, printed, stop } = await started(context, [
-    [process.execPath, "-e", saving, "{folder}"],
-    [process.execPath, "-e", idle],
-  ]);
-  await until("both nodes", () => printed[1]);
-  await until("a message", () => control.guesses()[0]);
-  for (const { id: node } of control.members) {
-    await control.perform({ kind: "crash", node });
-    assert.deepEqual(await control.perform({ kind: "restart", node }), { kind: "done" });
-  }
-  const forgetful = (await stop()).warnings.filter(({ kind }) => kind === "forgetful");
-  assert.deepEqual(
-    forgetful.map(({ node }) => node),
-    ["n1"],
-  );
 });

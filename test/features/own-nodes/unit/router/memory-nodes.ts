@@ -67,15 +67,21 @@ export interface MemoryOptions {
   readonly perform?: WireClient["perform"];
   readonly learning?: WireClient["learning"];
   readonly isScripted?: boolean;
-  readonly savesNothing?: boolean;
+  readonly ids?: readonly string[];
+  readonly otherProtocol?: string;
   readonly prepareRestart?: (node: number) => Promise<void>;
 }
 
-const ids = ["a", "b", "c"];
-
 /** Runs the nodes a, b and c on a wire in memory. The test sends their messages. */
 export async function memoryNodes(context: TestContext, options: MemoryOptions = {}) {
-  const { seed = 1, perform, learning, prepareRestart, savesNothing = false } = options;
+  const {
+    seed = 1,
+    perform,
+    learning,
+    prepareRestart,
+    otherProtocol,
+    ids = ["a", "b", "c"],
+  } = options;
   const processes: MemoryProcess[][] = ids.map(() => []);
   const warnings: OwnNodesWarning[] = [];
   const events: TraceEvent[] = [];
@@ -86,6 +92,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
       router = given;
       return {
         wireName: "memory",
+        otherProtocol,
         wire: {
           nodes: ids.map((id) => ({ id, address: "", reaches: ids })),
           silenceAdvice: "Say hello first.",
@@ -106,7 +113,6 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
             return started;
           },
           named: (text) => text,
-          hasSavedNothing: () => nextTurn(savesNothing),
         },
         readerFor: (run) => new MessageReader(run, noCorrections),
         close: async () => void (wire.isClosed = true),

@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { detailsOf, raftosViolationNotice } from "../../../../../src/rules/index.ts";
 import { StartFailure } from "../../../../../src/features/own-nodes/index.ts";
 import { ClientCallDiscovery } from "../../../../../src/features/own-nodes/wires/calls/client-call-discovery.ts";
@@ -48,7 +49,7 @@ test("the wire prepares a restart before the new process starts", async (context
 });
 
 test("the end of the run ends every process and closes the wire, also during a restart", async (context) => {
-  const nodes = await memoryNodes(context);
+  const nodes = await memoryNodes(context, { prepareRestart: () => nextTurn() });
   await elect(nodes);
   await nodes.perform({ kind: "crash", node: "a" });
   const restart = nodes.control.perform({ kind: "restart", node: "a" });
@@ -63,15 +64,30 @@ test("the end of the run ends every process and closes the wire, also during a r
   assert.deepEqual(await nodes.control.perform({ kind: "healAll" }), { kind: "stopped" });
 });
 
-test("a node that saves nothing restarts with a warning, and its second vote is blamed on forgetting", async (context) => {
-  const nodes = await memoryNodes(context, { savesNothing: true });
+test("a node is said to save nothing only when its request for votes shows that", async (context) => {
+  for (const [term, warnings] of [
+    [1, [["forgetful", "b"]]],
+    [2, []],
+  ] as const) {
+    const nodes = await memoryNodes(context);
+    await elect(nodes);
+    await nodes.perform({ kind: "crash", node: "b" });
+    await nodes.perform({ kind: "restart", node: "b" });
+    assert.equal(nodes.warnings.length, 0);
+    nodes.vote("c", "b", term);
+    await nodes.settled();
+    assert.deepEqual(
+      nodes.warnings.map(({ kind, node }) => [kind, node]),
+      warnings,
+    );
+  }
+});
+
+test("a second vote after a restart is blamed on forgetting", async (context) => {
+  const nodes = await memoryNodes(context);
   await elect(nodes);
   await nodes.perform({ kind: "crash", node: "b" });
   await nodes.perform({ kind: "restart", node: "b" });
-  assert.deepEqual(
-    nodes.warnings.map(({ kind, node }) => [kind, node]),
-    [["forgetful", "b"]],
-  );
   nodes.vote("b", "c", 1);
   await nodes.stop();
   const { findings } = nodes.run.history;
@@ -263,13 +279,6 @@ test("what a process still sends after its crash is lost, and is not in the run"
   await nodes.perform({ kind: "crash", node: "a" });
   assert.equal(nodes.heartbeat("a", "b").fate, "lost");
   assert.equal((await nodes.stop()).messages, 0);
-});
-
-test("a restart before the first message gets no warning: the node had nothing to save", async (context) => {
-  const nodes = await memoryNodes(context, { savesNothing: true });
-  await nodes.perform({ kind: "crash", node: "a" });
-  assert.deepEqual(await nodes.perform({ kind: "restart", node: "a" }), { kind: "done" });
-  assert.deepEqual(nodes.warnings, []);
 });
 
 test("if only one node cannot start, the others run on, and its reason is not lost", async (context) => {

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { otherProtocolTopic } from "../../../../../src/features/own-nodes/wire.ts";
+import {
+  handlerFailureTopic,
+  otherProtocolTopic,
+} from "../../../../../src/features/own-nodes/wire.ts";
 import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
 
 /** a leads, and confirms a write of 1001. `meanwhile` runs before its reply. */
@@ -88,4 +91,76 @@ test("another protocol ends the wait only if a majority uses it, and no message 
   assert.equal(control.cannotStart, true);
   heartbeat("a", "b");
   assert.equal(control.cannotStart, false);
+});
+
+test("a protocol that the code shows ends the wait, unless a message comes in time", async (context) => {
+  const otherProtocol = "The nodes seem to use net/rpc.";
+  const limited = (otherProtocolMillis: number) =>
+    memoryNodes(context, { otherProtocol, limits: { otherProtocolMillis } });
+  assert.equal((await limited(Infinity)).control.cannotStart, false);
+  const [silent, talking] = [await limited(0), await limited(0)];
+  talking.heartbeat("a", "b");
+  assert.deepEqual([silent.control.cannotStart, talking.control.cannotStart], [true, false]);
+  assert.deepEqual((await silent.stop()).obstacle, { text: otherProtocol, isOfProgram: false });
+});
+
+test("the result quotes a failed handler of Raft, and not that of another call", async (context) => {
+  const nodes = await memoryNodes(context);
+  nodes.send("b", "a", "put", { key: "x" });
+  nodes.router.warn(0, handlerFailureTopic("put"), "a has no leader.");
+  await elect(nodes);
+  nodes.router.warn(1, handlerFailureTopic("append_entries"), "b threw KeyError.");
+  assert.equal((await nodes.stop()).handlerFailure, "b threw KeyError.");
+});
+
+test("a reply that may only mean accepted does not show that the nodes survive a kill", async (context) => {
+  const guess = { name: "receipt", strength: "guessed", text: "" } as const;
+  const nodes = await memoryNodes(context, { perform: async () => ({ kind: "ok", guess }) });
+  await elect(nodes);
+  await nodes.perform({ kind: "crash", node: "c" });
+  await nodes.control.ask("a", { kind: "write", key: "x", value: "1001" }, context.signal);
+  const { progress, hasOnlyGuessedWrites } = await nodes.stop();
+  assert.deepEqual([progress.worksAfterKill, hasOnlyGuessedWrites], [false, true]);
+});
+
+test("a finding about clients calls a node with a numeric id a node", async (context) => {
+  const ids = ["1", "2", "3"];
+  const nodes = await memoryNodes(context, { ids, perform: async () => ({ kind: "ok" }) });
+  nodes.vote("1", "2", 1);
+  nodes.heartbeat("2", "1");
+  await nodes.control.ask("2", { kind: "write", key: "x", value: "1001" }, context.signal);
+  nodes.heartbeat("2", "1");
+  await nodes.stop();
+  assert.match(nodes.run.history.findings[0]?.text ?? "", /^node 2 confirmed the write/);
+});
+
+test("a finding does not call replica1 a node", async (context) => {
+  const nodes = await memoryNodes(context, { ids: ["replica1", "replica2", "replica3"] });
+  nodes.vote("replica1", "replica2", 1);
+  nodes.vote("replica1", "replica3", 1);
+  await nodes.stop();
+  assert.match(nodes.run.history.findings[0]?.text ?? "", /^replica1 /);
+});
+
+test("ok with a newer term does not accept an old bare heartbeat, but ok with the old term does", async (context) => {
+  for (const [term, rules] of [
+    [2, []],
+    [1, ["old-terms-are-refused"]],
+  ] as const) {
+    const nodes = await memoryNodes(context);
+    const beat = (from: string, sent: number, answered: number) => {
+      const { id } = nodes.send(from, "b", "heartbeat", { term: sent, leaderId: from });
+      nodes.send("b", from, "heartbeat", { term: answered, success: true }, { replyTo: id });
+    };
+    nodes.vote("b", "a", 1);
+    beat("a", 1, 1);
+    nodes.vote("b", "c", 2);
+    beat("c", 2, 2);
+    beat("a", 1, term);
+    await nodes.stop();
+    assert.deepEqual(
+      nodes.run.history.findings.map(({ rule }) => rule),
+      rules,
+    );
+  }
 });

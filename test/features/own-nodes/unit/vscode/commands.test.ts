@@ -154,15 +154,14 @@ longTest(
 );
 
 longTest(
-  "a crash ends a process, a restart warns of a node that saves nothing, and closing ends all",
+  "a crash ends a process, a restart starts a new one, and closing ends all",
   async (context) => {
-    const { run, calls, lab, running, printed } = await started(context);
+    const { run, lab, running, printed } = await started(context);
     const node = running.cluster.members[1]?.id;
     assert.deepEqual(await run("raftLab.crashNode", node), { node });
     assert.deepEqual(await run("raftLab.restartNode", node), { node });
     const pids = await printed(3);
     assert.equal(pids.filter(isAlive).length, 2);
-    assert.match(calls.shown.at(-1)?.text ?? "", /seems to save nothing/);
 
     const lines = new NodeOutputLines(running.history, running.run.members, { hasOwnLines: true });
     lines.read(() => false);

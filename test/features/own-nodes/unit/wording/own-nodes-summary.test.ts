@@ -241,3 +241,19 @@ test("a run without a leader or without a message is no all-clear", () => {
   assert.equal(statusOf({}, { hasLed: false, series }), "yes - - - -");
   assert.match(linesOf({ messages: 0 }).join("\n"), /^Raft Lab read no message .* checked\.$/);
 });
+
+test("a failed handler and a missing leader come before advice about clients", () => {
+  const series = { ...seriesWithout(), remarks: ["No other node became leader."] };
+  const result = { handlerFailure: "b threw KeyError.", clientReading: { problem: "No write." } };
+  assert.deepEqual(linesOf(result, { series }).slice(2), [
+    "b threw KeyError.",
+    "No other node became leader.",
+    "No write.",
+  ]);
+});
+
+test("without a commit, replies that may only mean accepted do not show replication", () => {
+  const coverage = { ...noCoverage, exercised: { ...exercised, commits: 0 } };
+  assert.equal(statusOf({ coverage }), "yes yes yes yes yes");
+  assert.equal(statusOf({ coverage, hasOnlyGuessedWrites: true }), "yes yes - - -");
+});

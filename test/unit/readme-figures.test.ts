@@ -58,12 +58,12 @@ const ties: readonly Tie[] = [
     phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },
   {
-    row: "rows that say yes or no",
-    phrase: (_, [decided, all]) => `yes or no in ${decided} of ${all} summary rows`,
+    row: "our write was seen in an entry",
+    phrase: (_, [seen, all]) => `without an edit in ${seen} of ${all} projects`,
   },
   {
-    row: "rows with a false yes",
-    phrase: (_, [wrong]) => `${wrong} yes was wrong`,
+    row: "projects with a false error",
+    phrase: (_, [wrong, all]) => `a false error in ${wrong} of those ${all}`,
   },
   {
     row: "edits that are detected",

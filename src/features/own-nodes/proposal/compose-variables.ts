@@ -1,9 +1,6 @@
 import { posix } from "node:path";
 import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 
-/** As in `!url.includes(nodeId)` and `NODE_ID not in url`. */
-const skipsOwnName = /!\w+\.includes\([\w.]*id\)|id not in /i;
-
 /**
  * The variables that Docker Compose gives to a node, as far as its code names them. A gateway has some of the
  * same names with other values, so the first service that sets most of them counts.
@@ -17,18 +14,7 @@ export function findComposeVariables(
     .filter(isComposeFile)
     .flatMap(({ text }) => environmentsIn(text))
     .map((variables) => variables.filter(([name]) => names.has(name)));
-  const [variables = []] = environments.toSorted((a, b) => b.length - a.length);
-  if (!code.some(({ text }) => skipsOwnName.test(text))) return new Map(variables);
-  // Our addresses have no host names, so this node would take itself for a peer, and count its vote twice.
-  const isOwn = (address: string) => variables.some(([, id]) => `/${address}`.includes(`/${id}:`));
-  const withoutOwn = (list: string) =>
-    list
-      .split(",")
-      .filter((each) => !isOwn(each))
-      .join(",");
-  return new Map(
-    variables.map(([name, value]) => [name, value.includes(",") ? withoutOwn(value) : value]),
-  );
+  return new Map(environments.toSorted((a, b) => b.length - a.length)[0]);
 }
 
 /** Whether Docker Compose tells the nodes apart by variables, and gives no service a command of its own. */

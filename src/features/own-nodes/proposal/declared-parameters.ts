@@ -102,7 +102,25 @@ export function findEnvironmentVariables(
       });
     }
   }
-  return [...variables.values()];
+  const all = [...variables.values()];
+  return code.some(({ text }) => skipsOwnName.test(text)) ? withoutOwnAddress(all) : all;
+}
+
+/** As in `!url.includes(nodeId)` and `NODE_ID not in url`. */
+const skipsOwnName = /!\w+\.includes\([\w.]*id\)|id not in /i;
+
+/**
+ * Removes from each list the address whose host is the node's id. Our addresses have no such names, so a node
+ * that looks for its own would take itself for a peer, and count its vote twice.
+ */
+function withoutOwnAddress(variables: readonly ProgramParameter[]): readonly ProgramParameter[] {
+  const ids = variables.flatMap(({ values }) => values);
+  const isOther = (address: string) => !ids.some((id) => `/${address}`.includes(`/${id}:`));
+  const othersIn = (list: string) => list.split(",").filter(isOther).join(",");
+  return variables.map((variable) => ({
+    ...variable,
+    values: variable.values.map((value) => (value.includes(",") ? othersIn(value) : value)),
+  }));
 }
 
 /** What a program in Python asks with `input` about the node. Other questions may come from a menu, later. */

@@ -347,8 +347,8 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
   [
     "a node that finds itself in the list by its host name gets only its peers",
     {
-      "node.js": `${express}const { ID, PORT, PEERS } = process.env\nall.filter((url) => !url.includes(ID))`,
-      "compose.yml": "environment:\n - ID=r1\n - PORT=7000\n - PEERS=r1:7000,r2:7000,r3:7000",
+      "node.js": `${express}const { ID, PORT } = process.env, all = process.env.PEERS\nall.filter((url) => !url.includes(ID))`,
+      "compose.yml": "x-all:\n PEERS: r1:7000,r2:7000,r3:7000\nenvironment:\n ID: r1\n PORT: 7000",
     },
     { nodes: 3, environment: { ID: "{id}", PORT: "{port}", PEERS: "{peers}" } },
   ],

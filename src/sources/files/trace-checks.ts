@@ -22,7 +22,7 @@ import { book, type BookRule, type BookRuleId } from "../../rules/index.ts";
 import type { NodeHappening, TraceEvent } from "../../trace/index.ts";
 import { committedOnDisk } from "./node-output/output-facts.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
-import type { ParsedOutputLine } from "./node-output/output-line.ts";
+import type { ParsedOutputLine } from "../text/index.ts";
 import type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import type { LabFolder } from "./lab-folder.ts";

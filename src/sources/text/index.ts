@@ -37,6 +37,12 @@ export {
   originalName,
 } from "./original-name.ts";
 export {
+  readOutputLine,
+  type ColumnSpan,
+  type OutputLineContent,
+  type ParsedOutputLine,
+} from "./output-line.ts";
+export {
   byStart,
   rangeInLine,
   type Position,

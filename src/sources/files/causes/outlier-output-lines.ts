@@ -1,13 +1,13 @@
 import {
   explainedFact,
   ProblemCollector,
+  readOutputLine,
   type Problem,
   type TextLocation,
 } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import { addressText, type FolderView } from "../documents/folder-view.ts";
 import { collectOutputFacts } from "../node-output/output-facts.ts";
-import { readOutputLine } from "../node-output/output-line.ts";
 import { checkCommittedEntries } from "../rules/committed-rule.ts";
 import { checkNodeOutput, outputLineRange } from "../rules/node-output-rule.ts";
 import {

@@ -1,6 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
 import { collectOutputFacts, type OutputFacts } from "../node-output/output-facts.ts";
-import { readOutputLine, type ParsedOutputLine } from "../node-output/output-line.ts";
 import {
   maxLinesInSpan,
   readStatement,
@@ -14,8 +13,10 @@ import {
   detectReportFormat,
   noLines,
   readLines,
+  readOutputLine,
   type FileKind,
   type ParsedLines,
+  type ParsedOutputLine,
 } from "../../text/index.ts";
 import { computeLogShape, type LogShape } from "./log-shape.ts";
 import { LogLineReader, type StoredLogLine } from "./log-line.ts";

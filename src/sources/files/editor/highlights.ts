@@ -1,9 +1,8 @@
 import type { Role } from "../../../raft/index.ts";
-import type { FileKind } from "../../text/index.ts";
+import { readOutputLine, type FileKind, type ColumnSpan } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import { isSameStoredEntry, LogLineReader, type StoredEntryLine } from "../documents/log-line.ts";
 import { parseJsonObjectFile, parseStorageContent } from "../documents/json-object-file.ts";
-import { readOutputLine, type ColumnSpan } from "../node-output/output-line.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryNoteOf, type EntryMark } from "./entry-notes.ts";
 

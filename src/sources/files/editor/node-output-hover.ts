@@ -1,6 +1,11 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { OutputLineContent } from "../node-output/output-line.ts";
-import { rangeInLine, sanitizeForDisplay, type Hover, type HoverPart } from "../../text/index.ts";
+import {
+  rangeInLine,
+  sanitizeForDisplay,
+  type Hover,
+  type HoverPart,
+  type OutputLineContent,
+} from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 

@@ -4,12 +4,10 @@ import {
   firstColumn,
   type SemanticToken,
   type SemanticTokenKind,
+  type ParsedOutputLine,
+  type OutputLineContent,
+  type ColumnSpan,
 } from "../../text/index.ts";
-import type {
-  ParsedOutputLine,
-  OutputLineContent,
-  ColumnSpan,
-} from "../node-output/output-line.ts";
 import type {
   NodeOutputDocument,
   Document,

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { ParsedOutputLine } from "./output-line.ts";
+import type { ParsedOutputLine } from "../../text/index.ts";
 
 /** What the output of one node shows. Lines are counted from 0. */
 export interface OutputFacts {

@@ -1,7 +1,11 @@
-import { lineBoundsOf, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
+import {
+  lineBoundsOf,
+  readOutputLine,
+  type ProblemCollector,
+  type ProblemKind,
+} from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
-import { readOutputLine } from "../node-output/output-line.ts";
 import { outputLineRange } from "./node-output-rule.ts";
 
 const unknownLine: ProblemKind = { rule: "unknown-lines", severity: "warning" };

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { readOutputLine } from "../../../../../src/sources/files/node-output/output-line.ts";
+import { readOutputLine } from "../../../../../src/sources/text/output-line.ts";
 import { everyLine } from "../every-line.ts";
 import { lab, nodeOutput, problemLabels } from "../lab.ts";
 

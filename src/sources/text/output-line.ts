@@ -1,4 +1,4 @@
-import type { Role } from "../../../raft/index.ts";
+import type { Role } from "../../raft/index.ts";
 
 /** A line in which a node tells what happened to it. Columns are counted from the start of the line. */
 export interface ParsedOutputLine {

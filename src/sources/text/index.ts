@@ -19,7 +19,14 @@ export {
   type FileKind,
 } from "./file-kind.ts";
 export { ProblemCollector, type ProblemDetails, type ProblemKind } from "./problem-collector.ts";
-export { firstColumn, lineBoundsOf, noLines, readLines, type ParsedLines } from "./lines.ts";
+export {
+  firstColumn,
+  lineBoundsOf,
+  noLines,
+  readLines,
+  withLineFeeds,
+  type ParsedLines,
+} from "./lines.ts";
 export {
   beginsAsLog,
   isArchive,

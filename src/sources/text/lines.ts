@@ -67,6 +67,11 @@ export function lineBoundsOf(
   return [from, to];
 }
 
+/** Old editors on the Mac end each line with a CR alone. In a text that has an LF, a CR alone ends no line. */
+export function withLineFeeds(text: string): string {
+  return text.includes("\n") ? text : text.replaceAll("\r", "\n");
+}
+
 /** The column at which the content of a line begins: 1 after a UTF-8 mark (BOM), otherwise 0. */
 export function firstColumn(text: string, line: number): number {
   return line === 0 && text.charCodeAt(0) === 0xfeff ? 1 : 0;

@@ -17,11 +17,13 @@ import {
 } from "../../logs/index.ts";
 import {
   detectReportFormat,
+  fileKindOfName,
   formatDetectionBytes,
   isArchive,
   isIgnoredName,
   isNamedAsLog,
   mayBeProgramOutput,
+  withLineFeeds,
 } from "../../text/index.ts";
 import { readArchiveLogs } from "./archive-logs.ts";
 import { readFilesConsistently } from "./consistent-read.ts";
@@ -460,7 +462,7 @@ async function readNodeFile(
     found.notices.push({ name: shown, notice: { kind: "report" } });
     return;
   }
-  if (start !== null && mayBeProgramOutput(name, textOfBytes(start))) {
+  if (start !== null && mayBeProgramOutput(name, withLineFeeds(textOfBytes(start)))) {
     const log = await readLabLog(path, options.forms ?? found.lines?.forms, options);
     if (options.budget.isExceeded) return take(found, shown, log, true);
     const ofNodes =
@@ -469,7 +471,11 @@ async function readNodeFile(
       return take(found, shown, log, true);
   }
   const read = await readLabFile(path);
-  if (read.kind === "text") found.texts.set(name, read.text);
+  if (read.kind === "text") {
+    // No node reads its output again, but a `.log` without an LF is a mistake that the user must see.
+    const isOutput = fileKindOfName(name) === "nodeOutput";
+    found.texts.set(name, isOutput ? withLineFeeds(read.text) : read.text);
+  }
   if (read.kind !== "missing" && read.notice !== null) {
     found.notices.push({ name: shown, notice: read.notice });
   }

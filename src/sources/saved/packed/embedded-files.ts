@@ -52,7 +52,8 @@ export const reportTooLargeMessage =
 /** Counts the ends of lines, but stops at the first one beyond `embedLimits.lines`. */
 export function countLineEnds(text: Uint8Array): number {
   let count = 0;
-  for (let at = text.indexOf(0x0a); at !== -1; at = text.indexOf(0x0a, at + 1)) {
+  const lineEnd = text.includes(0x0a) ? 0x0a : 0x0d;
+  for (let at = text.indexOf(lineEnd); at !== -1; at = text.indexOf(lineEnd, at + 1)) {
     if (++count > embedLimits.lines) break;
   }
   return count;

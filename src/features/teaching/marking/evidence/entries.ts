@@ -31,7 +31,8 @@ export function checkReplicatedEntries(
   if (missing !== undefined) return missing;
   const shortest = logs.reduce((one, other) => (endOf(other) < endOf(one) ? other : one));
   const place = { file: shortest.file, line: null };
-  if (shortest.shape.entries.length === 0 && shortest.text.trim() !== "") {
+  const hasEntry = shortest.lines.lines.some(({ kind }) => kind === "entry");
+  if (!hasEntry && shortest.text.trim() !== "") {
     return requirementPartlyMet(
       0,
       `${shortest.file} is damaged: no line of it is an entry.`,
@@ -40,7 +41,12 @@ export function checkReplicatedEntries(
   }
   const { count, areEqual } = entriesOnAll(logs);
   const state = areEqual ? "committed" : "differing";
-  return checkEntryCount({ count, lacking: lackingIn(logs, view) }, entries, place, state);
+  if (shortest.shape.isWhole || count >= entries)
+    return checkEntryCount({ count, lacking: lackingIn(logs, view) }, entries, place, state);
+  // The node may well have the entries that follow the line.
+  const line = shortest.shape.entries.length + 1;
+  const reason = `Line ${line} of ${shortest.file} is not the next entry, so the entries from there on were not counted.`;
+  return requirementPartlyMet(count / entries, reason, { ...place, line });
 }
 
 /**

@@ -1,5 +1,10 @@
 import { storyFolderName, textOfBytes, textOfUserFile } from "../../../../cluster/index.ts";
-import { findDuplicateCopies, isNamedAsLog } from "../../../../sources/text/index.ts";
+import {
+  fileKindOfName,
+  findDuplicateCopies,
+  isNamedAsLog,
+  withLineFeeds,
+} from "../../../../sources/text/index.ts";
 import { LabFolder } from "../../../../sources/files/index.ts";
 import {
   findLogsOfEarlierRuns,
@@ -35,6 +40,7 @@ import {
 } from "./submission-file.ts";
 import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
 import { gunzipLog } from "./gunzip-log.ts";
+import { runWithOneRecordPerLine, withOneRecordPerLine } from "./one-record-per-line.ts";
 import { formatTruncatedList } from "./unmarkable-reason.ts";
 
 /** What was read from some files of a submission. Without a lab and a run, nothing can be checked. */
@@ -122,8 +128,16 @@ async function readFolder(folder: NodeFolder, context: ReadContext): Promise<Rea
   const problems: string[] = [];
   const texts = await textsOf(folder, context, problems);
   const own = texts.size === 0 ? undefined : await ownLinesFor(folder, context.files);
-  const lab = labOf(texts, [...context.forms, ...(own?.forms ?? [])]);
   const remarks = [...(own?.mistakes ?? [])];
+  for (const [name, text] of texts) {
+    const entries = fileKindOfName(name) === "log" ? withOneRecordPerLine(text) : text;
+    if (entries === text) continue;
+    texts.set(name, entries);
+    remarks.push(
+      `${joinSubmissionPath(folder.path, name)} has blank lines or indented entries, which cost no points. Its lines are counted as if each entry had one line.`,
+    );
+  }
+  const lab = labOf(texts, [...context.forms, ...(own?.forms ?? [])]);
   for (const { file } of findLogsOfEarlierRuns(lab?.view().labLogs ?? [])) {
     lab?.delete(file);
     texts.delete(file);
@@ -260,7 +274,7 @@ async function textsOf(
         const bytes = await (isGzippedLog(name) ? gunzipLog(file, budget, problems) : file.read());
         if (!isLabFileName(name) && !(await mayHoldLogs(name, bytes))) continue;
         budget.takeLines(file.path, bytes);
-        known.set(file, textOfBytes(bytes));
+        known.set(file, withLineFeeds(textOfBytes(bytes)));
       }
       texts.set(name, known.get(file) ?? "");
     } catch (error) {
@@ -320,7 +334,7 @@ async function readRun(
   const runs = files.filter(({ path }) => isSavedRunFile(path));
   for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
     try {
-      const opened = await openRunFromBytes(await file.read());
+      const opened = await openRunFromBytes(runWithOneRecordPerLine(await file.read()));
       if (opened.problem !== null) problems.push(`${file.path}: ${opened.problem.text}`);
       if (opened.kind === "run") return { file: file.path, opened };
     } catch (error) {

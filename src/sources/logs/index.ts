@@ -45,7 +45,7 @@ export {
   leaderHistoriesIn,
   type LeaderHistory,
 } from "./leaders/leader-history.ts";
-export type { GapEvidence, HistoryGap } from "./leaders/gaps.ts";
+export { countGaps, isSameGap, type GapEvidence, type HistoryGap } from "./leaders/gaps.ts";
 export type { UnrecognisedForm } from "./lines/unrecognised-lines.ts";
 export {
   successionOf,
@@ -93,6 +93,7 @@ export { checkLabLogs } from "./rules/check-lab-logs.ts";
 export { clustersIn, clustersInSteps, type LoggedCluster } from "./runs/clusters.ts";
 export {
   isLogOfRaft,
+  isOfSupportedProgram,
   looksLikeRaftLog,
   statementsIn,
   unsupportedProgramOfLog,

@@ -1,13 +1,13 @@
 import { getOrInsert } from "../../platform/index.ts";
 import { resultOf } from "../../cluster/index.ts";
 import { classifyLeaderClaims } from "./leaders/claims.ts";
-import type { GapEvidence } from "./leaders/gaps.ts";
+import { countGaps, type GapEvidence } from "./leaders/gaps.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
 import { findUnrecognisedForm } from "./leaders/leader-history.ts";
 import { successionOf } from "./leaders/leaderships.ts";
 import { commonestForm, type UnrecognisedForm } from "./lines/unrecognised-lines.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
-import { inputDoubtsOf, lineCountsOf, type LabLog } from "./runs/lab-log.ts";
+import { inputDoubtsOf, isOfSupportedProgram, lineCountsOf, type LabLog } from "./runs/lab-log.ts";
 import { findUnattributedLines } from "./runs/unattributed-lines.ts";
 import { isAboutProcess } from "./lines/statement.ts";
 import { isNodeStatement, type LineCounts } from "./lines/line-counts.ts";
@@ -30,6 +30,8 @@ export interface LogReadStatistics extends Readonly<LineCounts> {
   readonly mayLackLeaders: boolean;
   /** True if the user has described lines of a log already. */
   readonly isTaught: boolean;
+  /** True if a log that is not of a supported program has lines that are guessed, or not understood. */
+  readonly isTeachable: boolean;
   /** The points where leaderships may be missing. */
   readonly gaps: number;
   readonly firstGap: GapEvidence | null;
@@ -61,6 +63,7 @@ export const emptyReadStatistics: LogReadStatistics = {
   leaderships: 0,
   mayLackLeaders: false,
   isTaught: false,
+  isTeachable: false,
   gaps: 0,
   firstGap: null,
   unreadForm: null,
@@ -130,6 +133,7 @@ export function mergeReadStatistics(
     leaderships: one.leaderships + other.leaderships,
     mayLackLeaders: one.mayLackLeaders || other.mayLackLeaders,
     isTaught: one.isTaught || other.isTaught,
+    isTeachable: one.isTeachable || other.isTeachable,
     gaps: one.gaps + other.gaps,
     firstGap: one.firstGap ?? other.firstGap,
     unreadForm: commonestForm([one.unreadForm, other.unreadForm]),
@@ -187,7 +191,17 @@ function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): LogReadS
   };
   const logs = Math.min(counts.understood, 1);
   const dropped = Math.min(all.understood, 1) - logs;
-  return { ...emptyReadStatistics, ...counts, logs, dropped, ofTester, failedTests, complaints };
+  const isTeachable = all.guesses > 0 || (counts.missed > 0 && !isOfSupportedProgram(log));
+  return {
+    ...emptyReadStatistics,
+    ...counts,
+    logs,
+    dropped,
+    isTeachable,
+    ofTester,
+    failedTests,
+    complaints,
+  };
 }
 
 function readOfCluster(cluster: LoggedCluster): LogReadStatistics {
@@ -202,7 +216,7 @@ function readOfCluster(cluster: LoggedCluster): LogReadStatistics {
     isGuessed,
     mayLackLeaders: gaps.length > 0 || inputDoubtsOf(cluster.statements).length > 0,
     isTaught: !isGuessed && cluster.statements.some(({ log }) => log.forms.length > 0),
-    ...(!isGuessed && { gaps: gaps.length, firstGap: gaps[0]?.evidence ?? null }),
+    ...(!isGuessed && { gaps: countGaps(gaps), firstGap: gaps[0]?.evidence ?? null }),
     unreadForm: gaps.length === 0 ? null : findUnrecognisedForm(cluster.statements),
   };
 }

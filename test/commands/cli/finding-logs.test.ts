@@ -236,6 +236,16 @@ test("teach is not suggested if every line was understood for certain", async (t
   assert.doesNotMatch(out, /teach/);
 });
 
+test("teach is not suggested for a supported system, even if no line is understood", async (t) => {
+  const line = '{"level":"info","logger":"raft","msg":"a1 sent MsgPreVote request to b2"}\n';
+  for (const command of ["check", "leaders"]) {
+    const { code, out, err } = await ran(t, { "etcd.log": line + line }, `${command} @`);
+    assert.match(out + err, /^Skipped, with no known line about Raft: @\/etcd\.log\.$/m);
+    assert.doesNotMatch(out + err, /teach|wording/);
+    assert.equal(code, 3);
+  }
+});
+
 test("a report names a log whose wording is unknown", async (t) => {
   const { err } = await ran(t, { "a.log": wins(1, 1), "b.log": unknown }, "report @ --out @/r.md");
   assert.match(err, /b\.log: The wording of this log is unknown/);

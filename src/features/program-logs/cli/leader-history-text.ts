@@ -1,12 +1,14 @@
 import { counted } from "../../../cluster/index.ts";
 import { addToGroup, groupBy } from "../../../platform/index.ts";
 import {
+  countGaps,
   elapsedText,
   formatDurationRange,
   formatIntervalWitnesses,
   formatLeaderChangeClue,
   formatLogDuration,
   historyGapText,
+  isSameGap,
   leadershipEndingTexts,
   logTimeText,
   type LeaderAnalysis,
@@ -19,7 +21,10 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import { formatLimitedList } from "../../../sources/text/index.ts";
 import { alignColumns } from "../../../views/wording/index.ts";
 
-type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "notableFact">;
+type Remarks = Pick<
+  LeaderAnalysis,
+  "clues" | "endings" | "intervals" | "failedCandidacies" | "notableFact"
+>;
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than
@@ -40,6 +45,7 @@ export function leaderHistoryText(
     ...(name === "" ? [] : [oneLine(name)]),
     ...(leaderships.length === 0 ? ["No recognised line shows a leader."] : []),
     ...tableOf(history, remarks, maxRows),
+    ...remarks.failedCandidacies.map(({ text }) => `${text}.`),
     ...guessText(leaderships),
     elections === 0
       ? "Elections: none in the recognised lines"
@@ -107,7 +113,11 @@ function notesBetween(
     const more = texts.length - maxIntervals;
     if (more > 1) texts.splice(maxIntervals, more, `… ${more} more times without a leader`);
   }
-  for (const gap of gaps) addToGroup(notes, gap.before, `? gap: ${historyGapText(gap)}`);
+  for (const [at, gap] of gaps.entries()) {
+    if (isSameGap(gap, gaps[at - 1])) continue;
+    const where = isSameGap(gap, gaps[at + 1]) ? ", before or after the next leadership" : "";
+    addToGroup(notes, gap.before, `? gap${where}: ${historyGapText(gap)}`);
+  }
   return notes;
 }
 
@@ -145,7 +155,7 @@ function foldText(
   const [first, last] = [rows[0], rows.at(-1)];
   const terms =
     first?.term == null || last?.term == null ? "" : `, terms ${first.term} to ${last.term}`;
-  const gaps = history.gaps.filter(({ before }) => before > from && before < to).length;
+  const gaps = countGaps(history.gaps.filter(({ before }) => before > from && before < to));
   const hidden = intervals.filter(
     (each) => each.isListed && each.from >= (first?.from ?? NaN) && each.from < (last?.from ?? NaN),
   ).length;

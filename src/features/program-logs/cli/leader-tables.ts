@@ -2,6 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   byImportance,
+  countGaps,
   formatClusterCount,
   formatLeadershipCount,
   type LeaderAnalysis,
@@ -73,7 +74,11 @@ function tableText(analysis: LeaderAnalysis, maxRows: number): string {
     return formatGuessedLeaders(analysis.history, analysis.guess, maxRows);
   const { name, leaderships, elections, refusals, gaps } = analysis.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
-  if (!isEmpty || analysis.intervals.some(({ isListed }) => isListed)) {
+  if (
+    !isEmpty ||
+    analysis.failedCandidacies.length > 0 ||
+    analysis.intervals.some(({ isListed }) => isListed)
+  ) {
     return leaderHistoryText(analysis.history, analysis, maxRows);
   }
   return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No recognised line shows a candidate or a leader.\n`;
@@ -99,7 +104,7 @@ function othersText(others: readonly LeaderAnalysis[], all: readonly LeaderAnaly
 }
 
 function doubtsText(analyses: readonly LeaderAnalysis[]): string {
-  const gaps = analyses.reduce((sum, { history }) => sum + history.gaps.length, 0);
+  const gaps = analyses.reduce((sum, { history }) => sum + countGaps(history.gaps), 0);
   const unsure = analyses.filter(({ history }) => history.runDoubt !== undefined).length;
   const doubts = [
     ...(gaps === 0 ? [] : [counted(gaps, "gap")]),

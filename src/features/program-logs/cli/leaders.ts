@@ -214,8 +214,8 @@ function taken(
     gathered.remarks.add(findingsText([finding], folder));
   }
   for (const { notice } of found.notices) gathered.notices.push(notice);
-  for (const { file, missed } of found.skipped)
-    gathered.skipped.push({ file: join(folder, file), missed });
+  for (const each of found.skipped)
+    gathered.skipped.push({ ...each, file: join(folder, each.file) });
   for (const file of found.documents) gathered.documents.push(join(folder, file));
   return found.logs.map((log) => ({ ...log, file: join(folder, log.file) }));
 }

@@ -113,7 +113,10 @@ export class NodeEventBuilder {
 
   #takeEvent(statement: NodeStatement): void {
     const { node: id, said } = statement;
-    const ofEvent = said.kind === "counts" || said.kind === "knowsLeader" ? said.term : null;
+    const ofEvent =
+      said.kind === "counts" || said.kind === "knowsLeader" || said.kind === "isRefused"
+        ? said.term
+        : null;
     // The views take term 0 for an unknown term.
     const term = (termOf(statement) ?? said.state?.term ?? ofEvent) || null;
     switch (said.kind) {

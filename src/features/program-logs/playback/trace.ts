@@ -271,7 +271,7 @@ function membersIn({ statements, names }: LoggedCluster): readonly NodeId[] {
   const printing = new Set(statements.map(({ node }) => node));
   // A candidate that is refused may be no member.
   const others = statements.flatMap(({ said }) =>
-    said.kind === "refuses" ? [] : otherNodesNamedIn(said),
+    said.kind === "refuses" || said.kind === "isRefused" ? [] : otherNodesNamedIn(said),
   );
   const haveAddresses = [...printing, ...(names?.keys() ?? [])].some(isAddress);
   const aliasesOf = createAliasLookup(statements);

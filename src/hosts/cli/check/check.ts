@@ -251,7 +251,8 @@ function nothingChecked(report: CheckReport, below: readonly string[]): string {
   ];
   if (
     !hasReadSummary &&
-    (skipped.length > 0 || findings.some(({ code }) => code === "unknown-lines"))
+    (skipped.some(({ isSupported }) => !isSupported) ||
+      findings.some(({ code }) => code === "unknown-lines"))
   ) {
     sentences.push('To teach Raft Lab the wording of your logs, run "raft-lab teach FILES".');
   }

@@ -44,25 +44,28 @@ export function mergeReadSummaries(
 /** Says what was read, in lines that each end with a newline. Empty if there are no printed logs. */
 export function formatReadSummary({ read, skipped }: LogReadSummary): string {
   const { logs, failedTests, complaints } = read;
-  const unknown = skipped.filter(({ missed }) => missed > 0);
-  const others = skipped.filter(({ missed }) => missed === 0);
-  if (logs + read.dropped + read.ofTester + unknown.length === 0) return "";
-  const missed = unknown.reduce((sum, each) => sum + each.missed, read.missed);
+  const missed = skipped.reduce((sum, each) => sum + each.missed, read.missed);
+  if (logs + read.dropped + read.ofTester === 0 && missed === read.missed) return "";
+  const isUnknown = (file: SkippedFile) => file.missed > 0 && !file.isSupported;
+  const unknown = skipped.filter(isUnknown);
+  const others = skipped.filter((file) => !isUnknown(file));
+  const isTeachable = read.isTeachable || unknown.length > 0;
   const lines = [
     logs > 0 && `${countsText(read)} ${linesText({ ...read, missed })}`,
     read.ofNobody > 0 &&
       `Not used: ${counted(read.ofNobody, "line")} without a node, in a file that mixes several nodes. Give each node its own file, or keep the host in front of each line.`,
     read.unreadForm !== null && unreadFormText(read.unreadForm),
     // Without any leader, a later sentence gives the advice.
-    read.leaderships > 0 && gapText({ ...read, missed }),
+    read.leaderships > 0 && gapText({ ...read, missed, isTeachable }),
     unknown.length > 0 && `Not checked, because the wording is unknown: ${namesOf(unknown, 20)}.`,
     others.length > 0 && `Skipped, with no known line about Raft: ${namesOf(others, 4)}.`,
     failedTests.count > 0 && `The tester reports ${testerText(failedTests, "failed test")}.`,
     complaints.count > 0 && `The tester has ${testerText(complaints, "complaint")}.`,
     logs === 0 &&
       read.ofNobody === 0 &&
+      (isTeachable || read.ofTester > 0) &&
       `No line of a node was understood. To teach Raft Lab your wording, run ${teaching}`,
-    logs > 0 && read.leaderships === 0 && noLeaderText(missed + read.guesses > 0),
+    logs > 0 && read.leaderships === 0 && noLeaderText(isTeachable),
     read.isGuessed &&
       read.leaderships > 0 &&
       `For a complete result, describe your wording: run ${teaching}`,
@@ -80,7 +83,7 @@ function gapText(read: LogReadStatistics): string | false {
   // A second run of `teach` has nothing to add.
   const describing = read.isTaught ? "add their lines to raft-lines.json." : `run ${teaching}`;
   const advice =
-    form !== null || (guesses > 0 && missed > 0)
+    read.isTeachable && (form !== null || (guesses > 0 && missed > 0))
       ? `If the logs show them, ${describing}`
       : "Check whether a node's log, or a part of one, is missing.";
   return `${where} ${advice}`;
@@ -91,9 +94,8 @@ function unreadFormText({ count, text, file, line }: UnrecognisedForm): string {
   return `Not understood: "${oneLine(sanitizeForDisplay(text.trim(), 160))}" at ${formatLogLocation(file, line)}${like}.`;
 }
 
-/** Teaching cannot help if every line about Raft was understood for certain. */
-function noLeaderText(mayBeMisread: boolean): string {
-  return mayBeMisread
+function noLeaderText(isTeachable: boolean): string {
+  return isTeachable
     ? `No leader was found. If the logs show one, run ${teaching}`
     : "No leader was found. If a node did lead, its log or that part of it is missing.";
 }

@@ -73,7 +73,7 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
 /** Only an unread line can close a gap. If no leader was found at all, a guess may also have misread the wins. */
 function mayTeachingHelp(read: LogReadStatistics, skippedFiles: number): boolean {
   if (read.isGuessed) return true;
-  const hasUnread = read.missed + skippedFiles > 0;
+  const hasUnread = (read.isTeachable && read.missed > 0) || skippedFiles > 0;
   if (read.leaderships === 0) return hasUnread || read.guesses > 0;
   return hasUnread && read.gaps > 0 && !read.isTaught;
 }

@@ -10,6 +10,7 @@ import {
   hasNumberedSibling,
   isLogOfRaft,
   isNodeStatement,
+  isOfSupportedProgram,
   mayHoldOneNode,
   type InputDoubt,
   type LabLog,
@@ -97,6 +98,8 @@ export interface SkippedFile {
   readonly file: string;
   /** The number of its lines that seem to be about Raft. */
   readonly missed: number;
+  /** True if the file is of a supported program. Then its wording is known, but it has none of the lines that we need. */
+  readonly isSupported: boolean;
 }
 
 export interface FindOptions extends ReadLimits {
@@ -551,7 +554,8 @@ function take(
   }
   if (isLog) found.logs.push(log);
   else if (isWanted || log !== null || isNamedAsLog(basename(file))) {
-    found.skipped.push({ file, missed: log?.counts?.missed ?? 0 });
+    const isSupported = log !== null && isOfSupportedProgram(log);
+    found.skipped.push({ file, missed: log?.counts?.missed ?? 0, isSupported });
   }
 }
 

@@ -6,6 +6,7 @@ import { lineRange, type LabLog } from "../runs/lab-log.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { visitLines } from "../runs/node-term-tracker.ts";
 import type { LeaderAnalysis } from "../result/leader-analysis.ts";
+import { countGaps } from "../leaders/gaps.ts";
 import { historyGapText } from "../result/gap-text.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
@@ -51,7 +52,7 @@ function doubtItemsOf(
   );
   const [gap] = history.gaps;
   if (gap === undefined) return items;
-  const name = `? ${counted(history.gaps.length, "gap")}`;
+  const name = `? ${counted(countGaps(history.gaps), "gap")}`;
   return [...items, lineItemOf(document, line, name, historyGapText(gap))];
 }
 

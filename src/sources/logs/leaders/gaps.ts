@@ -1,7 +1,12 @@
 import { addToGroup, countWhile, groupBy } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/lab-log.ts";
-import { isGuessedOrTaught, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import {
+  isGuessedOrTaught,
+  termNamedIn,
+  termOf,
+  type NodeStatement,
+} from "../runs/node-statement.ts";
 import type { LeaderClaim, MissingLeaderHint } from "./leader-claim.ts";
 import { UnclaimedTermFinder } from "./unclaimed-term-finder.ts";
 
@@ -68,7 +73,8 @@ export function findHistoryGaps(
       const row = Math.min(Math.max(rowAfter(hint), first), last);
       addToGroup(byRow, row, hint);
       // Missing terms may lie on either side of a leadership without a term.
-      if (hint.kind === "terms" && row > first) addToGroup(byRow, row - 1, hint);
+      if (hint.kind === "terms" && row > first && mayFollowTerms(claims[row - 1], hint))
+        addToGroup(byRow, row - 1, hint);
     }
     for (let row = first; row <= last; row++) {
       for (const hint of ofLines.get(row) ?? []) addToGroup(byRow, row, hint);
@@ -86,6 +92,24 @@ export function findHistoryGaps(
       const terms = all[0]?.terms ? { from: all[0].terms.from, to } : null;
       return { before, terms, ...gapSpanOf(statements, claims, before), evidence, position };
     });
+}
+
+/** A line that tells of a leader's loss in some term shows that the leader had no later one. */
+function mayFollowTerms(claim: LeaderClaim | undefined, hint: MissingLeaderHint): boolean {
+  const lostIn = claim?.lost === undefined ? null : termNamedIn(claim.lost.at);
+  return (lostIn ?? Infinity) >= firstTermOf(hint);
+}
+
+/** True if one line shows both gaps, because its terms may be missing on either side of a leadership. */
+export function isSameGap({ evidence }: HistoryGap, other: HistoryGap | undefined): boolean {
+  const { kind, file, line } = other?.evidence ?? {};
+  return (
+    kind === "terms" && evidence.kind === kind && evidence.file === file && evidence.line === line
+  );
+}
+
+export function countGaps(gaps: readonly HistoryGap[]): number {
+  return gaps.filter((gap, at) => !isSameGap(gap, gaps[at - 1])).length;
 }
 
 /**

@@ -2,6 +2,7 @@ import { addToGroup } from "../../../platform/index.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
+import { leftoverLinesText } from "../runs/doubts.ts";
 import type { LabLog } from "../runs/lab-log.ts";
 import { leaderNamedIn } from "../runs/node-statement.ts";
 import { isUnnamed, nodeNumberInPath } from "../runs/line-writer-resolver.ts";
@@ -49,16 +50,20 @@ export function* guessedLeadersIn(
   }
   const found = new Map<LoggedCluster, GuessedLeaders>();
   for (const runs of byLog.values()) {
-    let flaw: Flaw | null = null;
+    let ofLog: Flaw | null = null;
+    // The late lines of an earlier test spoil only the run into which they were printed.
+    const hasLeftovers = ({ doubt }: LoggedCluster) => doubt === leftoverLinesText;
     for (const run of runs) {
-      flaw ??= flawInRun(run) ?? flawInTerms(run) ?? flawInNodes(run);
+      if (!hasLeftovers(run)) ofLog ??= flawInRun(run) ?? flawInTerms(run) ?? flawInNodes(run);
       yield;
     }
-    flaw ??= onlyOneNode(runs);
-    const location = flaw?.at && ` (${formatLogLocation(pathOf(flaw.at.file), flaw.at.line)})`;
-    const doubt = flaw && flaw.text + (location ?? "");
-    for (const run of runs)
+    ofLog ??= onlyOneNode(runs);
+    for (const run of runs) {
+      const flaw = ofLog ?? flawInRun(run);
+      const location = flaw?.at && ` (${formatLogLocation(pathOf(flaw.at.file), flaw.at.line)})`;
+      const doubt = flaw && flaw.text + (location ?? "");
       found.set(run, { leaderships: flaw ? [] : reportedLeadersOf(run), doubt });
+    }
   }
   return found;
 }

@@ -112,8 +112,8 @@ function electionsIn(
     const { said, node, isGuess } = each;
     logs.add(each.log);
     // An excerpt may begin when the candidate already counts its votes.
-    const isCounting = said.kind === "counts" || said.isOfCandidate === true;
-    const counted = isCounting && "term" in said && !isGuess ? said.term : null;
+    const isCounting = said.kind === "counts" || said.kind === "isRefused";
+    const counted = isCounting && !isGuess ? said.term : null;
     const term = said.kind === "stands" || said.kind === "votes" ? termOf(each) : counted;
     if (term !== null && term > 0) terms.add(term);
     const reached = said.kind === "asks" ? 0 : (termOf(each) ?? 0);
@@ -121,7 +121,9 @@ function electionsIn(
     hasStarts ||= said.kind === "stands";
     // A student's candidate may print a line for each node that it asks.
     const isRepeat = isGuess && before?.node === node && before.said.kind === "stands";
-    if (term === null && said.kind === "stands" && !isRepeat) {
+    // A known program stands for term 0 only if its term has overflowed.
+    const lacksTerm = term === null || (term === 0 && !isGuess);
+    if (lacksTerm && said.kind === "stands" && !isRepeat) {
       tries.set(node, (tries.get(node) ?? 0) + 1);
       maxTries = Math.max(maxTries, tries.get(node) ?? 0);
     }

@@ -9,6 +9,7 @@ import { lineCountsOf, type LabLog } from "../runs/lab-log.ts";
 import {
   isGuessedOrTaught,
   leaderNamedIn,
+  showsNoLeader,
   termNamedIn,
   termOf,
   type NodeStatement,
@@ -212,7 +213,7 @@ function courseOf(statements: readonly NodeStatement[]): Course {
     if (kind !== "asks") highest = Math.max(highest, termOf(at) ?? 0);
     if (kind === "stops" || kind === "follows") retreats.set(at.node, { at, position });
     if (leaderNamedIn(at) !== null) leaderless = null;
-    else if (kind === "knowsLeader") leaderless = at;
+    else if (showsNoLeader(at)) leaderless = at;
     if (kind !== "stands") continue;
     stood.term = Math.max(stood.term, termOf(at) ?? 0);
     stood.position = position;

@@ -1,3 +1,5 @@
+import { jsonRecordAround, maxLinesInJsonRecord } from "./indented-json.ts";
+
 /** The lines of a text that a program printed as one. Mostly this is a single line. */
 export interface LineSpan {
   readonly from: number;
@@ -7,11 +9,15 @@ export interface LineSpan {
 }
 
 /** A span has at most this many lines. So an edit may change the meaning of lines that are this near. */
-export const maxLinesInSpan = 6;
+export const maxLinesInSpan = maxLinesInJsonRecord;
 
 /** Finds the lines that belong together with the line between `from` and `to`. */
 export function spanAround(text: string, from: number, to: number): LineSpan {
-  return ofJava(text, from, to) ?? ofColumn(text, from, to) ?? { from, to, main: from };
+  return (
+    jsonRecordAround(text, from) ??
+    ofJava(text, from, to) ??
+    ofColumn(text, from, to) ?? { from, to, main: from }
+  );
 }
 
 /** Makes one line of the lines of a span. */
@@ -34,6 +40,7 @@ function ofJava(text: string, from: number, to: number): LineSpan | null {
 
 const narrowestColumn = 12;
 const widestColumn = 100;
+const maxLinesInSentence = 6;
 
 /**
  * The pretty-printer of MIT 6.5840 gives each node a column. A sentence begins with the node's name, and goes
@@ -47,7 +54,7 @@ function ofColumn(text: string, from: number, to: number): LineSpan | null {
     return null;
   }
   const starts = [from];
-  for (let start = from; start > 0 && starts.length < maxLinesInSpan;) {
+  for (let start = from; start > 0 && starts.length < maxLinesInSentence;) {
     start = startOfLineBefore(text, start);
     if (indentAt(text, start) !== indent) break;
     starts.unshift(start);
@@ -68,7 +75,7 @@ function endOfSentence(text: string, start: number, indent: number): number | nu
   if (name === undefined || (node === "0") !== (indent === 0)) return null;
   const width = indent === 0 ? widthNear(text, start) : indent / Number(node);
   let lines = 1;
-  for (; lines < maxLinesInSpan && words.length <= width && end < text.length; lines++) {
+  for (; lines < maxLinesInSentence && words.length <= width && end < text.length; lines++) {
     const nextEnd = endOfLine(text, end + 1);
     const next = text.slice(end + 1, nextEnd).trim();
     const [word = ""] = next.split(" ", 1);

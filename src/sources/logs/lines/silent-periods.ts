@@ -19,12 +19,26 @@ export interface SilentPeriod {
 export const maxLookBackCharacters = 128 * 1024;
 /** Reading the time of every line would make a large log slow. So only this many lines are read. */
 const [maxLinesPerLookBack, maxLinesPerLog] = [400, 20_000];
+const ofElections: ReadonlySet<string> = new Set([
+  "asks",
+  "stands",
+  "votes",
+  "answersMember",
+  "knowsLeader",
+  "seesNotLeading",
+]);
 const minSilenceMillis: Millis = 500;
+/** If all nodes are silent for this long, their machine may have slept. */
+export const minSleepMillis: Millis = 60_000;
 
-/** Finds the silent periods that may show when a node was killed or paused: those before it starts or gives up. */
+/**
+ * Finds the silent periods that may show when a node was killed or paused: those before it starts or gives up, and
+ * those before it takes part in an election after a long time.
+ */
 export class SilentPeriodFinder {
   readonly #found: SilentPeriod[] = [];
-  #linesLeft = maxLinesPerLog;
+  /** The looks before elections have a limit of their own, so that they leave enough for the ends of leaders. */
+  readonly #linesLeft = { ends: maxLinesPerLog, elections: maxLinesPerLog };
   /** The last look began at this line. */
   #lookedAt = -1;
   #firstTime: Millis | null = null;
@@ -36,12 +50,17 @@ export class SilentPeriodFinder {
     if (time === null || isOfStudent) return;
     this.#firstTime = Math.min(this.#firstTime ?? time, time);
     const goesBack = time < this.#lastTime - reorderToleranceMillis;
+    const isAfterPause = time - this.#lastTime >= minSleepMillis && time > this.#firstTime;
     this.#lastTime = time;
     const givesUp = said.kind === "losesQuorum" || (this.#hasLeader && said.kind === "follows");
     if (said.kind === "leads" || said.kind === "actsAsLeader") this.#hasLeader = true;
-    if (!givesUp && !goesBack && said.kind !== "starts") return;
-    this.#hasLeader = false;
-    if (this.#linesLeft > 0) this.#lookBack(before(), line, time);
+    const mayBeEnd = givesUp || goesBack || said.kind === "starts";
+    if (mayBeEnd) this.#hasLeader = false;
+    else if (!isAfterPause || !ofElections.has(said.kind)) return;
+    const limit = mayBeEnd ? "ends" : "elections";
+    if (this.#linesLeft[limit] <= 0) return;
+    this.#linesLeft[limit] -= Math.min(line - this.#lookedAt, maxLinesPerLookBack);
+    this.#lookBack(before(), line, time);
   }
 
   /** `text` is the end of the log, and `lines` is the number of its line breaks. */
@@ -56,7 +75,7 @@ export class SilentPeriodFinder {
     const first = Math.max(this.#lookedAt, start - maxLinesPerLookBack, 0);
     this.#lookedAt = start;
     let end = text.lastIndexOf("\n");
-    for (let line = start - 1; line >= first && end > 0; line--, this.#linesLeft--) {
+    for (let line = start - 1; line >= first && end > 0; line--) {
       const begin = text.lastIndexOf("\n", end - 1) + 1;
       if (begin <= text.length - maxLookBackCharacters) return;
       const printed = unwrapJsonLine(text, begin, end);

@@ -31,6 +31,7 @@ export class StatementCollector {
   healthWarnings: StatementAtLine[] = [];
   /** The time at which each complaint was kept last. */
   readonly #complained = new Map<string, Millis>();
+  readonly #peerNames = new Set<string>();
   #time: Millis = -Infinity;
 
   /** The statements that are kept for sure, in any order. */
@@ -46,6 +47,7 @@ export class StatementCollector {
     if (statement.said.kind === "hasTrouble") return this.#addHealthWarning(placed, statement.said);
     const { kind } = statement.said;
     if (kind === "isConfigured") return void this.healthWarnings.push(placed);
+    if (kind === "namesPeer") return this.#addPeerNames(placed);
     if (statement.isOfStudent && this.#isKnownCandidacy(statement)) return;
     if ("isOfLeader" in statement.said) {
       this.add({ ...placed, statement: { ...statement, said: actsAsLeader } });
@@ -82,6 +84,13 @@ export class StatementCollector {
     if (time === null || pause < (isClosed ? sameClosing : repeatedWarningMillis)) return;
     this.#complained.set(key, time);
     this.healthWarnings.push(placed);
+  }
+
+  /** A leader may print the same peer many times a second. */
+  #addPeerNames(placed: StatementAtLine): void {
+    const key = JSON.stringify(placed.statement.said);
+    if (!this.#peerNames.has(key)) this.healthWarnings.push(placed);
+    this.#peerNames.add(key);
   }
 
   /** A candidate's tag stands on many lines. Each of them would seem to start an election. */

@@ -33,7 +33,7 @@ export function statementText(
     case "isCalled":
       return `${node} is called ${sanitizeForDisplay(said.name)}.`;
     case "stops":
-      return `${node} stops.`;
+      return `${node} ${said.isExact ? "crashes" : "stops"}.`;
     case "follows":
       return `${node} ${said.isByTag ? "is" : "becomes"} a follower${inTerm}.`;
     case "seesNotLeading":
@@ -62,10 +62,16 @@ export function statementText(
       return `${node} ${healthWarningText(said)}.`;
     case "isConfigured":
       return `${node} prints its election timeout.`;
+    case "namesPeer":
+      return `${node} prints the id and the address of another node.`;
     case "differsInTime":
       return `The clocks of ${node} and ${sanitizeForDisplay(said.other)} differ by ${secondsText(said.seconds)}.`;
     case "refuses":
       return `${node} refuses its ${said.isPreVote ? "pre-vote" : "vote"}${said.candidate === null ? "" : ` to ${sanitizeForDisplay(said.candidate)}`}.`;
+    case "isRefused":
+      return said.voter === null
+        ? `${node} gets too few votes${inTerm}.`
+        : `${sanitizeForDisplay(said.voter)} refuses its ${said.isPreVote ? "pre-vote" : "vote"} to ${node}${inTerm}.`;
     case "appends":
       return `${node} stores entry ${said.index}${inTerm}.`;
     case "commits":
@@ -96,6 +102,8 @@ function healthWarningText({ symptom, peer, seconds }: NodeHealthWarning): strin
       return `has taken ${delay ?? "long"} for one step of its work`;
     case "lostConnection":
       return `loses contact with ${peer === null ? "another node" : sanitizeForDisplay(peer)}`;
+    case "unreachable":
+      return `fails to reach ${peer === null ? "another node" : sanitizeForDisplay(peer)}`;
     case "silence":
       return `hears nothing from ${peer === null ? "the leader" : sanitizeForDisplay(peer)}`;
     default:

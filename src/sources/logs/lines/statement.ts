@@ -69,7 +69,7 @@ export function isAboutWriter({ kind }: Statement["said"]): boolean {
 
 /** True for a line about a process, which belongs to none of its clusters. */
 export function isAboutProcess({ kind }: Statement["said"]): boolean {
-  return kind === "hasTrouble" || kind === "isConfigured";
+  return kind === "hasTrouble" || kind === "isConfigured" || kind === "namesPeer";
 }
 
 /** What a line may say besides its event. */
@@ -84,19 +84,20 @@ interface SideRemarks {
   readonly isOfLeader?: true;
   /** True if only the line's tag shows the node as follower or candidate. It may have become one long before. */
   readonly isByTag?: true;
-  /** True if the line shows that its node is a candidate in the line's term. */
-  readonly isOfCandidate?: true;
   /** True if a line that names no writer says that the leader is new: `S2 is the new leader`. */
   readonly isAnnouncement?: true;
   /**
    * Set if the node's other lines decide what this line means.
    *
    * - `announcesWin`: the program says once that the node leads. Its library may have printed the win before.
+   * - `announcesEnd`: the program says that the node gives up. An earlier line may have shown that end.
    * - `precedesWin`: the node has a majority. The line is its win, unless the next line shows that win.
    * - `mayOnlyAsk`: the line is the same for an election and for a pre-vote.
    * - `endsLeader`: the node has lost the leader that it knew, which may be the node itself.
    */
-  readonly context?: "announcesWin" | "precedesWin" | "mayOnlyAsk" | "endsLeader";
+  readonly context?: "announcesWin" | "announcesEnd" | "precedesWin" | "mayOnlyAsk" | "endsLeader";
+  /** True if the node has no leader until a line says so, because its program prints each leader that it finds. */
+  readonly lastsUntilLeader?: true;
   readonly state?: PrintedState;
   /** Set if the line prints the node's election timeout. */
   readonly timeout?: FollowerTimeout;
@@ -141,7 +142,14 @@ export function newerTermReason(node: string): Pick<FormerLeader, "why" | "depos
 
 /** What a program complains of, and what may cost a node its leadership. */
 export interface NodeHealthWarning {
-  readonly symptom: "slowDisk" | "lateHeartbeat" | "slowLoop" | "lostConnection" | "silence";
+  /** `unreachable`: a call or a probe has failed. Unlike `lostConnection`, it does not show when the peer was lost. */
+  readonly symptom:
+    | "slowDisk"
+    | "lateHeartbeat"
+    | "slowLoop"
+    | "lostConnection"
+    | "silence"
+    | "unreachable";
   /** The node that is not reached or not heard; null if the line names none. */
   readonly peer: string | null;
   /** How long the delay was; null if the line does not say it. */
@@ -171,8 +179,11 @@ type Event =
   | { readonly kind: "starts"; readonly term: Term | null; readonly members?: readonly string[] }
   /** The node has this name besides its id. Operators know the members of etcd by their names. */
   | { readonly kind: "isCalled"; readonly name: string }
-  /** The node's process ends. One that is killed prints nothing, but systemd may say that its end `isAbrupt`. */
-  | { readonly kind: "stops"; readonly isAbrupt?: true }
+  /**
+   * The node's process ends. One that is killed prints nothing, but systemd may say that its end `isAbrupt`. Our own
+   * nodes print their crash themselves, so its time `isExact`.
+   */
+  | { readonly kind: "stops"; readonly isAbrupt?: true; readonly isExact?: true }
   /** `leader` is set if the line names the leader that the node follows from now on. */
   | { readonly kind: "follows"; readonly term: Term | null; readonly leader?: string }
   | { readonly kind: "knowsLeader"; readonly leader: string | null; readonly term: Term | null }
@@ -195,6 +206,8 @@ type Event =
   | ({ readonly kind: "hasTrouble" } & NodeHealthWarning)
   /** The process prints its settings, with a `timeout`. This line, too, belongs to no cluster. */
   | { readonly kind: "isConfigured" }
+  /** The line has only `aliases`. It belongs to no cluster either. */
+  | { readonly kind: "namesPeer" }
   /** The clocks of this node and the other one differ. */
   | { readonly kind: "differsInTime"; readonly other: string; readonly seconds: number }
   | {
@@ -205,6 +218,15 @@ type Event =
       readonly isPreVote?: true;
       /** Set if the node refuses because it has a leader, and names it. */
       readonly leader?: string;
+    }
+  /** The candidate is refused a vote. If `voter` is null, the line says that the candidate has got too few votes. */
+  | {
+      readonly kind: "isRefused";
+      readonly voter: string | null;
+      readonly why: string;
+      /** Null for a pre-vote, which has no term of its own. */
+      readonly term: Term | null;
+      readonly isPreVote?: true;
     }
   | {
       readonly kind: "appends";

@@ -14,8 +14,8 @@ const entryLimit = 100_000;
  * its fields.
  */
 export function unwrapJsonLine(text: string, from: number, to: number): string {
-  const lines = text.slice(from, Math.min(to, from + lineLimit));
-  const line = lines.includes("\n") ? asOneLine(lines) : lines;
+  const first = text.slice(from, Math.min(to, from + lineLimit));
+  const line = first.includes("\n") ? asOneLine(text.slice(from, to)).slice(0, lineLimit) : first;
   const printed = line.startsWith("{")
     ? wrappedIn(text.slice(from, Math.min(to, from + entryLimit)))
     : null;

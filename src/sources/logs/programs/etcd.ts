@@ -244,8 +244,12 @@ function saidIn(text: string, node: string): StatementContent | null {
 function voteIn(text: string, term: Term | null): StatementContent | null {
   const voter = /^received (?:MsgVoteResp(?:onse)?|vote) from ([\da-f]{1,16})/.exec(text)?.[1];
   if (voter !== undefined) return { kind: "counts", voter, term };
-  if (/^received (?:MsgVoteResp(?:onse)?|vote) rejection from /.test(text))
-    return { kind: "knowsLeader", leader: null, term, isOfCandidate: true };
+  const [, pre, refuser] =
+    /^received (?:Msg(Pre)?VoteResp(?:onse)?|vote) rejection from ([\da-f]{1,16})/.exec(text) ?? [];
+  if (refuser !== undefined) {
+    const refusal = { kind: "isRefused", voter: refuser, why: "" } as const;
+    return pre === undefined ? { ...refusal, term } : { ...refusal, term: null, isPreVote: true };
+  }
   const chosen = /\] (?:cast (?:MsgVote|vote)|voted) for ([\da-f]{1,16})\b/.exec(text)?.[1];
   if (chosen !== undefined) return { kind: "votes", candidate: chosen, term };
   const [, response, request, candidate] =

@@ -86,7 +86,7 @@ const ownSentences =
   /^(?:duplicate requestVote for|failed to (?:make requestVote RPC|dequeue evaluation|heartbeat to|appendEntries to|contact[: ])|(?:aborting )?pipelin\w{1,3} replication|appendEntries (?:to (?:\S+ ){1,3})?rejected, sending older|lost leadership (?:because received a requestVote|during transfer)|election timeout reached, restarting election|(?:asking for (?:pre-)?vote|voting for self|calculated votes needed): )/i;
 
 function frameOf(line: string): Frame | null {
-  return textFrame(line) ?? jsonFrame(line) ?? syslogFrame(line);
+  return quotedFrame(line) ?? textFrame(line) ?? jsonFrame(line) ?? syslogFrame(line);
 }
 
 /**
@@ -130,6 +130,25 @@ function jsonFrame(line: string): Frame | null {
   };
 }
 
+/** A program may pass the library's line to its own logger: `{"time":"…","msg":"[INFO]  entering leader state: …"}`. */
+function quotedFrame(line: string): Frame | null {
+  const [, name, quoted] =
+    /"(?:msg|message)":"\[(?:INFO\] |WARN\] |ERROR\]|DEBUG\]) (?:([\w.-]{1,80}): )?(.{1,600})/.exec(
+      line,
+    ) ?? [];
+  if (quoted === undefined) return null;
+  const [escaped = ""] = quoted.split(/(?<!\\)"/, 1);
+  const text = escaped.replaceAll('\\"', '"');
+  // A logger without a name leaves only the form of the sentence to show the library.
+  const isOfLibrary = /: [\w-]{1,40}=/.test(text) || ownSentences.test(text);
+  return {
+    front: line.slice(0, Math.max(0, line.indexOf("{"))),
+    date: /"@?(?:ts|time|timestamp)":"?([^",}]{1,40})/.exec(line)?.[1] ?? "",
+    module: name ?? (isOfLibrary ? "raft" : ""),
+    text,
+  };
+}
+
 /** In syslog, these programs leave out their own time, and often the level. */
 function syslogFrame(line: string): Frame | null {
   const { time, source, end } = parseLinePrefix(line);
@@ -157,7 +176,7 @@ function saidByProgram(module: string, text: string): StatementContent | null {
   if (!/^(?:consul|nomad|agent\.server|agent\.client)$/.test(module)) return null;
   // The program learns of both a moment after the library, and the line names neither node nor term.
   if (text.startsWith("cluster leadership acquired")) return announcesWin;
-  if (text.startsWith("cluster leadership lost")) return stepsDown();
+  if (text.startsWith("cluster leadership lost")) return announcesEnd;
   if (text.startsWith("shutting down server")) return { kind: "stops" };
   const leader = /^New leader elected: (?:payload=)?"?([\w.-]{1,100})/.exec(text)?.[1];
   // Consul names the leader by its host, and the library by its address.
@@ -167,6 +186,8 @@ function saidByProgram(module: string, text: string): StatementContent | null {
 }
 
 const announcesWin = { kind: "actsAsLeader", term: null, context: "announcesWin" } as const;
+
+const announcesEnd: StatementContent = { ...stepsDown(), context: "announcesEnd" };
 
 /** rqlite names a leader by its id, and the library by its address. */
 function saidByRqlite(text: string): StatementContent | null {
@@ -178,6 +199,7 @@ function saidByRqlite(text: string): StatementContent | null {
     return { kind: "stops" };
   }
   if (/^this node \(ID=\S{1,100} is now Leader/.test(text)) return announcesWin;
+  if (text.startsWith("stepping down as Leader")) return announcesEnd;
   const changed = { kind: "knowsLeader", term: null, context: "endsLeader" } as const;
   if (text.startsWith("Leader is now unknown")) return { ...changed, leader: null };
   const leader = /^node (\S{1,100}) is now Leader/.exec(text)?.[1];
@@ -211,7 +233,18 @@ function saidByLibrary(text: string): StatementContent | null {
     return { kind: "counts", voter: null, term, context: "precedesWin" };
   if (/^failed to contact quorum/i.test(text)) return { kind: "losesQuorum" };
   if (/^rejecting (?:pre-)?vote\b/i.test(text)) return refusalIn(text);
-  return endIn(text) ?? membersNamedIn(text);
+  return endIn(text) ?? membersNamedIn(text) ?? peerIn(text);
+}
+
+/** Reads a request for a vote that has failed. Any other line about a peer may still link its id and its address. */
+function peerIn(text: string): StatementContent | null {
+  const [[, address] = []] = addressesIn(text);
+  if (!/^failed to make requestVote RPC/i.test(text))
+    return address === undefined || /^failed to heartbeat/i.test(text)
+      ? null
+      : { kind: "namesPeer" };
+  const peer = address ?? /RPC to ([\w.-]{1,100}:\d{1,5})/.exec(text)?.[1] ?? null;
+  return { kind: "hasTrouble", symptom: "unreachable", peer, seconds: null };
 }
 
 function refusalIn(text: string): StatementContent {

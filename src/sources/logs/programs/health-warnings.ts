@@ -26,6 +26,15 @@ const forms: readonly HealthWarningForm[] = [
     symptom: "lostConnection",
     pattern: /"peer became inactive [^"]{1,60}", ?"peer-id": ?"(?<peer>[\da-f]{1,16})"/,
   },
+  {
+    symptom: "unreachable",
+    pattern: /\bhealth check for peer (?<peer>[\da-f]{12,16}) (?:could not connect|failed)/,
+  },
+  {
+    symptom: "unreachable",
+    pattern: /prober detected unhealthy status/,
+    field: /remote-peer-id"?[:=]"?(?<peer>[\da-f]{1,16})\b/,
+  },
   // hashicorp/raft
   {
     symptom: "lostConnection",
@@ -47,6 +56,15 @@ const forms: readonly HealthWarningForm[] = [
   {
     symptom: "lostConnection",
     pattern: /"Heartbeat failed after max retries","attr":\{"target":"(?<peer>[^"]{1,255})"/,
+  },
+  {
+    symptom: "unreachable",
+    pattern: /"failReason":"failed to receive response"/,
+    field: /"from":"(?<peer>[^"]{1,255})"/,
+  },
+  {
+    symptom: "unreachable",
+    pattern: /\) failed to receive response from (?<peer>[\w.-]{1,255}:\d{1,5})/,
   },
   // TiKV
   {
@@ -92,7 +110,7 @@ const forms: readonly HealthWarningForm[] = [
 ];
 
 export const healthWarningKeywords =
-  /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p|dequeue eval|cursor for oplog|Heartbeat failed a|LeaseTimeout|election-timeout|election = |INF\]   Version/;
+  /me inactive|check for peer|unhealthy status|to receive response|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p|dequeue eval|cursor for oplog|Heartbeat failed a|LeaseTimeout|election-timeout|election = |INF\]   Version/;
 
 const closedByPeer =
   /\bEOF\b|(?:reset|closed) by peer|: Client Closed|: Read Error|"HostUnreachable: Error while/;

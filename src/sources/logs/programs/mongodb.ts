@@ -58,9 +58,13 @@ function saidIn(id: string, text: string): Statement["said"] | null {
       return { kind: "stands", term: termIn(text) };
     // "VoteRequester processResponse"
     case "51799": {
-      const voter = /"vote":"yes","from":"([^"]{1,255})"/.exec(text)?.[1];
-      if (voter === undefined || !text.includes('"dryRun":false')) return null;
-      return { kind: "counts", voter, term: termIn(text) };
+      const voter = /"from":"([^"]{1,255})"/.exec(text)?.[1];
+      const isPreVote = !text.includes('"dryRun":false');
+      if (voter === undefined) return null;
+      if (/"vote":"no"|"failReason":"received an invalid/.test(text))
+        return refusalBy(voter, text, termIn(text), isPreVote);
+      const isVote = text.includes('"vote":"yes"') && !isPreVote;
+      return isVote ? { kind: "counts", voter, term: termIn(text) } : null;
     }
     // "Election succeeded, assuming primary role"
     case "21450":
@@ -108,7 +112,7 @@ function saidIn(id: string, text: string): Statement["said"] | null {
     default:
       return text.includes('"Stepping down from primary, because a new term has begun"')
         ? seesNewerTerm
-        : takeoverIn(text);
+        : (takeoverIn(text) ?? lostElectionIn(text));
   }
 }
 
@@ -118,6 +122,26 @@ function takeoverIn(text: string): StatementContent | null {
   if (text.includes("Starting an election due to step up request"))
     return { kind: "takesOver", why: "request" };
   return null;
+}
+
+function lostElectionIn(text: string): StatementContent | null {
+  const verb = /[Nn]ot (becoming|running for) primary, we received insufficient votes/.exec(
+    text,
+  )?.[1];
+  return verb === undefined ? null : refusalBy(null, "", null, verb === "running for");
+}
+
+/** `text` has the voter's reason. */
+function refusalBy(
+  voter: string | null,
+  text: string,
+  term: number | null,
+  isPreVote: boolean,
+): StatementContent {
+  const reason =
+    /(?:reason"?[ :]"|"codeName":"|invalid response from \S{1,255} )([^"]{1,300})/.exec(text)?.[1];
+  const refusal = { kind: "isRefused", voter, why: refusalReasonIn(reason ?? "") } as const;
+  return isPreVote ? { ...refusal, term: null, isPreVote } : { ...refusal, term };
 }
 
 function saidInText(text: string): Statement["said"] | null {
@@ -133,6 +157,11 @@ function saidInText(text: string): Statement["said"] | null {
     text,
   )?.[1];
   if (voter !== undefined) return { kind: "counts", voter, term };
+  const [, dryRun, refuser] =
+    /^VoteRequester\(term \d{1,15}( dry run)?\) received (?:a no vote|an invalid response) from ([\w.-]{1,255}:\d{1,5})/.exec(
+      text,
+    ) ?? [];
+  if (refuser !== undefined) return refusalBy(refuser, text, term, dryRun !== undefined);
   if (text.startsWith("can't see a majority of the set")) return { kind: "losesQuorum" };
   if (text.startsWith("stepping down from primary, because a new term")) return seesNewerTerm;
   if (/^transition to PRIMARY\b/.test(text)) return announcesWin;
@@ -146,7 +175,7 @@ function saidInText(text: string): Statement["said"] | null {
   if (self !== null) return { kind: "names", nodes: [self] };
   const [, member = null, state] =
     /^Member (\S{1,255}) is now in state (\w{1,20})/.exec(text) ?? [];
-  return memberIn(member, state === "PRIMARY") ?? takeoverIn(text);
+  return memberIn(member, state === "PRIMARY") ?? takeoverIn(text) ?? lostElectionIn(text);
 }
 
 function selfIn(text: string): string | null {
@@ -206,15 +235,18 @@ function responseIn(text: string): Statement["said"] | null {
   const isGranted = granted === "true";
   // A vote in the dry run does not count, and the node may give the real one to another member.
   if (isGranted && trial === "true") return null;
-  const why = reasons.find(([pattern]) => pattern.test(reason))?.[1] ?? "";
   return {
     kind: "answersMember",
     member: Number(member),
     term: Number(term),
     isGranted,
-    why,
+    why: refusalReasonIn(reason),
     ...(trial === "true" && { isPreVote: true }),
   };
+}
+
+function refusalReasonIn(text: string): string {
+  return reasons.find(([pattern]) => pattern.test(text))?.[1] ?? "";
 }
 
 const reasons: readonly (readonly [RegExp, string])[] = [
@@ -222,5 +254,6 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/healthy primary/, voteRefusalReasons.hasLeader],
   [/already voted/, voteRefusalReasons.hasVoted],
   [/lower than mine/, voteRefusalReasons.termIsOld],
+  [/Shutdown/, "since it was shutting down"],
   [/config/, voteRefusalReasons.otherMembers],
 ];

@@ -30,8 +30,18 @@ export function readNatsLine(line: string): Statement | null {
   return said && { ...statementDefaults, ...frameOf(line), group: `group ${group}`, node, said };
 }
 
+const hasNoLeader = {
+  kind: "knowsLeader",
+  leader: null,
+  term: null,
+  lastsUntilLeader: true,
+} as const;
+
 /** Reads a line of the level "info". It names neither its node nor a term. */
 function noticeIn(line: string): Pick<Statement, "group" | "said"> | null {
+  // A client or an operator repeats this sentence when the health check of some server fails.
+  if (line.includes("JetStream has not established contact with a meta leader") && isNatsLine(line))
+    return { group: metaGroup, said: hasNoLeader };
   const text = /\[(?:INF|WRN)\] ((?:Self is new )?JetStream cluster .{1,400})/.exec(line)?.[1];
   if (text === undefined) return null;
   const group = metaGroup;
@@ -43,7 +53,8 @@ function noticeIn(line: string): Pick<Statement, "group" | "said"> | null {
     return { group, said: { kind: "actsAsLeader", term: null, context: "announcesWin" } };
   }
   const changed = { kind: "knowsLeader", leader: null, term: null, context: "endsLeader" } as const;
-  if (text.includes("cluster no metadata leader")) return { group, said: changed };
+  if (text.includes("cluster no metadata leader"))
+    return { group, said: { ...changed, ...hasNoLeader } };
   // This is the server's name. The lines of the level "debug" have an id instead.
   const [isNew, leader = "another server"] =
     /\bnew (?:remote )?metadata leader(?:: ([^\s/]{1,100}))?/.exec(text) ?? [];

@@ -3,10 +3,12 @@ import { etcdKeywords, isEtcdLine, readEtcdLine } from "./etcd.ts";
 import { hashicorpKeywords, isHashicorpLine, readHashicorpLine } from "./hashicorp.ts";
 import { isKafkaLine, kraftKeywords, readKraftLine } from "./kraft.ts";
 import { readLineWithForms, type LineForm } from "./line-form.ts";
+import { isJsonFieldBesideMessage } from "../lines/indented-json.ts";
 import { spanAround } from "../lines/line-span.ts";
 import { isMongoLine, mongoKeywords, readMongoLine } from "./mongodb.ts";
 import { isNatsLine, natsKeywords, readNatsLine } from "./nats.ts";
 import { isRabbitLine, rabbitKeywords, readRabbitLine } from "./rabbitmq.ts";
+import { isRaftLabLine, raftLabKeywords, readRaftLabLine } from "./raft-lab.ts";
 import { statementDefaults, type Statement } from "../lines/statement.ts";
 import { readStudentLine, studentKeywords } from "./student.ts";
 import { readSystemdLine, systemdKeywords } from "./systemd.ts";
@@ -24,6 +26,7 @@ export function readStatement(
   to: number,
   forms: readonly LineForm[] = [],
 ): Statement | null {
+  if (isJsonFieldBesideMessage(text, from)) return null;
   const span = spanAround(text, from, to);
   if (span.main !== from) return null;
   const line = unwrapJsonLine(text, span.from, span.to);
@@ -56,13 +59,21 @@ const loggedByNode =
   /^[ \t]{1,8}(?:(?!\w{0,40}(?:test|config))\w{1,40}\.go:\d{1,6}: |\w{1,40}\.go:\d{1,6}: (?:\[|S\d|\d\d[\d:]{2}))/;
 
 /** The other lines of a known program are not guessed at, as those of a student are. */
-const ofPrograms = [isNatsLine, isRabbitLine, isEtcdLine, isHashicorpLine, isKafkaLine];
+const ofPrograms = [
+  isRaftLabLine,
+  isNatsLine,
+  isRabbitLine,
+  isEtcdLine,
+  isHashicorpLine,
+  isKafkaLine,
+];
 /** The same for lines in JSON. */
 const fieldsOfPrograms =
   /"(?:@module|local-member-id|__REALTIME_TIMESTAMP|MESSAGE)":|"logger":"raft"|"caller":"(?:etcd|v[23]|raft[@h]|mvcc|embed|membership|traceutil|wal\/|snap\/|lease\/|txn\/)|"pid":"<|\bmodule=raft\b/;
 
 /** A reader is given only the lines that contain one of its words. */
 const dialects = [
+  { words: raftLabKeywords, read: readRaftLabLine },
   { words: etcdKeywords, read: readEtcdLine },
   { words: hashicorpKeywords, read: readHashicorpLine },
   { words: kraftKeywords, read: readKraftLine },
@@ -86,6 +97,12 @@ export const prefilterKeywords: readonly RegExp[] = [
   // In an entry of `journalctl -o json`, the message may be an array of bytes, in which no word can be found.
   /ESSAGE":\[|ESSAGE" : \[/,
 ];
+
+/** True for any line of a program whose logs we read, also if the line says nothing that we need. */
+export function isLineOfSupportedProgram(text: string): boolean {
+  const line = unwrapJsonLine(text, 0, text.length);
+  return isMongoLine(line) || fieldsOfPrograms.test(line) || ofPrograms.some((isOf) => isOf(line));
+}
 
 /** Names the program that wrote a line, if it is one whose logs we cannot read; null for other lines. */
 export function unsupportedProgramOfLine(line: string): string | null {

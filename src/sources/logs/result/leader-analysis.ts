@@ -2,6 +2,7 @@ import { groupBy } from "../../../platform/index.ts";
 import { counted, resultOf } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
+import { countGaps } from "../leaders/gaps.ts";
 import { guessedLeadersIn, type GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { leaderHistoryOf, type LeaderHistory } from "../leaders/leader-history.ts";
@@ -18,6 +19,7 @@ import { statementAtLine } from "../runs/lab-log.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
 import { hasOnlyWarnings, isFreshStart, type NodeStatement } from "../runs/node-statement.ts";
 import { maxInitialTerm } from "../runs/term-continuity.ts";
+import { findFailedCandidacies, type FailedCandidacy } from "./failed-candidacies.ts";
 import { leadershipEndingOf, type LeadershipEnding } from "./leadership-endings.ts";
 import {
   findLeaderlessIntervals,
@@ -56,6 +58,8 @@ export interface LeaderAnalysis {
   readonly intervals: readonly ReportedLeaderlessInterval[];
   /** True if there may be times without a leader that the lines do not show. */
   readonly mayHideIntervals: boolean;
+  /** The nodes of a supported program that ask for votes at the end of the logs, and do not win. */
+  readonly failedCandidacies: readonly FailedCandidacy[];
   /** The most important thing to say about the leaders; null if nothing stands out. */
   readonly notableFact: NotableFact | null;
   /** Set if the wording is guessed. Then the analysis has only leaders and terms, a storm, and the tester's verdict. */
@@ -125,6 +129,7 @@ export function* analyseLeadersInSteps(
     const { leaderships, elections, refusals, gaps } = history;
     const isInformative =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
+      analysis.failedCandidacies.length > 0 ||
       analysis.intervals.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
     if (isInformative)
@@ -156,6 +161,7 @@ function* guessedAnalysisOf(
     endings: [],
     intervals: [],
     mayHideIntervals: true,
+    failedCandidacies: [],
     notableFact: failureOf(cluster) ?? (guessed.doubt === null ? guessedStorm(cluster) : null),
     guess: { doubt: guessed.doubt, quotes: yield* quotedLinesOf(cluster, guessed) },
   };
@@ -205,7 +211,10 @@ function* analysisOf(
     const end = ending?.noticed ?? ("time" in leadership.end ? leadership.end.time : null);
     // A leader that is known only from the line of its loss has led before that line.
     const start = leadership.from === null || leadership.from === end ? -Infinity : leadership.from;
-    const found = end === null ? [] : finder.at(leadership, start, end);
+    const own = succession.claims[row]?.end;
+    const silence = own?.how === "lostMajority" ? finder.commonSilenceAt(own.at) : null;
+    // After a silence of all nodes, their lost connections are only its result.
+    const found = silence ? [silence] : end === null ? [] : finder.at(leadership, start, end);
     clues.push(found.length === 0 ? noClues : found.map(named));
   }
   yield;
@@ -241,7 +250,18 @@ function* analysisOf(
     changes.length < leaderships.length - 1 ||
     (intervals.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
   yield;
-  const facts = { history, title, raftGroup, clues, endings, intervals, mayHideIntervals };
+  const failedCandidacies =
+    isOfStudent || isShutDown ? [] : findFailedCandidacies(statements, finder, pathOf);
+  const facts = {
+    history,
+    title,
+    raftGroup,
+    clues,
+    endings,
+    intervals,
+    mayHideIntervals,
+    failedCandidacies,
+  };
   const { ofNodes } = leaderless;
   return {
     ...facts,
@@ -309,7 +329,10 @@ function isLedToEnd(last: Leadership | undefined): boolean {
   return last?.end.kind === "leadsOn" || last?.end.kind === "unread";
 }
 
-interface Facts extends Pick<LeaderAnalysis, "history" | "clues" | "endings" | "intervals"> {
+interface Facts extends Pick<
+  LeaderAnalysis,
+  "history" | "clues" | "endings" | "intervals" | "failedCandidacies"
+> {
   readonly cluster: LoggedCluster;
   readonly isOfStudent: boolean;
   /** The last new start of the only node; undefined if there is none, or if several nodes have lines. */
@@ -394,7 +417,9 @@ function longWithoutLeader(facts: Facts): UnrankedFact {
   const length = ofCluster && formatDurationRange(ofCluster.millis, ofCluster.max);
   const how = isItsEnd ? `${formatEndingClause(facts, row)}${evidenceText(facts, row)}` : "";
   const text = `${formatLeaderlessInterval(ofCluster?.mayHaveHadLeader === false ? { ...interval, nodes: [] } : interval, history.offset, length)}${how}`;
-  return { text, size: interval.millis, row: row === -1 ? null : row };
+  const [candidacy] = interval.endsWith === "log" ? facts.failedCandidacies : [];
+  const tries = candidacy === undefined ? "" : `; ${candidacy.text}`;
+  return { text: text + tries, size: interval.millis, row: row === -1 ? null : row };
 }
 
 /** How a leadership has ended, as it follows the name of the leader. */
@@ -459,7 +484,13 @@ function storm(facts: Facts): UnrankedFact {
   return { text: `${text}${commonClueText(facts)}`, size: claims.length, row: null };
 }
 
-function nobodyWins({ history: { leaderships, elections } }: Facts): UnrankedFact {
+/** An excerpt may end before an election does. So after a leader, only this many tries stand out. */
+const minNotableTries = 3;
+
+function nobodyWins({ history, failedCandidacies: [candidacy] }: Facts): UnrankedFact {
+  const { leaderships, elections } = history;
+  if (candidacy !== undefined && (leaderships.length === 0 || candidacy.tries >= minNotableTries))
+    return { text: candidacy.text, size: candidacy.tries, row: null };
   if (leaderships.length > 0 || elections < 2) return null;
   return {
     text: `no recognised line shows a winner of the ${elections} elections`,
@@ -515,8 +546,8 @@ function onlyNodeWasDown({ restart, history, pathOf }: Facts): UnrankedFact {
 function gapsInHistory({ history: { gaps } }: Facts): UnrankedFact {
   if (gaps.length === 0) return null;
   return {
-    text: `the history has ${counted(gaps.length, "gap")}, in which leaders may be missing`,
-    size: gaps.length,
+    text: `the history has ${counted(countGaps(gaps), "gap")}, in which leaders may be missing`,
+    size: countGaps(gaps),
     row: null,
   };
 }
@@ -528,6 +559,7 @@ const clueNames: Readonly<Record<LeaderChangeClue["kind"], string>> = {
   slowLoop: "a slow node",
   lostConnection: "a lost connection",
   silence: "a silent leader",
+  commonSilence: "a silence of all nodes",
 };
 
 /** Names the clue that the most changes have. */

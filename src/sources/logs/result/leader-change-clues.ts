@@ -4,14 +4,16 @@ import { sanitizeForDisplay } from "../../text/index.ts";
 import { sameEventToleranceMillis } from "./leaderless.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
+import { formatLogDuration } from "../lines/format-time.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { FollowerTimeout, NodeHealthWarning, StatementContent } from "../lines/statement.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { statementAtLine, type LabLog } from "../runs/lab-log.ts";
+import { statementAtLine, type LabLog, type LabLogLine } from "../runs/lab-log.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import type { NodeRenames } from "../runs/rename-nodes.ts";
+import { findCommonSilence } from "./common-silence.ts";
 
 export interface LineFact {
   /** A sentence without its full stop: `m2 loses contact with m1`. */
@@ -23,7 +25,7 @@ export interface LineFact {
 
 /** What a line says at the time of a change of leader. It is a fact, and need not be the cause. */
 export interface LeaderChangeClue extends LineFact {
-  readonly kind: NodeHealthWarning["symptom"] | "stop";
+  readonly kind: Exclude<NodeHealthWarning["symptom"], "unreachable"> | "stop" | "commonSilence";
   /** False if the line is from the same second as the change, or a little later. */
   readonly isBefore: boolean;
 }
@@ -86,6 +88,8 @@ interface Source {
 /** Finds what the logs of a cluster say at a change of leader. */
 export class LeaderChangeClueFinder {
   readonly #sources: Source[] = [];
+  /** The lines about calls that fail. They are no clues, and are so many that they would crowd the clues out. */
+  readonly #failedCalls: Source[] = [];
   /** The cluster's names for the ids that its lines have. */
   readonly #names: NodeRenames;
   readonly #byNode: ReadonlyMap<string, readonly NodeStatement[]>;
@@ -113,8 +117,10 @@ export class LeaderChangeClueFinder {
     if (own.length > 0)
       this.#sources.push({ lines: own.toSorted(byTime), shift: 0, writers: null });
     for (const [log, ofLog] of this.#firsts) {
-      const source = sourceOf(log, [...ofLog.values()]);
-      if (source.lines.length > 0) this.#sources.push(source);
+      const { clues, failedCalls } = healthWarningsOf(log);
+      const source = { ...sourceOf(log, [...ofLog.values()]), lines: clues };
+      if (clues.length > 0) this.#sources.push(source);
+      if (failedCalls.length > 0) this.#failedCalls.push({ ...source, lines: failedCalls });
       for (const at of source.lines) {
         if (at.said.timeout !== undefined)
           this.#settings.push({ ...at, time: at.time + source.shift });
@@ -166,6 +172,30 @@ export class LeaderChangeClueFinder {
     });
     const sorted = losses.toSorted(byTime);
     return (sorted.find(({ isClosed }) => isClosed) ?? sorted[0])?.time;
+  }
+
+  /** The first line about each peer that the node fails to reach between two times. */
+  unreachedBy(node: string, from: Millis, to: Millis): ReadonlyMap<string, LabLogLine> {
+    const peers = new Map<string, LabLogLine>();
+    for (const source of [...this.#sources, ...this.#failedCalls]) {
+      const next = countWhile(source.lines, (each) => each.time < from - source.shift);
+      for (const printed of source.lines.slice(next, next + 10 * maxLinesPerSide)) {
+        const at = this.#inCluster(printed, source);
+        if (at.node !== node || at.time > to || at.said.kind !== "hasTrouble") continue;
+        const { symptom, peer, isClosed = false } = at.said;
+        const fails = symptom === "unreachable" || (symptom === "lostConnection" && !isClosed);
+        if (fails && peer !== null && !peers.has(peer)) peers.set(peer, at);
+      }
+    }
+    return peers;
+  }
+
+  /** A clue if all nodes were silent before this line, in which a leader has lost its majority. */
+  commonSilenceAt(loss: NodeStatement): LeaderChangeClue | null {
+    const silence = findCommonSilence(this.#byNode, loss);
+    if (silence === null) return null;
+    const text = `no node prints a line for ${formatLogDuration(silence.millis)}`;
+    return { kind: "commonSilence", isBefore: true, text, file: loss.log.file, line: loss.line };
   }
 
   /** A line about a closed connection often names no node, but only a port. */
@@ -235,7 +265,8 @@ export class LeaderChangeClueFinder {
   }
 
   *#linesAround(time: Millis, ahead = Infinity): Generator<ClueLine> {
-    for (const { lines, shift, writers, onlyNode } of this.#sources) {
+    for (const source of this.#sources) {
+      const { lines, shift, writers } = source;
       const next = countWhile(lines, (each) => each.time <= time - shift);
       for (const at of lines.slice(Math.max(0, next - maxLinesPerSide), next + maxLinesPerSide)) {
         const after = at.time + shift - time;
@@ -244,16 +275,18 @@ export class LeaderChangeClueFinder {
           after > Math.min(ahead, writers === null ? maxDelayMillis : justAfter)
         )
           continue;
-        if (writers === null || at.said.kind !== "hasTrouble") {
-          yield at;
-          continue;
-        }
-        const { peer } = at.said;
-        const said = { ...at.said, peer: peer === null ? null : (this.#names.get(peer) ?? peer) };
-        const node = this.#names.get(at.node) ?? writers.get(at.node) ?? onlyNode ?? "a node";
-        yield { log: at.log, line: at.line, time: at.time + shift, node, said };
+        yield this.#inCluster(at, source);
       }
     }
+  }
+
+  /** The line with the cluster's names and clock. */
+  #inCluster(at: ClueLine, { shift, writers, onlyNode }: Source): ClueLine {
+    if (writers === null || at.said.kind !== "hasTrouble") return at;
+    const { peer } = at.said;
+    const said = { ...at.said, peer: peer === null ? null : (this.#names.get(peer) ?? peer) };
+    const node = this.#names.get(at.node) ?? writers.get(at.node) ?? onlyNode ?? "a node";
+    return { log: at.log, line: at.line, time: at.time + shift, node, said };
   }
 }
 
@@ -284,21 +317,32 @@ function nearLine(at: ClueLine, leadership: Leadership, end: Millis): NearLine |
 }
 
 /** All Raft groups of a process share its health warnings. `node` is the id or the process that the line names. */
-const knownHealthWarnings = new WeakMap<LabLog, readonly ClueLine[]>();
+const knownHealthWarnings = new WeakMap<LabLog, HealthWarnings>();
+
+type HealthWarnings = Readonly<Record<"clues" | "failedCalls", readonly ClueLine[]>>;
+
+function healthWarningsOf(log: LabLog): HealthWarnings {
+  const known = knownHealthWarnings.get(log);
+  if (known !== undefined) return known;
+  const lines: readonly ClueLine[] = [log, ...(log.quietParts ?? [])]
+    .flatMap((part) => part.healthWarnings.map((placed) => ({ part, ...placed })))
+    .flatMap(({ part, line, statement: { time, node, source, said } }) =>
+      time === null || (said.kind !== "hasTrouble" && said.kind !== "isConfigured")
+        ? []
+        : { log: part, line, time, said, node: node ?? nodeOfSource(source) },
+    )
+    .toSorted(byTime);
+  const isFailedCall = ({ said }: ClueLine) => "symptom" in said && said.symptom === "unreachable";
+  const found = {
+    clues: lines.filter((at) => !isFailedCall(at)),
+    failedCalls: lines.filter(isFailedCall),
+  };
+  knownHealthWarnings.set(log, found);
+  return found;
+}
 
 /** `firsts` has the first statement of each node in this log. */
-function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
-  const lines =
-    knownHealthWarnings.get(log) ??
-    [log, ...(log.quietParts ?? [])]
-      .flatMap((part) => part.healthWarnings.map((placed) => ({ part, ...placed })))
-      .flatMap(({ part, line, statement: { time, node, source, said } }) =>
-        time === null || (said.kind !== "hasTrouble" && said.kind !== "isConfigured")
-          ? []
-          : { log: part, line, time, said, node: node ?? nodeOfSource(source) },
-      )
-      .toSorted(byTime);
-  knownHealthWarnings.set(log, lines);
+function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Omit<Source, "lines"> {
   const writers = new Map<string, string | null>();
   let shift = 0;
   for (const { line, node, time } of firsts) {
@@ -307,12 +351,14 @@ function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
     writers.set(process, writers.has(process) ? null : node);
     shift = (time ?? 0) - (printed?.time ?? time ?? 0);
   }
-  return { lines, shift, writers, onlyNode: firsts.length === 1 ? firsts[0]?.node : undefined };
+  return { shift, writers, onlyNode: firsts.length === 1 ? firsts[0]?.node : undefined };
 }
 
 function kindOf(said: StatementContent): LeaderChangeClue["kind"] | null {
-  if (said.kind === "isSlow" || said.kind === "hasTrouble") return said.symptom;
-  if (said.kind === "stops") return "stop";
+  if (said.kind === "isSlow" || said.kind === "hasTrouble")
+    return said.symptom === "unreachable" ? null : said.symptom;
+  // The line of a crash is the evidence of the end itself.
+  if (said.kind === "stops") return said.isExact ? null : "stop";
   // hashicorp/raft names the leader whose heartbeats have stopped.
   return said.kind === "names" && said.former !== undefined ? "silence" : null;
 }

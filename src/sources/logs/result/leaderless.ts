@@ -8,6 +8,7 @@ import { voteRefusalReasons } from "../programs/vote-refusals.ts";
 import {
   hasOnlyWarnings,
   leaderNamedIn,
+  showsNoLeader,
   statementsPerStep,
   termOf,
   type NodeStatement,
@@ -223,7 +224,9 @@ export function indexPeriods(periods: readonly Period[]) {
 }
 
 /** A node of a known program that looks for a leader says so again and again. A follower soon starts an election. */
-function timeoutAfter({ said: { kind }, isGuess }: NodeStatement): Millis {
+function timeoutAfter({ said: { kind, lastsUntilLeader }, isGuess }: NodeStatement): Millis {
+  // After a longer pause, lines are more likely missing.
+  if (lastsUntilLeader === true) return 600_000;
   return isGuess ? 5_000 : kind === "follows" || kind === "votes" ? 15_000 : 60_000;
 }
 
@@ -238,11 +241,11 @@ function isOfOldElection(at: NodeStatement, claim: LeaderClaim | undefined): boo
   return term < led || (term === led && isOfElection && !isNewTry);
 }
 
-/** The lines that a node prints only if it has no leader, unless they name one. */
-const searching = new Set(["stands", "asks", "votes", "losesQuorum", "knowsLeader"]);
+/** The lines that a node prints only if it has no leader. */
+const searching = new Set(["stands", "asks", "votes", "losesQuorum"]);
 
-function seeksLeader({ said: { kind, former } }: NodeStatement): boolean {
-  return searching.has(kind) || former !== undefined;
+function seeksLeader(at: NodeStatement): boolean {
+  return searching.has(at.said.kind) || showsNoLeader(at) || at.said.former !== undefined;
 }
 
 /** Few students print that a node has found a leader. But only such a node gets new entries. */
@@ -252,5 +255,8 @@ function showsSomeLeader({ said, isGuess }: NodeStatement): boolean {
 }
 
 function termIn(at: NodeStatement): Term | null {
-  return (at.said.kind === "knowsLeader" ? at.said.term : null) ?? termOf(at);
+  return (
+    (at.said.kind === "knowsLeader" || at.said.kind === "isRefused" ? at.said.term : null) ??
+    termOf(at)
+  );
 }

@@ -168,10 +168,12 @@ function announcedEnd(
   const { claim, winner, own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
-    const evidence = factOf(
-      own.at,
-      `systemd reports the end of ${sanitizeForDisplay(own.at.node)}`,
-    );
+    const node = sanitizeForDisplay(own.at.node);
+    if (own.at.said.isExact) {
+      const evidence = factOf(own.at, `${node} crashes`);
+      return { kind: "crashed", earliest: gaveUp, latest: gaveUp, evidence };
+    }
+    const evidence = factOf(own.at, `systemd reports the end of ${node}`);
     // The line comes a moment after the signal.
     return own.at.said.isAbrupt
       ? { kind: "crashed", earliest: gaveUp - closing, latest: gaveUp, evidence }
@@ -253,7 +255,9 @@ function unannouncedEnd(change: Change, lines: EndingContext): FoundEnding {
     return shown("crashed", closed, "'s log ends, and its connections close");
   if (isSilent && gaveUp < life.next + startUp)
     return shown("silent", life, ` prints nothing for ${formatLogDuration(life.next - life.time)}`);
-  const isCutOff = own?.how === "lostMajority" && complaint >= Math.max(earliest, over - startUp);
+  // A leader that was paused says that it has lost its majority, too, but only after its successor has won.
+  const hasLostConnection = complaint >= Math.max(earliest, over - startUp);
+  const isCutOff = own?.how === "lostMajority" && (hasLostConnection || gaveUp <= won);
   return { kind: isCutOff ? "lostMajority" : "unknown", earliest, latest };
 }
 

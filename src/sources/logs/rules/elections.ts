@@ -1,5 +1,7 @@
+import { groupBy } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import { sanitizeForDisplay, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
+import { findCommonSilence } from "../result/common-silence.ts";
 import {
   findLeaderlessIntervals,
   formatLeaderlessInterval,
@@ -56,12 +58,18 @@ export function* checkElections(
   const afterPauses = new Set(
     claims.map(({ end }, row) => rows[row]?.end.kind === "replaced" && end?.at),
   );
+  let byNode: ReadonlyMap<string, readonly NodeStatement[]> | undefined;
   for (const statement of cluster.statements) {
     if (statement.said.kind !== "losesQuorum" || afterPauses.has(statement)) continue;
+    byNode ??= groupBy(cluster.statements, ({ node }) => node);
+    const silence = findCommonSilence(byNode, statement);
     found.add(statement.log.file, quorum, () => ({
       range: locationOfLogLine(statement).range,
       fact: `${statement.node} no longer leads, because it does not hear from a majority.`,
-      explanation: "Look for a cut network or stopped nodes at this time.",
+      explanation:
+        silence === null
+          ? "Look for a cut network or stopped nodes at this time."
+          : `All nodes are silent for ${formatLogDuration(silence.millis)} before this line. If they usually print more often, their machine was asleep or paused.`,
     }));
   }
   yield;

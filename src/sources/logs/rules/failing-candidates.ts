@@ -1,5 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay, type ProblemCollector, type ProblemKind } from "../../text/index.ts";
+import { voteRefusalsIn } from "../result/failed-candidacies.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/lab-log.ts";
 import {
@@ -51,7 +52,7 @@ export function checkFailingCandidates(
   found: ProblemCollector,
 ): readonly (readonly NodeStatement[])[] {
   const reported: (readonly NodeStatement[])[] = [];
-  const allRefusals = cluster.statements.filter((each) => isStatementOf(each, "refuses"));
+  const allRefusals = voteRefusalsIn(cluster.statements);
   for (const series of seriesIn(cluster)) {
     const { tries, hadLeader, hasLeader } = series;
     const [first, last] = [tries[0], tries.at(-1)];
@@ -157,7 +158,10 @@ function reasonIn(
   if (reasons.some((why) => /last (?:index|term)|behind/.test(why))) {
     return "The others refuse it, because its log is behind theirs. One of them must become leader.";
   }
-  if (reasons.length > 0) return "The others refuse it.";
+  if (reasons.length > 0) {
+    const advice = isAlone ? " Their logs may show why: put them into the same folder." : "";
+    return `The others refuse it.${advice}`;
+  }
   if (isAlone) {
     return `Check whether ${node} reaches the others. If it does, their logs show why they refuse it: put them into the same folder.`;
   }

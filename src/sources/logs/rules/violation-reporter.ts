@@ -79,18 +79,21 @@ export class LogViolationReporter {
         crossesBorder ||
         cluster.mayBeSeveralRuns ||
         (cluster.test === null && this.#mixed.has(violation.at.log));
+      const ofLeftovers = doubtAboutLeftovers(violation, cluster);
       const doubt = mayBeMixed
         ? (cluster.contradiction?.text ?? "these lines may be from different runs")
-        : (doubtAbout(violation, kind, cluster, isMisread) ??
+        : (ofLeftovers ??
+          doubtAbout(violation, kind, cluster, isMisread) ??
           doubtAboutNodes(violation, unidentified));
       const { file, range } = locationOfLogLine(violation.at);
       if (doubt === null) {
         this.#found.add(file, kind, () => ({ range, ...violation.details() }));
         continue;
       }
-      const key = `${kind.rule} ${file}`;
+      const key = `${kind.rule} ${file} ${ofLeftovers}`;
       const known = this.#hints.get(key);
-      const severity = kind.severity === "error" && !isMisread ? "warning" : "information";
+      const isLikely = kind.severity === "error" && !isMisread && ofLeftovers === null;
+      const severity = isLikely ? "warning" : "information";
       const weak = { rule: kind.rule, severity, certainty: "likely" } as const;
       if (known === undefined) this.#hints.set(key, { kind: weak, violation, doubt, more: 0 });
       else known.more++;
@@ -126,6 +129,14 @@ function doubtAbout(
   if (isMisread) return "this happens so often that the lines are more likely misread";
   if (violation.doubt !== null) return violation.doubt;
   return severity === "error" && test?.hasPassed === true ? "the test has passed" : null;
+}
+
+function doubtAboutLeftovers(
+  { at, others }: SuspectedViolation,
+  { possibleLeftovers }: LoggedCluster,
+): string | null {
+  const mayBeOld = [at, ...others].some((line) => possibleLeftovers?.has(line) === true);
+  return mayBeOld ? "a node of an earlier test may have printed one of these lines" : null;
 }
 
 function doubtAboutNodes(

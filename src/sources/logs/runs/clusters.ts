@@ -72,6 +72,8 @@ export interface LoggedCluster {
   readonly mayBeSeveralRuns: boolean;
   /** What the lines leave open about where the run begins or ends, as a sentence. */
   readonly doubt?: string | undefined;
+  /** The statements that a node of an earlier test may have printed, as well as a node of this one. */
+  readonly possibleLeftovers?: ReadonlySet<NodeStatement>;
   /** Set if the reading contradicts itself, and no other one fits. Then `mayBeSeveralRuns` is true, too. */
   readonly contradiction?: Contradiction | undefined;
   readonly statements: readonly NodeStatement[];
@@ -208,10 +210,11 @@ function* clustersOfTests(
 function* runsOfSection(
   test: LoggedTest | null,
   group: string,
-  { statements, mayBeSeveralRuns }: RunStatements,
+  section: RunStatements,
 ): Generator<void, readonly RunStatements[]> {
+  const { statements, mayBeSeveralRuns } = section;
   const isSharded = group === "" && ofSeveralGroups.test(test?.name ?? "");
-  const whole = { statements, mayBeSeveralRuns: mayBeSeveralRuns || isSharded };
+  const whole = { ...section, mayBeSeveralRuns: mayBeSeveralRuns || isSharded };
   if (mayBeSeveralRuns && test !== null) return [{ ...whole, doubt: leftoverLinesText }];
   if (test !== null && !hasTermWonTwice(statements)) return [whole];
   if (isSharded) return [{ ...whole, doubt: severalGroupsText }];

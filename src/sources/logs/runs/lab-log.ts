@@ -10,7 +10,11 @@ import { SilentPeriodFinder, type SilentPeriod } from "../lines/silent-periods.t
 import { StatementCollector } from "../lines/statement-collector.ts";
 import { emptyLineCounts, lineCountsIn, type CountedLines } from "../lines/line-counts.ts";
 import type { LineForm } from "../programs/line-form.ts";
-import { readStatement, unsupportedProgramOfLine } from "../programs/read-line.ts";
+import {
+  isLineOfSupportedProgram,
+  readStatement,
+  unsupportedProgramOfLine,
+} from "../programs/read-line.ts";
 import { everyGroup, type Statement, type StatementAtLine } from "../lines/statement.ts";
 
 /** The log of a program that uses Raft, such as a student's lab or etcd. */
@@ -75,6 +79,15 @@ export function lineCountsOf(log: LabLog): CountedLines {
   const counts = knownCounts.get(log) ?? lineCountsIn(log.lines);
   knownCounts.set(log, counts);
   return counts;
+}
+
+/** True if a line of the log, understood or not, is of a program whose logs we read. */
+export function isOfSupportedProgram(log: LabLog): boolean {
+  const isOfProgram = ({ statement }: StatementAtLine) => !statement.isOfStudent;
+  if (log.healthWarnings.length > 0 || log.statements.some(isOfProgram)) return true;
+  const counts = log.parts?.map((part) => part.counts ?? emptyLineCounts()) ?? [lineCountsOf(log)];
+  const unread = counts.flatMap((each) => [...each.unread.forms.values()]);
+  return unread.some(({ text }) => isLineOfSupportedProgram(text));
 }
 
 /** A line of one of the logs of a folder. */
@@ -142,6 +155,7 @@ const notOfRaft: ReadonlySet<string> = new Set([
   "testEnds",
   "hasTrouble",
   "isConfigured",
+  "namesPeer",
 ]);
 
 /** True if a file that was found in a folder is a log about Raft. */

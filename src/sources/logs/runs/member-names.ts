@@ -1,5 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
+import type { Statement } from "../lines/statement.ts";
 import type { NodeStatement } from "./node-statement.ts";
 import { renameNodes, type NodeRenames } from "./rename-nodes.ts";
 
@@ -16,6 +17,8 @@ const announcedWithin: Millis = 1000;
 export function aliasesIn(logs: readonly Statements[]): NodeRenames {
   const [ids, hosts]: [Pairs, Pairs] = [[], []];
   for (const log of logs) {
+    for (const { healthWarnings } of new Set(log.map((each) => each.log)))
+      for (const { statement } of healthWarnings) ids.push(...aliasesOf(statement));
     let win: NodeStatement | null = null;
     for (const each of log) {
       const { node, said, time } = each;
@@ -32,6 +35,10 @@ export function aliasesIn(logs: readonly Statements[]): NodeRenames {
   }
   const announced: Pairs = [...unambiguous(hosts)].map(([node, host]) => [host, node]);
   return unambiguous([...ids, ...announced]);
+}
+
+function aliasesOf({ said }: Statement): Readonly<Pairs> {
+  return ("aliases" in said ? said.aliases : undefined) ?? [];
 }
 
 /** The name that tells each file from the others of its Raft group: `n1` for `n1.log`, or for `n1/server.log`. */

@@ -120,5 +120,6 @@ const steps: ReadonlyMap<string, number> = new Map([
   ["votes", 1],
   ["refuses", 1],
   ["counts", 2],
+  ["isRefused", 2],
   ["leads", 3],
 ]);

@@ -65,6 +65,12 @@ export function leaderNamedIn({ node, said }: NodeStatement): string | null {
   }
 }
 
+/** True if the line shows that its node knows no leader. A node that asks for a pre-vote may still have one. */
+export function showsNoLeader({ said }: NodeStatement): boolean {
+  if (said.kind === "isRefused") return said.isPreVote !== true;
+  return said.kind === "knowsLeader" && said.leader === null;
+}
+
 /** True if the meaning of the line is guessed or taught. Unlike that of a known program, it may be wrong. */
 export function isGuessedOrTaught({ isGuess, log, line }: NodeStatement): boolean {
   return (

@@ -1,4 +1,5 @@
 import { getOrInsert } from "../../../platform/index.ts";
+import type { Millis } from "../../../raft/index.ts";
 import type { StatementContent } from "../lines/statement.ts";
 import {
   leaderNamedIn,
@@ -14,9 +15,14 @@ interface Past {
   leader: string | null;
   /** True from the library's line of a win until the program announces that win. */
   hasWon: boolean;
+  /** When a line last showed that the node gave up its leadership; NaN if none did since it last led. */
+  gaveUpAt: Millis;
   /** The node's last try that was read as a pre-vote, until a line shows how it went on. */
   asked: { readonly at: number; readonly printed: NodeStatement } | null;
 }
+
+/** A program announces the end of a leadership at most this late. It first waits for its own work to end. */
+const maxAnnouncementDelayMillis: Millis = 30_000;
 
 /** Decides the meaning of each statement that has a `context`. The statements are of one group, and in order. */
 export function* resolveStatementsInContext(
@@ -30,11 +36,15 @@ export function* resolveStatementsInContext(
     const past = getOrInsert(nodes, printed.node, () => ({
       leader: null,
       hasWon: false,
+      gaveUpAt: NaN,
       asked: null,
     }));
     const { kind } = printed.said;
     // This line tells the result of the pre-vote. It is no second try.
     if (kind === "asks" && past.asked !== null) continue;
+    // This line repeats an end. It shows no second leadership.
+    const delay = (printed.time ?? NaN) - past.gaveUpAt;
+    if (printed.said.context === "announcesEnd" && delay <= maxAnnouncementDelayMillis) continue;
     // A node to which the leader hands over does not ask first.
     if (past.asked !== null && (kind === "counts" || kind === "leads")) {
       read[past.asked.at] = past.asked.printed;
@@ -86,6 +96,7 @@ function meaningOf(statement: NodeStatement, past: Past, asksFirst: boolean): St
       if (past.leader === node) return { ...said, former: { leader: null, term: null } };
       if (past.leader === null || leaderNamedIn(statement) !== null) return said;
       return { ...said, former: { leader: past.leader, term: null } };
+    case "announcesEnd":
     case "precedesWin":
     case undefined:
       return said;
@@ -99,6 +110,10 @@ function note(past: Past, statement: NodeStatement): void {
   if (kind === "leads") past.hasWon = true;
   else if (context === "announcesWin" || kind === "starts") past.hasWon = false;
   const leader = leaderNamedIn(statement);
+  const wasLeader = past.leader === statement.node;
+  if (kind === "losesQuorum" || (wasLeader && (kind === "follows" || kind === "stops")))
+    past.gaveUpAt = statement.time ?? NaN;
+  else if (leader === statement.node || kind === "starts") past.gaveUpAt = NaN;
   const hasNone = kind === "knowsLeader" || (kind !== "counts" && ofRoles.has(kind));
   if (leader !== null || hasNone) past.leader = leader;
 }

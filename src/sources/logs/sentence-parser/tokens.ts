@@ -69,7 +69,8 @@ class Scanner {
   #depth = 0;
 
   constructor(line: string) {
-    this.#line = line;
+    // Python prints the keys of a dict in single quotes, which would be taken for apostrophes.
+    this.#line = line.includes("':") ? line.replaceAll(/'(\w{1,40})':/g, '"$1":') : line;
   }
 
   all(): readonly SentenceToken[] {

@@ -95,7 +95,10 @@ test("a vote that a candidate receives shows an election", async () => {
 test("a log with only a dry run mentions an election", async () => {
   const line =
     "2025-03-02T10:15:04.110+0000 I REPL     [replexec-0] conducting a dry run election. current term: 6";
-  assert.match(await printed("leaders", { "mongod.log": [line] }), /^A node asked whether it/m);
+  assert.match(
+    await printed("leaders", { "mongod.log": [line] }),
+    /^Stands out: .* asks for votes .*, and no line shows that it wins\.$/m,
+  );
 });
 
 test("the clock and the level in front of a line of JSON do not make another node", async () => {

@@ -90,3 +90,9 @@ export const { forms: formsOfPlayedWins } = readLineForms(
     ].map((line) => ({ line, says: "leads" })),
   }),
 );
+
+/** A line of MongoDB 4.0, this many seconds after ten o'clock. */
+export function mongo(seconds: number, message: string): string {
+  const time = new Date(Date.UTC(2025, 2, 2, 10, 0, 0, seconds * 1000)).toISOString();
+  return `${time.replace("Z", "+0000")} I REPL     [replexec-1] ${message}`;
+}

@@ -322,7 +322,8 @@ function remarksOn({ lines, notices, skipped }: FoundFiles): readonly string[] {
     ...skipped
       .filter(({ missed }) => missed > 0)
       .map(
-        ({ file }) => `${oneLine(file)}: The wording of this log is unknown, so it was left out.`,
+        ({ file, isSupported }) =>
+          `${oneLine(file)}: ${isSupported ? "No line of this log was understood" : "The wording of this log is unknown"}, so it was left out.`,
       ),
   ];
 }

@@ -51,6 +51,7 @@ function printed(statements: readonly NodeStatement[]): readonly string[] {
     clues: [],
     endings: [],
     intervals: [],
+    failedCandidacies: [],
     notableFact: null,
   });
   return text

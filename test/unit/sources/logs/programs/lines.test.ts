@@ -181,6 +181,7 @@ const expected: Readonly<Record<string, readonly string[]>> = {
     "replica set counts db-b:27017 in 5",
     "replica set leads in 5",
     "replica set actsAsLeader",
+    "replica set isRefused db-c:27017 since our last index or term is greater in 5",
     "replica set losesQuorum",
     "replica set follows (after itself)",
     "replica set answersMember 2 in 6 true",

@@ -96,9 +96,13 @@ function rowsOf(files: Readonly<Record<string, readonly string[]>>): readonly st
   const texts = Object.entries(files).map(([name, lines]) => [name, lines.join("\n")] as const);
   return leaderHistoriesIn(lab(Object.fromEntries(texts)).view().labLogs)
     .flatMap((each) =>
-      leaderHistoryText(each, { clues: [], endings: [], intervals: [], notableFact: null }).split(
-        "\n",
-      ),
+      leaderHistoryText(each, {
+        clues: [],
+        endings: [],
+        intervals: [],
+        failedCandidacies: [],
+        notableFact: null,
+      }).split("\n"),
     )
     .filter((row) => row.includes(" leads "))
     .map((row) => row.replaceAll(/\d{4}-\d\d-\d\d /g, "").replaceAll(/ {2,80}/g, ", "));

@@ -297,17 +297,18 @@ test("an election that begins just before the name of its test belongs to that t
   );
 });
 
-test("a late line of a node of an earlier test makes the test unsure", () => {
+test("a late line of a node of an earlier test is dropped, or else makes the test unsure", () => {
   const highestAfter = (...lines: readonly string[]) => {
     const before = ["one begins", ...wins("S0", 7, "S1"), "two begins", ...wins("S1", 1, "S0")];
     const all = [...before, "three begins", ...wins("S0", 1, "S1"), ...lines];
     const { statements = [], doubt } = clustersOf({ "out.log": all }).at(-1) ?? {};
     return doubt ?? Math.max(...statements.map((each) => termOf(each) ?? 0));
   };
-  assert.equal(highestAfter("S0 stands 7"), leftoverLinesText);
+  assert.equal(highestAfter("S0 stands 7"), 1);
   assert.equal(highestAfter("S2 stands 6", "S0 stands 7", "S0 actsAsLeader 1"), leftoverLinesText);
   assert.equal(highestAfter("S0 follows 7"), 7);
-  assert.equal(highestAfter("S0 stands 8"), 8);
+  assert.equal(highestAfter("S0 stands 8"), 1);
+  assert.equal(highestAfter("S0 stands 11"), 11);
 });
 
 const termless = (leader: string, term: number, voter: string) => [

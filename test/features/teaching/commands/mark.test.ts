@@ -194,7 +194,11 @@ test("the log of a student's own Raft counts by the forms that the student or th
   assert.equal((await run(folder)).out, out);
   await rm(join(folder, "raft-lines.json"));
   await writeFile(join(folder, "wrong", "raft-lines.json"), forms);
-  assert.match((await run(folder)).out, /^wrong +✓ +½ +– +– +✗ /m);
+  // On a Mac or on Windows, the student's Raft Lab has read a file with this name, too.
+  await writeFile(join(folder, "right", "raft-lines.JSON"), forms);
+  const { out: withOwn } = await run(folder);
+  assert.match(withOwn, /^wrong +✓ +½ +– +– +✗ /m);
+  assert.match(withOwn, /^right +✓ +½ +– +– +✓ /m);
 });
 
 test("the raft-lines.json beside the task is read, also for one submission", async (t) => {

@@ -233,7 +233,10 @@ async function ownLinesFor(
   files: readonly SubmissionFile[],
 ): Promise<OwnLines | undefined> {
   const [nearest] = files
-    .filter((file) => submissionFileName(file) === linesFileName && isAbove(folderOf(file), path))
+    .filter(
+      (file) =>
+        submissionFileName(file).toLowerCase() === linesFileName && isAbove(folderOf(file), path),
+    )
     .toSorted((one, other) => other.path.length - one.path.length);
   if (nearest === undefined) return undefined;
   try {

@@ -1,7 +1,12 @@
 import type { FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
 import { formatDetectionBytes } from "../../sources/text/index.ts";
-import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
+import {
+  isLogOfRaft,
+  isOfSupportedProgram,
+  type LabLog,
+  type LineForm,
+} from "../../sources/logs/index.ts";
 import {
   inputDoubtsIn,
   maxLabFileBytes,
@@ -29,7 +34,12 @@ export type ClosedLog =
   /** The beginning of the file says nothing of Raft, so the rest was not read. */
   | { readonly kind: "notOfRaft"; readonly bytes: number }
   /** The file has lines about Raft, or is damaged, and too little of it is understood. */
-  | { readonly kind: "notUnderstood"; readonly bytes: number; readonly notice: FileNotice | null }
+  | {
+      readonly kind: "notUnderstood";
+      readonly bytes: number;
+      readonly notice: FileNotice | null;
+      readonly isSupported: boolean;
+    }
   /** A program is just writing the last line of the file. */
   | { readonly kind: "unfinished" }
   /** The file is gone, or it cannot be read. */
@@ -94,7 +104,12 @@ export async function readClosedLog(
     if (!isLogOfRaft(log.document)) {
       const isRemark = log.notice?.kind === "utf16" || log.notice?.kind === "longLines";
       const notice = isRemark || !readsOn ? null : log.notice;
-      return { kind: "notUnderstood", bytes, notice };
+      return {
+        kind: "notUnderstood",
+        bytes,
+        notice,
+        isSupported: isOfSupportedProgram(log.document),
+      };
     }
     const { document, notice } = log;
     const doubts = notice ? inputDoubtsIn({ below: "", notices: [{ name: path, notice }] }) : [];

@@ -49,6 +49,8 @@ interface ScannedFile {
   readonly notice?: FileNotice | null;
   /** True if the file seems to be a log, but too little of it is understood. */
   readonly isSkipped?: boolean;
+  /** True if the skipped file is of a supported program. */
+  readonly isSupported?: boolean;
 }
 
 /**
@@ -158,6 +160,12 @@ export class ClosedLogTracker {
     return scannedFiles
       .flatMap(([file, { isSkipped }]) => (isSkipped === true ? file : []))
       .toSorted();
+  }
+
+  /** True if files were skipped, and all are of supported programs. */
+  get skipsOnlySupported(): boolean {
+    const isSupported = (file: string) => this.#scannedFiles.get(file)?.isSupported === true;
+    return this.skipped.length > 0 && this.skipped.every(isSupported);
   }
 
   close(): void {
@@ -299,13 +307,14 @@ export class ClosedLogTracker {
     if (found.kind === "missing") return null;
     const { kind, bytes } = found;
     if (kind === "notUnderstood") {
-      const { notice } = found;
+      const { notice, isSupported } = found;
       this.#scannedFiles.set(file, {
         kind: "notOfRaft",
         bytes,
         statements: 0,
         notice,
         isSkipped: true,
+        isSupported,
       });
       return null;
     }

@@ -118,10 +118,11 @@ export class LabRegistry {
     await lab.check();
     const problems = [...(await lab.problems()).values()].flat();
     const read = lab.folder.readStatistics();
-    const { skipped } = lab;
+    const { skipped, skipsOnlySupported } = lab;
     return {
       ...(read.logs + read.ofTester > 0 && { read }),
       ...(skipped.length > 0 && { skipped }),
+      ...(skipsOnlySupported && { skipsOnlySupported }),
       files: lab.folder.checked.length,
       errors: problems.filter(({ severity }) => severity === "error").length,
       warnings: problems.filter(({ severity }) => severity === "warning").length,

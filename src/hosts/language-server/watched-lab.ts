@@ -236,6 +236,10 @@ export class WatchedLab {
     return this.#closedLogs?.skipped ?? [];
   }
 
+  get skipsOnlySupported(): boolean {
+    return this.#closedLogs?.skipsOnlySupported ?? false;
+  }
+
   /** Waits a short time for files that look unfinished. */
   async #checkFiles(): Promise<void> {
     for (let turn = 0; turn < 2; turn++) {

@@ -22,7 +22,7 @@ export async function checkLogs(
   const name = workspace.asRelativePath(folder);
   const title = l10n.t("Checking the node files in {0}", name);
   const checked = await withProgressIfLong(title, () => language.checkFolder(folder.toString()));
-  const { files, errors, warnings, read, skipped = [] } = checked;
+  const { files, errors, warnings, read, skipped = [], skipsOnlySupported = false } = checked;
   const teach = { label: l10n.t("Describe My Log Format"), command: "raftLab.teachForm" } as const;
   const readSummary = [
     ...(read === undefined ? [] : readSummarySentences(read)),
@@ -34,7 +34,7 @@ export async function checkLogs(
       "Nothing was checked: {0} has no node files, and no log with node output that Raft Lab understands.",
       name,
     );
-    return refuse([text, ...readSummary].join(" "), teach);
+    return refuse([text, ...readSummary].join(" "), ...(skipsOnlySupported ? [] : [teach]));
   }
   const counts = l10n.t(
     "Checked {0}. Files: {1}, errors: {2}, warnings: {3}.",
@@ -45,7 +45,8 @@ export async function checkLogs(
   );
   const hasProblems = errors + warnings > 0;
   if (hasProblems) await commands.executeCommand("workbench.actions.view.problems");
-  const offers = read !== undefined && mayTeachingHelp(read, skipped.length) ? [teach] : [];
+  const unknownFiles = skipsOnlySupported ? 0 : skipped.length;
+  const offers = read !== undefined && mayTeachingHelp(read, unknownFiles) ? [teach] : [];
   const hasFailed = read !== undefined && read.failedTests.count + read.complaints.count > 0;
   notify(
     hasProblems || hasFailed ? "warning" : "information",

@@ -24,6 +24,8 @@ export interface CheckFolderResponse {
   readonly read?: LogReadStatistics;
   /** The files that seem to be logs, but in which too little is understood. Missing if there are none. */
   readonly skipped?: readonly string[];
+  /** Set if all skipped files are of supported programs, whose wording nobody needs to describe. */
+  readonly skipsOnlySupported?: true;
 }
 
 /** Checks the beginning and the last test of a long log, before the editor sends the whole log. */

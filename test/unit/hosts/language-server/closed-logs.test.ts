@@ -284,6 +284,24 @@ test("a checked folder with a folder for each node is one cluster, also while a 
   await folder.hasCodes("node2/output");
 });
 
+test("a checked folder says if all its skipped files are of supported programs", async (t) => {
+  const line = '{"level":"info","logger":"raft","msg":"a1 sent MsgPreVote request to b2"}\n';
+  const check = async (files: Record<string, string>) => {
+    const { editor, path } = await Folder.with(t, files);
+    const { skipped, skipsOnlySupported } =
+      await editor.connection.sendRequest<CheckFolderResponse>("raftLab/checkFolder", {
+        folder: uriOf(path),
+      });
+    return [skipped, skipsOnlySupported];
+  };
+  const etcd = { "etcd.log": line + line };
+  assert.deepEqual(await check(etcd), [["etcd.log"], true]);
+  assert.deepEqual(await check({ ...etcd, "own.log": "zq leader zq\nzq vote zq\n" }), [
+    ["etcd.log", "own.log"],
+    undefined,
+  ]);
+});
+
 test("a checked folder names the same skipped files as raft-lab check", async (t) => {
   const files = { "n1.log": leads(1), res2: "zq leader zq\nzq vote zq\n", todo: "Buy milk.\n" };
   const folder = await Folder.with(t, files);

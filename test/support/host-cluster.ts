@@ -1,7 +1,7 @@
 /** Runs Raft Lab's commands from a test in the extension host, as a program does. */
 import assert from "node:assert/strict";
 import * as vscode from "vscode";
-import type { Started } from "../../src/hosts/vscode/ui/api.ts";
+import type { RaftLabApi, Started } from "../../src/hosts/vscode/ui/api.ts";
 
 /** @throws if the command does nothing, or is refused */
 export async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
@@ -19,9 +19,20 @@ export async function run<T extends object>(command: string, argument?: unknown)
 
 /** Starts a new cluster, and its first election. */
 export async function startCluster(size: number): Promise<Started> {
-  const started = await run<Started>("startCluster", { size, startAnew: true });
-  await hastenElection();
-  return started;
+  const extension = vscode.extensions.getExtension<RaftLabApi>("raft-lab.raft-lab");
+  assert(extension, "VS Code does not know the extension");
+  let hasElection = false;
+  const listening = (await extension.activate()).onEvent(({ kind, seq }) => {
+    hasElection = seq > 0 && (hasElection || kind === "roleChanged");
+  });
+  try {
+    const started = await run<Started>("startCluster", { size, startAnew: true });
+    // The command may return after the first election. A timeout would then depose the leader.
+    if (!hasElection) await hastenElection();
+    return started;
+  } finally {
+    listening.dispose();
+  }
 }
 
 /** Saves the seconds until a timer runs out. A node may be faster and lead already, so a refusal is fine. */

@@ -3,7 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { createServer } from "node:net";
 import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { choosePath, chooseRow, openQuickAccess } from "../support/quick-input.ts";
+import { choosePath, chooseRow, openQuickAccess, untilKeysArrive } from "../support/quick-input.ts";
 import { untilContext } from "../support/window-contexts.ts";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -60,6 +60,7 @@ async function perform(request, page, pictures) {
       await page.setViewportSize({ width: request.width, height: request.height });
       return [];
     case "press":
+      await untilKeysArrive(page);
       await page.keyboard.press(request.key);
       return [];
     case "type":

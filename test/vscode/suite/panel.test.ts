@@ -81,8 +81,6 @@ suite("the panel", function () {
     const first = await start();
     assert.equal(panelTabs().length, 1);
     assert.equal(panelTabs()[0]?.isActive, true);
-    await vscode.commands.executeCommand("raftLab.showPanel");
-    assert.equal(panelTabs().length, 1);
     assert.equal(down().length, 0);
     // No node is selected, so the key asks for one. The leader is the first choice.
     await focused();
@@ -90,6 +88,9 @@ suite("the panel", function () {
     await click(".quick-input-list .monaco-list-row.focused");
     const [fallen] = await until("the crash", () => (down().length > 0 ? down() : undefined));
     assert.equal(fallen?.id, first.id);
+    // This comes last, because VS Code then focuses the page again, and loses keys until it has done so.
+    await vscode.commands.executeCommand("raftLab.showPanel");
+    assert.equal(panelTabs().length, 1);
   });
 
   test("does not open with a cluster when the user does not want it", async () => {
@@ -131,9 +132,11 @@ suite("the panel", function () {
 
   test("a node, a link and an entry have VS Code's own menus", async () => {
     await copyStateOfLeader(await start());
-    for (const text of ["x=1", "x=2", "x=3"]) await run<Stored>("submitEntry", text);
+    await run<Stored>("submitEntry", "x=1");
+    const { index } = await run<Stored>("submitEntry", "x=2");
+    await run<Stored>("submitEntry", "x=3");
     await cutAndHealLink(() => view.cutLinks.size);
-    await copyAndOpenEntry();
+    await copyAndOpenEntry(index);
   });
 
   test("shows what is now, after it was hidden or closed, and still the past after a stop", async () => {
@@ -212,8 +215,8 @@ async function cutAndHealLink(cutLinks: () => number): Promise<void> {
   await until("the healing", () => (cutLinks() === 0 ? true : undefined));
 }
 
-async function copyAndOpenEntry(): Promise<void> {
-  await rightClick('.log-table [data-index="3"]');
+async function copyAndOpenEntry(index: number): Promise<void> {
+  await rightClick(`.log-table [data-index="${index}"]`);
   const items = await texts(".monaco-menu .action-label");
   await screenshot("panel-menu-entry");
   assert.deepEqual(
@@ -227,10 +230,10 @@ async function copyAndOpenEntry(): Promise<void> {
   });
   assert.equal(copied, "x=2");
 
-  await vscode.commands.executeCommand("raftLab.openReplicatedLog", { node: "n1", index: 3 });
+  await vscode.commands.executeCommand("raftLab.openReplicatedLog", { node: "n1", index });
   const editor = await until("the log", () => vscode.window.activeTextEditor);
-  assert.equal(editor.selection.active.line, 2);
-  assert.match(editor.document.lineAt(2).text, /\{"x": 2\}/);
+  assert.equal(editor.selection.active.line, index - 1);
+  assert.match(editor.document.lineAt(index - 1).text, /\{"x": 2\}/);
 }
 
 /** Waits until VS Code passes the keys of the panel on to their commands. */

@@ -36,26 +36,17 @@ const ties: readonly Tie[] = [
     phrase: (_, [wrong, all]) => `a false bug in ${wrong} of ${all} finished solutions`,
   },
   {
-    row: "diagnosis named the bug",
-    phrase: (_, [named, all]) => `named ${named} of ${all} real bugs`,
-  },
-  { row: "diagnosis misled", phrase: (_, [misled]) => `misled on ${misled}` },
-  {
     row: "diagnosis names the right function",
     phrase: (_, [right, all]) => `the right function for ${right} of ${all} injected bugs`,
   },
   { row: "only other functions", phrase: (_, [wrong]) => `only wrong functions for ${wrong}` },
   {
     row: "published logs with a silently wrong",
-    phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
+    phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} published logs`,
   },
   {
     row: "published logs for which no leader",
     phrase: (_, [silent]) => `named no leader for ${silent}`,
-  },
-  {
-    row: "students' logs with a silently wrong",
-    phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },
   {
     row: "our write was seen in an entry",
@@ -74,32 +65,8 @@ const ties: readonly Tie[] = [
     phrase: (_, [percent]) => `an untouched file first for ${percent} % of those`,
   },
   {
-    row: "unfinished solutions with a false error",
-    phrase: (_, [wrong, all]) => `a false error in ${wrong} of ${all} unfinished solutions`,
-  },
-  {
-    row: "unfinished solutions with a wrong cause",
-    phrase: (_, [wrong]) => `a wrong cause in ${wrong}`,
-  },
-  {
-    row: "finished services with a false error",
-    phrase: (_, [wrong, all]) => `a false error in ${wrong} of ${all} finished key/value services`,
-  },
-  {
-    row: "leaderships with a wrong reason",
-    phrase: (_, [wrong, all]) => `for ${wrong} of ${all} leader changes`,
-  },
-  {
-    row: "degraded etcd logs",
-    phrase: (_, [wrong, all]) => `for ${wrong} of ${all} variants of an etcd run`,
-  },
-  {
-    row: "degraded NATS logs",
-    phrase: (_, [wrong, all]) => `for ${wrong} of ${all} variants of a NATS run`,
-  },
-  {
     row: "submissions that were marked correctly",
-    phrase: (_, [right, all]) => `marked ${right} of ${all} made-up submissions correctly`,
+    phrase: (_, [right, all]) => `got ${right} of ${all} made-up submissions right`,
   },
 ];
 
@@ -127,9 +94,9 @@ function mistakesIn(text: string, page: string): readonly string[] {
   const claims = ties.map((tie) => claimOf(tie, page));
   const claimsIn = (line: string) => claims.filter(({ phrase }) => wholeWords(phrase).test(line));
   const phrases = claims.map(({ phrase }) => phrase);
-  // readme-examples.test.ts checks the output of the examples.
+  // Quoted output has no figures. readme-examples.test.ts checks the output of the commands.
   const prose = text
-    .replace(/^```console$[^]*?^```$/gm, "")
+    .replace(/^```(?:console|text)$[^]*?^```$/gm, "")
     .replace(/^\d\. /gm, "")
     .replace(/\]\([^()]*\)/g, "]");
   const lines = prose.split("\n");
@@ -177,8 +144,8 @@ test("each figure of the README is that of its row in FIGURES.md", () => {
 test("a planted older figure is found, although FIGURES.md has its numbers in another row", () => {
   const page = `${figures}\n| another question | 23 / 26 / 37 |\n`;
   for (const [now, older, number] of [
-    [/\d+ of \d+ logs/, "26 of 37 logs", "37"],
-    [/misled on \d+/, "misled on 23", "23"],
+    [/\d+ of \d+ published logs/, "26 of 37 published logs", "37"],
+    [/named no leader for \d+/, "named no leader for 23", "23"],
   ] as const) {
     const mistakes = mistakesIn(readme.replace(now, older), page);
     assert(mistakes.includes(`${number} is tied to no row`), older);

@@ -10,7 +10,7 @@ import type { FilledInReport } from "./marked-submission.ts";
 import type { SubmissionFile } from "./reading/submission-file.ts";
 import { findReportCandidates } from "./reading/reports.ts";
 
-/** The answers of a whole class are in memory together. docs/marking.md lists these limits, too. */
+/** The answers of a whole class are in memory together. docs/marking-reference.md lists these limits, too. */
 const limits = {
   reports: 3,
   answers: 100,

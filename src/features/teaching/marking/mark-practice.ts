@@ -27,7 +27,7 @@ export interface PracticeMarkingResult {
   readonly problems: readonly string[];
 }
 
-/** Each file may take seconds to play. docs/marking.md lists this limit, too. */
+/** Each file may take seconds to play. docs/marking-reference.md lists this limit, too. */
 const maxFiles = 5;
 
 /** So many files with other names are opened, to see whether they hold answers. */

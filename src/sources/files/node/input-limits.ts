@@ -1,4 +1,4 @@
-/** The limits for other programs' logs. The notices quote them, and a test holds docs/logs.md to them. */
+/** The limits for other programs' logs. The notices quote them, and a test holds docs/logs-reference.md to them. */
 export const inputLimits = {
   /** No line about Raft is longer. */
   maxLineBytes: 1024 * 1024,

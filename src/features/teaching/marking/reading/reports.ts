@@ -9,7 +9,10 @@ import {
   type SubmissionReadBudget,
 } from "./submission-file.ts";
 
-/** Looks at the start of so many files of a submission, the largest first. docs/marking.md lists this limit, too. */
+/**
+ * Looks at the start of so many files of a submission, the largest first. docs/marking-reference.md lists this
+ * limit, too.
+ */
 const maxScanned = 500;
 
 /** The same files, of which each lab report has its `reportForm`. */

@@ -22,7 +22,7 @@ export class UnreadableSubmission extends Error {
 }
 
 /**
- * These limits keep a submission from filling the memory or taking for ever. docs/marking.md lists them, too.
+ * These limits keep a submission from filling the memory or taking for ever. docs/marking-reference.md lists them, too.
  */
 export const submissionLimits = {
   /** The size of one file after unpacking. */

@@ -9,11 +9,14 @@ import { byteLimitText, inputLimits } from "../../../../../src/sources/files/nod
 import { linesThatFit } from "../../../../../src/sources/files/node/line-budget.ts";
 import { maxLogsToLearnFrom } from "../../../../../src/features/program-logs/node/sampled-logs.ts";
 
-const manual = await readFile(join(import.meta.dirname, "../../../../../docs/logs.md"), "utf8");
+const manual = await readFile(
+  join(import.meta.dirname, "../../../../../docs/logs-reference.md"),
+  "utf8",
+);
 const count = (limit: number) => limit.toLocaleString("en-US");
 
 function assertInManual(text: string): void {
-  assert.ok(manual.includes(text), `docs/logs.md must say "${text}"`);
+  assert.ok(manual.includes(text), `docs/logs-reference.md must say "${text}"`);
 }
 
 /** The `heap_size_limit` that each version reports with `--max-old-space-size` 4096 and 512. */

@@ -28,7 +28,7 @@ export interface FinalNodeLogs {
 
 export interface FinalNodeLog {
   readonly node: number;
-  /** The recording has lost track of this log. */
+  /** The recording has lost track of this log after `entries`. */
   readonly isUnknown?: boolean | undefined;
   /** The last index that its snapshot replaces; 0 without one. */
   readonly snapshotIndex: number;

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import type { NodeOutputUpdate } from "../../src/views/node-output/index.ts";
+import type { LabResultUpdate } from "../../src/features/go-lab/pages/lab-result/index.ts";
 import type { Checklist } from "../../src/features/teaching/pages/checklist/index.ts";
 import type { MarksUpdate } from "../../src/features/teaching/pages/marks/index.ts";
 import type { PageExportRequest, PanelUpdate } from "../../src/views/panel/index.ts";
@@ -24,6 +25,7 @@ export const pageTimeoutMillis = 120_000;
 const pageEntries = {
   panel: "src/views/panel/main.ts",
   "node-output": "src/views/node-output/main.ts",
+  "lab-answer": "src/features/go-lab/pages/lab-result/main.ts",
   marks: "src/features/teaching/pages/marks/main.ts",
   checklist: "src/features/teaching/pages/checklist/main.ts",
   practice: "src/features/teaching/pages/practice/main.ts",
@@ -51,6 +53,7 @@ export interface Preview {
       | PanelUpdate
       | PageExportRequest
       | NodeOutputUpdate
+      | LabResultUpdate
       | MarksUpdate
       | Checklist
       | PracticeUpdate,

@@ -1,7 +1,11 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, SourceLocation, Violation } from "../../rules/index.ts";
+import type { Cause, Diagnosis, Violation } from "../../rules/index.ts";
 import { alignColumns } from "./align-columns.ts";
-import { formatSourceLocation } from "./format-diagnosis.ts";
+import {
+  formatCauseLocation,
+  locationLine,
+  type FormattedLocation,
+} from "./format-cause-location.ts";
 import type { Translate } from "./translate.ts";
 import { formatLogs, type FormattedLogs } from "./format-logs.ts";
 
@@ -16,20 +20,26 @@ export interface FormattedStep {
   readonly text: string;
   /** Marks the mistake; empty for any other step. */
   readonly label: string;
-  /** `quote` is empty if only the function is known. */
-  readonly location: (SourceLocation & { readonly text: string; readonly quote: string }) | null;
+  readonly location: FormattedLocation | null;
+  readonly reasons: readonly string[];
 }
 
-export function formatCounterexample(violation: Violation, t: Translate): FormattedCounterexample {
+/** `reasons` explain the marked step. They may quote the variables of that moment, so they are shown at that step. */
+export function formatCounterexample(
+  violation: Violation,
+  t: Translate,
+  reasons: readonly string[] = [],
+): FormattedCounterexample {
   const { mistake, logs } = violation;
   const steps = violation.steps.map((text, at): FormattedStep => {
-    if (at !== mistake?.step) return { text, label: "", location: null };
-    const { place } = mistake;
+    if (at !== mistake?.step) return { text, label: "", location: null, reasons: [] };
+    const { check, place } = mistake;
+    const cause = { check, section: "", isHint: false, places: place ? [place] : [] };
+    const location = formatCauseLocation(cause, t);
     // The last step is the failure itself, and an unseen mistake may have led to it.
-    const label = at === violation.steps.length - 1 ? t("Failure:") : t("Mistake:");
-    if (place === undefined) return { text, label, location: null };
-    const quote = place.precision === "function" ? "" : place.code.replaceAll("\t", " ");
-    return { text, label, location: { ...place, text: formatSourceLocation(place, t), quote } };
+    const isLast = at === violation.steps.length - 1;
+    const isFailure = location?.role === "failure" || (isLast && location?.role !== "mistake");
+    return { text, label: isFailure ? t("Failure:") : t("Mistake:"), location, reasons };
   });
   return { title: violationTitle(violation, t), steps, logs: logs ? formatLogs(logs, t) : null };
 }
@@ -49,13 +59,10 @@ export function counterexampleLines({
   logs,
 }: FormattedCounterexample): readonly string[] {
   const width = String(steps.length).length;
-  const stepLines = steps.flatMap(({ text, label, location }, at) => {
+  const stepLines = steps.flatMap(({ text, label, location, reasons }, at) => {
     const number = `${String(at + 1).padStart(width)}.`;
     if (label === "") return [`  ${number} ${text}`];
-    const below =
-      location === null
-        ? []
-        : [location.quote === "" ? location.text : `${location.text}: ${location.quote}`];
+    const below = [...(location === null ? [] : [locationLine(location)]), ...reasons];
     return [
       `> ${number} ${label} ${text}`,
       ...below.map((line) => `    ${" ".repeat(width)}${line}`),

@@ -22,16 +22,13 @@ export function formatLogs({ source, nodes }: FinalNodeLogs, t: Translate): Form
   return {
     caption:
       source === "saves"
-        ? t("The logs, as last seen on disk (t is the term):")
-        : t("The logs, as far as messages show them (t is the term):"),
+        ? t("The logs at the end, as last seen on disk (t is the term):")
+        : t("The logs at the end, as far as messages show them (t is the term):"),
     head: [t("entry"), ...indexes.map(String), ...(last >= end ? ["…"] : [])],
     rows: nodes.map((log) => {
-      const rest = last < end ? [] : [lastIndexIn(log) < end ? "-" : "…"];
+      const rest = last < end ? [] : [lastIndexIn(log) < end ? cellText(log, end, t) : "…"];
       const cells = [...indexes.map((index) => cellText(log, index, t)), ...rest];
-      return {
-        name: t("node {0}", log.node),
-        cells: log.isUnknown ? cells.map(() => "?") : cells,
-      };
+      return { name: t("node {0}", log.node), cells };
     }),
   };
 }
@@ -56,7 +53,7 @@ function lastIndexIn({ entries, snapshotIndex }: FinalNodeLog): number {
 function cellText(log: FinalNodeLog, index: number, t: Translate): string {
   if (index <= log.snapshotIndex) return t("snapshot");
   const entry = log.entries.find((each) => each.index === index);
-  if (entry === undefined) return index < lastIndexIn(log) ? "?" : "-";
+  if (entry === undefined) return log.isUnknown || index < lastIndexIn(log) ? "?" : "-";
   const command = entry.command ?? t("no-op");
   const shown =
     command.length > maxCommandLength ? `${command.slice(0, maxCommandLength)}…` : command;

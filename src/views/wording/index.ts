@@ -15,7 +15,7 @@
 export { createTranslator, type Translate, type Translations } from "./translate.ts";
 export { bareTimeText, minutesText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";
-export { withFullStop } from "./full-stop.ts";
+export { asSentence, withFullStop } from "./full-stop.ts";
 export { logLengthText } from "./log-length-text.ts";
 export { joinWithAnd, namesOrCount } from "./join-with-and.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
@@ -52,6 +52,11 @@ export {
   type FormattedCounterexample,
   type FormattedStep,
 } from "./format-counterexample.ts";
+export {
+  formatCauseLocation,
+  locationLine,
+  type FormattedLocation,
+} from "./format-cause-location.ts";
 export type { FormattedLogs } from "./format-logs.ts";
 export { rowStatusText } from "./row-status-text.ts";
 export { exportPrivacyNotice } from "./privacy-notice.ts";

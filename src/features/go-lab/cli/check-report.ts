@@ -11,12 +11,14 @@ import {
   type LabCheckResult,
 } from "../lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
-import { alignColumns, counterexampleLines } from "../../../views/wording/index.ts";
+import { alignColumns, counterexampleLines, locationLine } from "../../../views/wording/index.ts";
 import {
+  bugFact,
+  bugHeading,
   formatLabResult,
   type FormattedBug,
   type FormattedLabPart,
-  type FormattedLabResult,
+  type FormattedResultItem,
 } from "../wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { quoteForShell } from "./virtual-report.ts";
@@ -27,7 +29,7 @@ export interface CheckReportOptions {
   readonly isOld?: boolean;
   /** The tests that `--run` matches. */
   readonly chosen?: readonly string[] | undefined;
-  /** Whether the text has the table of parts, the coverage and the caveats. */
+  /** Whether the text has every item in full, the table of parts, the coverage and the caveats. */
   readonly isVerbose?: boolean;
 }
 
@@ -51,9 +53,10 @@ export function labResultText(
 ): string {
   const result = chosenResultOf(check, options);
   const formatted = formatLabResult(result, inEnglish);
-  const { sentence, parts, short, bugs, warnings, summary, limits, last } = formatted;
+  const { sentence, parts, short, items, warnings, summary, limits, last } = formatted;
   const command = (...words: readonly string[]) =>
     `raft-lab record ${[folder, ...words].map(quoteForShell).join(" ")}`;
+  const bugs = items.flatMap(({ bug }) => bug ?? []);
   const seed = bugs.find((each) => each.seed !== null)?.seed;
   const flags = nextFlags(result);
   const advice = seed
@@ -63,12 +66,16 @@ export function labResultText(
       : [flags === undefined ? last : `${last} Next: ${command("--check", ...flags)}`];
   const table = [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])];
   const results = [
-    verdictLines(formatted),
-    ...bugs.map(bugLines),
+    ...items.map((item, at) => itemLines(item, at, at === 0 || options.isVerbose === true)),
     warnings,
     ...(options.isVerbose === true ? [table, limits] : []),
   ];
   const runs = options.isVerbose === true ? summary : `${summary} --verbose has the details.`;
+  // The result is saved, so a very short check prints it again.
+  if (bugs.length > 1 && options.isVerbose !== true)
+    advice.unshift(
+      `To see every item in full: ${command("--check", "--verbose", "--minutes", "0.01")}`,
+    );
   const blocks =
     options.isOld === true
       ? [[oldSentence], ["Before the change:"], ...results, [runs]]
@@ -100,10 +107,6 @@ function chosenResultOf(check: LabCheck, { chosen }: CheckReportOptions): LabChe
   return { ...result, parts, short: result.short && whole.short };
 }
 
-function verdictLines({ verdicts }: Pick<FormattedLabResult, "verdicts">): readonly string[] {
-  return verdicts.flatMap(({ text, fact }) => [text, `    Before your edit: ${fact}`]);
-}
-
 /** The flags of the check that the result's last sentence asks for. */
 function nextFlags(result: LabCheckResult): readonly string[] | undefined {
   const [open, ...others] = testsWithoutResult(result);
@@ -126,30 +129,34 @@ function partLines({ name, text, tests }: FormattedLabPart): readonly string[] {
   return [rowLine({ name, text }), ...rows.map((row) => `      ${row}`)];
 }
 
-function bugLines(bug: FormattedBug) {
-  const { heading, age, whose, violation, fact, risk, reasons, location, calls, often, doubt } =
-    bug;
-  const code =
-    location?.precision === "function" ? "" : (location?.code.replaceAll("\t", " ") ?? "");
-  const lines = [
+function itemLines({ heading, verdict, bug }: FormattedResultItem, at: number, isFull: boolean) {
+  const verdictText = verdict?.text ?? "";
+  const lines =
+    isFull && bug !== null
+      ? [verdictText, ...bugLines(bug)]
+      : [`${verdictText} ${bug?.brief ?? ""}`.trim()];
+  return [
+    `${at + 1}. ${heading}`,
+    ...lines.filter((line) => line !== "").map((line) => `   ${line}`),
+  ];
+}
+
+function bugLines(bug: FormattedBug): readonly string[] {
+  const { whose, violation, fact, location, reasons, doubt, calls, remarks, foundBy } = bug;
+  return [
     whose,
-    ...(violation === null ? [] : counterexampleLines(violation)),
-    bug.isMarked ? "" : fact,
-    ...reasons,
-    ...(location === null || bug.isMarked
-      ? []
-      : [code === "" ? location.text : `${location.text}: ${code}`]),
+    // The heading has the title.
+    ...(violation === null ? [] : counterexampleLines(violation).slice(1)),
+    ...(bug.isMarked ? [] : [fact, location === null ? "" : locationLine(location), ...reasons]),
+    doubt,
     ...(calls?.histories ?? []).flatMap(({ text, steps }) => [
       text,
       ...steps.map((step) => `- ${step.text}`),
     ]),
     ...(calls?.notes ?? []),
-    bug.earlier,
-    risk,
-    often,
-    doubt,
-  ].filter((line) => line !== "");
-  return [age === "" ? heading : `${heading} (${age})`, ...lines.map((line) => `    ${line}`)];
+    ...remarks,
+    foundBy,
+  ];
 }
 
 function rowLine({ name, text }: Pick<FormattedLabPart, "name" | "text">): string {
@@ -159,18 +166,15 @@ function rowLine({ name, text }: Pick<FormattedLabPart, "name" | "text">): strin
 /** More rows than a terminal has could not be erased. */
 const maxResultLines = 12;
 
-/** What is shown while the check runs. `resultLines` has the verdicts and the failures so far. */
+/** What is shown while the check runs. `resultLines` has the list so far. */
 export function formatCheckProgress(check: LabCheck, millis: number, options: CheckReportOptions) {
-  const { sentence, summary, bugs, verdicts } = formatLabResult(
-    chosenResultOf(check, options),
-    inEnglish,
-  );
-  const resultLines = [
-    ...verdictLines({ verdicts: verdicts.filter(({ kind }) => kind !== "unsure") }),
-    ...bugs.map(({ title, location }) =>
-      location === null ? title : `${title} (${location.text})`,
-    ),
-  ];
+  const { sentence, summary, items } = formatLabResult(chosenResultOf(check, options), inEnglish);
+  const resultLines = items.flatMap(({ heading, verdict, bug }, at) => {
+    // Its count of runs changes all the time, and a pipe gets each change.
+    if (verdict?.kind === "unsure") return [];
+    const location = bug?.location ? [`(${bug.location.text})`] : [];
+    return [[`${at + 1}.`, heading, ...location, ...(verdict ? [verdict.text] : [])].join(" ")];
+  });
   return {
     resultLines: resultLines.slice(0, maxResultLines).map((line) => oneLine(line)),
     summary,
@@ -182,7 +186,11 @@ export function formatCheckProgress(check: LabCheck, millis: number, options: Ch
 export function labResultJson(check: LabCheck, options: CheckReportOptions = {}): object {
   const { isOld = false, chosen } = options;
   const result = labResultOf(check);
-  const { sentence, bugs, verdicts, warnings, limits } = formatLabResult(result, inEnglish);
+  const { sentence, warnings, limits } = formatLabResult(result, inEnglish);
+  const verdicts = result.verdicts.map((verdict) => {
+    const { kind, passed, before, failure } = verdict;
+    return { kind, fact: bugHeading(verdict, inEnglish), seed: failure.seed, passed, before };
+  });
   return {
     sentence: isOld ? oldSentence : sentence,
     isBuilt: true,
@@ -192,11 +200,11 @@ export function labResultJson(check: LabCheck, options: CheckReportOptions = {})
       chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(result, options) },
     parts: result.parts,
     short: result.short,
-    bugs: result.bugs.map((bug, at) => {
+    bugs: result.bugs.map((bug) => {
       const { reach, cause, tests, shown, runs, failure, isNew } = bug;
       const { seed, seconds } = failure;
       const about = {
-        fact: bugs[at]?.fact || bugs[at]?.violation?.title,
+        fact: bugFact(bug, inEnglish),
         reach,
         isNew,
         mayBeBug: null,
@@ -213,9 +221,7 @@ export function labResultJson(check: LabCheck, options: CheckReportOptions = {})
         service: serviceDiagnosisOfBug(bug) ?? null,
       };
     }),
-    verdicts: result.verdicts.map(({ kind, passed, before, failure: { seed } }, at) => {
-      return { kind, fact: verdicts[at]?.fact, seed, passed, before };
-    }),
+    verdicts,
     absent: verdicts
       .filter(({ kind }) => kind !== "stillFails")
       .map(({ fact, kind }) => ({ fact, isGone: kind === "noLongerFails" })),

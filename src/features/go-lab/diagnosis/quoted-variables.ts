@@ -23,6 +23,7 @@ const keptStates = 1000;
 interface State {
   /** The event after which the node had these variables. */
   readonly seq: number;
+  readonly step: number | undefined;
   readonly variables: Variables;
   /** What we add to the program's indexes; undefined unless we are sure. */
   readonly indexShift: number | undefined;
@@ -47,26 +48,47 @@ export class QuotedVariables {
     const before = states.at(-1)?.variables ?? none;
     const variables = kind === "variablesChanged" ? variablesAfter(before, event.changes) : none;
     const indexShift = kind === "variablesChanged" ? event.indexShift : undefined;
-    states.push({ seq, variables, indexShift });
+    states.push({ seq, step: event.step, variables, indexShift });
     this.#states.set(node, states.length > 2 * keptStates ? states.slice(-keptStates) : states);
   }
 
   /** A sentence without its full stop; undefined if the finding is about no variable that we know. */
-  about({ clues = [], places = [], node, at }: Finding): string | undefined {
+  about(finding: Finding): string | undefined {
+    const { clues = [], node, at, parts } = finding;
     const id = node === undefined ? (at.kind === "sent" ? at.node : undefined) : idOf(node);
     // Such a finding quotes its variable itself.
     if (id === undefined || clues.some(({ kind }) => kind === "write")) return undefined;
     const named = clues.flatMap((clue) => ("variables" in clue ? (clue.variables ?? []) : []));
     const known = this.#at(id, at.seq);
-    const written = places.flatMap(({ did }) => (did?.kind === "wrote" ? [did.name] : []));
-    // A location shows the number that its line has set. The variable had another value just before that.
-    const isShown = (meaning: IndexVariable): boolean => {
-      const { name = "", value } = known[meaning] ?? {};
-      return typeof value === "number" && written.includes(name);
-    };
-    const meant = quotable.filter((meaning) => named.includes(meaning) && !isShown(meaning));
+    const meant = quotable.filter((meaning) => {
+      const name = known[meaning]?.name;
+      if (name === undefined || !named.includes(meaning)) return false;
+      const isInFact = parts?.fact.includes(name) === true;
+      return !isInFact && this.#isKnownBefore(finding, id, name);
+    });
     const values = valuesText(known, meant, peerOf(id, at));
     return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;
+  }
+
+  /**
+   * Whether a variable had its value before the wrong act, too. A rule may notice a write only in a later message,
+   * and the variables are read only when the node unlocks, so they may be newer or older than the act.
+   */
+  #isKnownBefore({ places = [], at }: Finding, id: NodeId, name: string): boolean {
+    const states = this.#lifeAt(id, at.seq).filter(({ seq }) => seq <= at.seq);
+    const lastChangeOf = (variable: string) =>
+      states.findLast(
+        ({ variables }, index) =>
+          variables.get(variable) !== states[index - 1]?.variables.get(variable),
+      );
+    const change = lastChangeOf(name);
+    const isReply = at.kind === "sent" && at.message.kind.endsWith("Reply");
+    const isSetByHandler = isReply && at.step !== undefined && change?.step === at.step;
+    if (change === undefined || isSetByHandler) return false;
+    return places.every(({ did }) => {
+      if (did?.kind !== "wrote") return true;
+      return did.name !== name && change.seq <= (lastChangeOf(did.name)?.seq ?? Infinity);
+    });
   }
 
   /** A diagnosis must not suggest a cause that the variables beside it exclude. */

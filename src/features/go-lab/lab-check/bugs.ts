@@ -4,7 +4,7 @@ import { courseBugsIn, type CourseBug } from "./course-bugs.ts";
 import { shortTestName, violationOfBug, type LabCheck } from "./lab-check.ts";
 import { isViolation, type Counterexample, type ShortTestRecord } from "./short-test-record.ts";
 
-/** One row of the result: a kind of failure, with its best example. One mistake may cause several. */
+/** A kind of failure, with its best example. One mistake may cause several. */
 export type LabBug = (CourseBug & { readonly kind: "course" }) | ShortBug;
 
 interface ShortBug extends Omit<CourseBug, "failure"> {
@@ -50,7 +50,7 @@ function withTestsOf(ofCourse: readonly LabBug[], bug: ShortBug): ShortBug {
   return { ...bug, reach, tests: [...new Set(tests), shortTestName] };
 }
 
-/** A row that says more about the cause than the counterexample does is not given up for it. */
+/** A failure that says more about the cause than the counterexample does is not given up for it. */
 function standsFor(violation: LabBug, other: LabBug): boolean {
   const losesLocation = violation.cause?.places.length === 0 && other.cause?.places.length !== 0;
   const isVaguer = causeVaguenessRank(violation.cause) > causeVaguenessRank(other.cause);

@@ -1,4 +1,5 @@
 import {
+  locationRoleOf,
   ruleOfExported,
   type Cause,
   type Diagnosis,
@@ -32,9 +33,28 @@ export function causeKeyOf(cause: Cause | null): string {
 
 /** Whether two runs, perhaps of different code, break the same rule in the same location for the same reason. */
 export function isSameCause(one: Cause | null, other: Cause | null): boolean {
-  // The numbers of nodes, terms and entries differ from run to run.
-  const reasonOf = (cause: Cause | null) => cause?.parts?.cause?.replaceAll(/\d+/g, "");
   return causeKeyOf(one) === causeKeyOf(other) && reasonOf(one) === reasonOf(other);
+}
+
+/** The numbers of nodes, terms and entries differ from run to run. */
+function reasonOf(cause: Cause | null): string | undefined {
+  return cause?.parts?.cause?.replaceAll(/\d+/g, "");
+}
+
+/** The line that was seen to do the wrong act, if there is one. */
+export function mistakeLocationOf(cause: Cause | null): SourceLocation | undefined {
+  const location = cause?.places[0];
+  return cause && location && locationRoleOf(cause, location) === "mistake" ? location : undefined;
+}
+
+/** Is equal for causes that were seen to be one mistake at one line. Undefined for a hint or a guessed location. */
+export function mistakeKeyOf(cause: Cause | null): string | undefined {
+  const location = cause?.places[0];
+  if (cause === null || location === undefined || cause.isHint) return undefined;
+  if (location.precision !== "exact" && location.did === undefined) return undefined;
+  const line = `${location.file}:${location.line} ${location.code}`;
+  // One wrong act may break several rules. Any other line may take part in unrelated mistakes.
+  return mistakeLocationOf(cause) ? line : [line, cause.check, reasonOf(cause)].join("\n");
 }
 
 /** Whether a replay has failed as its counterexample did. */

@@ -2,6 +2,7 @@ import type { Diagnosis } from "../../../rules/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
 import { causeVaguenessRank, firstCauseOf, isSameCause, isSameFailure } from "./causes.ts";
 import {
+  causeOfBug,
   confirmedFailures,
   countFailedRuns,
   type BugExample,
@@ -69,7 +70,7 @@ function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
   const { failure, isEarlier, tests, shown, runs } = past;
   const passed = passedRunsFor(past, check);
   const known = { failure, isEarlier, passed, before: { failed: shown, runs } };
-  const cause = (isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause) ?? null;
+  const cause = causeOfBug(past);
   const ofTests = confirmedFailures(check).filter(({ test }) => tests.includes(test));
   const isSame =
     cause === null
@@ -170,7 +171,7 @@ function probabilityOf({ failed, runs }: FailureRate): number {
 
 /** Whether this bug is the earlier failure of this verdict. */
 export function isStillFailing(bug: LabBug, { kind, failure, isEarlier }: FixVerdict): boolean {
-  const before = isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause;
+  const before = causeOfBug({ failure, isEarlier });
   if (kind !== "stillFails") return false;
   return before
     ? isSameCause(bug.cause, before)

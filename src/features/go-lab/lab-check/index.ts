@@ -13,7 +13,9 @@ export {
   type RunCounts,
   type ShortTestResult,
 } from "./lab-check-result.ts";
-export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
+export type { LabBug } from "./bugs.ts";
+export type { FoundItem, ResultItem } from "./result-items.ts";
+export { bugKeyOf, causeKeyOf, isSameCause, isSameFailure, mistakeKeyOf } from "./causes.ts";
 export {
   failuresToReplay,
   requiredPasses,
@@ -21,6 +23,7 @@ export {
   type FixVerdict,
 } from "./fix-verdicts.ts";
 export {
+  causeOfBug,
   countFailedRuns,
   diagnosisWithoutCause,
   emptyCheck,

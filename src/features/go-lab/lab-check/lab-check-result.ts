@@ -14,6 +14,7 @@ import {
   type TestRunTally,
   type UnwrittenPart,
 } from "./lab-check.ts";
+import { resultItemsOf, type ResultItem } from "./result-items.ts";
 import { isViolation, type ShortTestRecord } from "./short-test-record.ts";
 import { shortTestScopeOf } from "./short-test-scope.ts";
 
@@ -28,6 +29,8 @@ export interface LabCheckResult extends Pick<
   readonly bugs: readonly (LabBug & { readonly isNew: boolean | null })[];
   /** One for each failure of the code before the last edit. */
   readonly verdicts: readonly FixVerdict[];
+  /** The bugs and the verdicts as one list, in which each mistake appears once. */
+  readonly items: readonly ResultItem[];
   /** The steps that are left. Empty until all parts hold. */
   readonly lastSteps: readonly Extract<RunMode, "race" | "real">[];
 }
@@ -93,7 +96,8 @@ export function labResultOf(check: LabCheck): LabCheckResult {
     return tests.some((each) => each[mode].runs === each[mode].doubtful);
   });
   const lastSteps = isHolding ? left : [];
-  return { parts, short, bugs, verdicts, lastSteps, isReplayOnly, notes, unjudged, unread };
+  const items = resultItemsOf(bugs, verdicts);
+  return { parts, short, bugs, verdicts, items, lastSteps, isReplayOnly, notes, unjudged, unread };
 }
 
 function shortResult({ failures, ...record }: ShortTestRecord, check: LabCheck): ShortTestResult {
@@ -161,6 +165,7 @@ export function gradedRunCounts(tests: readonly LabTestResult[]): RunCounts {
   return sumOfCounts(tests.flatMap(({ own, race, real }) => [own, race, real]));
 }
 
+/** A run has passed only if the tester has accepted it, and it has broken no rule. */
 export function countPassedRuns({ runs, failed, broken, doubtful }: RunCounts): number {
   return runs - failed - broken - doubtful;
 }

@@ -1,4 +1,4 @@
-import type { Diagnosis, ServiceDiagnosis, Violation } from "../../../rules/index.ts";
+import type { Cause, Diagnosis, ServiceDiagnosis, Violation } from "../../../rules/index.ts";
 import type { CounterexampleReplay, ShortTestRecord } from "./short-test-record.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labResultOf` reads it. */
@@ -106,6 +106,10 @@ export interface PastBug extends BugExample {
   /** It has shown in `shown` of `runs` runs of these tests. */
   readonly shown: number;
   readonly runs: number;
+}
+
+export function causeOfBug({ failure: { diagnosis }, isEarlier }: BugExample): Cause | null {
+  return (isEarlier ? diagnosis.earlier : diagnosis.cause) ?? null;
 }
 
 /** Only in a lab on top of Raft. It is about what has stopped the test, and not about an earlier mistake. */

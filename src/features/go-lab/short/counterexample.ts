@@ -2,11 +2,11 @@ import {
   ruleOfExported,
   type Cause,
   type Diagnosis,
-  type FinalNodeLog,
   type FinalNodeLogs,
   type Violation,
 } from "../../../rules/index.ts";
 import { isOnlySymptom } from "../../message-checks/index.ts";
+import { confirmedLogs } from "./confirmed-logs.ts";
 import { summarizeSteps } from "./summarize-steps.ts";
 import { linesBeforeEnd, type RoundTrace, type RoundTraceLine } from "./round-trace.ts";
 
@@ -25,25 +25,6 @@ export function withMistakeAndLogs(
   const marked = mistake === undefined ? harm : withMistake(harm, trace, mistake);
   const confirmed = logs && confirmedLogs(logs, trace);
   return { ...diagnosis, harm: { ...marked, ...(confirmed && { logs: confirmed }) } };
-}
-
-/**
- * After a snapshot, the recording may misplace a saved log, or keep an older one. Our service knows the snapshots
- * for certain, so a log that does not fit them counts as unknown.
- */
-function confirmedLogs(logs: FinalNodeLogs, { lines }: RoundTrace): FinalNodeLogs | undefined {
-  const snapshots = lines.flatMap(({ act }) =>
-    act?.verb === "snapshots" || act?.verb === "installs" ? [act] : [],
-  );
-  const nodes = logs.nodes.map((log): FinalNodeLog => {
-    const { node, snapshotIndex } = log;
-    const wasTaken =
-      snapshotIndex === 0 || snapshots.some(({ number }) => number === snapshotIndex);
-    const isStale = snapshots.some((each) => each.node === node && each.number > snapshotIndex);
-    return wasTaken && !isStale ? log : { node, snapshotIndex: 0, entries: [], isUnknown: true };
-  });
-  const isEmpty = nodes.every((log) => log.snapshotIndex === 0 && log.entries.length === 0);
-  return isEmpty ? undefined : { ...logs, nodes };
 }
 
 function withMistake(violation: Violation, trace: RoundTrace, cause: Cause): Violation {

@@ -25,7 +25,7 @@ export interface RoundTraceLine {
   readonly time: Millis;
   /** How many steps of the script had begun. */
   readonly steps: number;
-  /** Empty for an act, and for a line that only marks a moment. */
+  /** Empty for an act that is no violation, and for a line that only marks a moment. */
   readonly text: string;
   readonly act?: RoutineEvent;
 }

@@ -81,7 +81,11 @@ function summaryOf(run: readonly Line[]): readonly Sentence[] {
   return runsOf(sorted, ([first], line) => isSameAct(first, line)).map((alike) => {
     const [{ time, text, act }] = alike;
     const commands = alike.flatMap((each) => each.act?.command ?? []);
-    return { time, text, clauses: act ? [{ ...act, nodes: [act.node], commands }] : [] };
+    return {
+      time,
+      text,
+      clauses: act && text === "" ? [{ ...act, nodes: [act.node], commands }] : [],
+    };
   });
 }
 

@@ -1,17 +1,23 @@
 import { unreachable } from "../../../raft/index.ts";
-import { book, ruleOfExported, type SourceLocation } from "../../../rules/index.ts";
+import { book, locationRoleOf, ruleOfExported } from "../../../rules/index.ts";
 import {
   causeKeyOf,
+  causeOfBug,
+  isSameCause,
   labPartOfTest,
+  mistakeKeyOf,
   shortTestName,
   violationOfBug,
   type BugExample,
-  type LabCheckResult,
+  type FoundItem,
+  type LabBug,
 } from "../lab-check/index.ts";
 import {
+  asSentence,
   causeTexts,
   diagnosisTexts,
   earlierCauseLabel,
+  formatCauseLocation,
   formatSourceLocation,
   hasObservedFact,
   formatCounterexample,
@@ -19,6 +25,7 @@ import {
   violationTitle,
   joinWithAnd,
   type FormattedCounterexample,
+  type FormattedLocation,
   type Translate,
 } from "../../../views/wording/index.ts";
 import {
@@ -26,94 +33,102 @@ import {
   type FormattedServiceDiagnosis,
 } from "./format-service-diagnosis.ts";
 
-type Bug = LabCheckResult["bugs"][number];
-
+/** What an item of the list shows below its heading. */
 export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly key: string;
   /** Is the same for a problem that a recording shows in the same location. */
   readonly causeKey: string;
-  /** Such as "Fails 3C". */
-  readonly heading: string;
-  /** The failure in one sentence. */
-  readonly title: string;
-  /** Whether the bug is new, or still fails after an edit; empty in the first check. */
-  readonly age: string;
-  readonly reach: Bug["reach"];
-  /** What our short test has seen it do. It is shown before the fact. */
+  readonly reach: LabBug["reach"];
+  /** The one line of an item that is not shown in full. */
+  readonly brief: string;
+  /** What our short test has seen it do. */
   readonly violation: FormattedCounterexample | null;
-  /** Whether a step of `violation` shows the fact and the location. */
+  /** Whether a step of `violation` shows the fact, the location and the reasons. */
   readonly isMarked: boolean;
-  /** Empty if only the violation is known. */
+  /** What the rules have seen in the run of `violation`; empty if nothing, or if the heading says it. */
   readonly fact: string;
-  /** What a broken rule can lead to, if no run has shown that; otherwise empty. */
-  readonly risk: string;
+  readonly location: FormattedLocation | null;
   /** The cause, the advice and the guesses. */
   readonly reasons: readonly string[];
-  readonly location: (SourceLocation & { readonly text: string }) | null;
-  /** Another mistake or a hint that came first in the same run; otherwise empty. */
-  readonly earlier: string;
-  /** How often it shows, in which tests, and its shortest seed. */
-  readonly often: string;
   /** What is not certain about it; empty if nothing. */
   readonly doubt: string;
+  /** An earlier mistake in its run, the other failures of its line, and what a broken rule can lead to. */
+  readonly remarks: readonly string[];
+  /** Who has found it, how often, and its seed. */
+  readonly foundBy: string;
+  /** The tests that show it without harsh faults, if there are any. */
   readonly tests: readonly string[];
   /** Null if it has shown only in real time. */
   readonly seed: string | null;
 }
 
-export function formatBugs({ bugs }: LabCheckResult, t: Translate): readonly FormattedBug[] {
-  return bugs.map((bug) => {
-    const { key, reach, cause, tests, failure, isNew } = bug;
-    const [fact = "", ...reasons] = textsOf(bug, t);
-    const violation = violationOfBug(bug);
-    const location = cause?.places[0];
-    return {
-      key,
-      causeKey: cause === null ? key : causeKeyOf(cause),
-      heading: headingOf(bug, t),
-      title: bugTitle(bug, t),
-      age: isNew === null ? "" : isNew ? t("new") : t("still fails"),
-      reach,
-      violation: violation === undefined ? null : formatCounterexample(violation, t),
-      isMarked: isCauseInCounterexample(violation, cause),
-      fact: violation === undefined ? fact : factBehindViolation(bug, fact, t),
-      risk: riskText(bug, t),
-      reasons,
-      location:
-        location === undefined ? null : { ...location, text: formatSourceLocation(location, t) },
-      often: oftenText(bug, t),
-      doubt: doubtText(bug, t),
-      earlier: earlierText(bug, t),
-      tests,
-      seed: failure.seed,
-      ...formatServiceDiagnosis(bug, t),
-    };
-  });
-}
-
-/** One sentence that names a failure. */
-export function bugTitle(bug: BugExample, t: Translate): string {
+/** `listed` has the bugs of all items. */
+export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Translate): FormattedBug {
+  const { bug, bugs } = item;
+  const { key, cause, failure } = bug;
+  const [observed = "", ...reasons] = textsOf(bug, t);
   const violation = violationOfBug(bug);
-  return violation === undefined ? (textsOf(bug, t)[0] ?? "") : violationTitle(violation, t);
+  const fact = violation !== undefined && hasObservedFact(cause) ? asSentence(observed) : "";
+  const location = cause && formatCauseLocation(cause, t);
+  const reach = reaches.find((each) => bugs.some((one) => one.reach === each)) ?? bug.reach;
+  const doubt = doubtText(bug, t);
+  const finder = finderText(bugs, reach, t);
+  const where = location === null ? "" : asSentence(`${location.label} ${location.text}`.trim());
+  return {
+    key,
+    causeKey: cause === null ? key : causeKeyOf(cause),
+    reach,
+    brief: [fact, where, doubt, finder].filter((text) => text !== "").join(" "),
+    violation: violation === undefined ? null : formatCounterexample(violation, t, reasons),
+    isMarked: isCauseInCounterexample(violation, cause),
+    fact: fact && bugFact(bug, t),
+    location,
+    reasons,
+    doubt,
+    remarks: [
+      ...earlierTexts(bug, listed, t),
+      ...otherFailureTexts(item, t),
+      ...riskTexts(item, t),
+    ],
+    foundBy: `${finder} ${oftenText(bug, t)}`,
+    tests: testsOf(bugs.filter((each) => each.reach !== "harsh" || reach === "harsh")),
+    seed: failure.seed,
+    ...formatServiceDiagnosis(bug, t),
+  };
 }
 
-function doubtText(bug: Bug, t: Translate): string {
-  if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
-    return t("This run is not shortened or diagnosed yet.");
-  if (!hasObservedFact(bug.cause)) return t("The cause is not known.");
-  return bug.cause?.isHint === true ? t("The suggested cause is not certain.") : "";
+const reaches = ["fails", "hidden", "harsh"] as const;
+
+function testsOf(bugs: readonly LabBug[]): readonly string[] {
+  return [...new Set(bugs.flatMap(({ tests }) => tests))];
 }
 
-/** In a test of the course, a certain earlier mistake has a row of its own. */
-function earlierText({ kind, failure, isEarlier }: Bug, t: Translate): string {
-  const { earlier } = failure.diagnosis;
-  if (earlier === undefined || isEarlier || (kind === "course" && !earlier.isHint)) return "";
-  if (isCauseInCounterexample(failure.diagnosis.harm, earlier)) return "";
-  const [fact = ""] = causeTexts(earlier, t);
-  const locations = earlier.places
-    .slice(0, 1)
-    .map((location) => `(${formatSourceLocation(location, t)})`);
-  return [earlierCauseLabel(earlier, t), fact, ...locations].join(" ");
+/** Says what is wrong. It names a function only if that was seen to make the mistake, to fail, or to reply. */
+export function bugHeading(bug: BugExample, t: Translate): string {
+  const title = bugTitle(bug, t);
+  const cause = causeOfBug(bug);
+  const location = cause?.places[0];
+  if (cause === null || !location?.function) return title;
+  const role = locationRoleOf(cause, location);
+  if (role === "mistake") return t("Mistake in {0}: {1}", location.function, title);
+  if (role === "failure") return t("Failure in {0}: {1}", location.function, title);
+  const hasRepliedWrongly = !cause.isHint && location.did?.kind === "returned";
+  return hasRepliedWrongly ? t("Seen in {0}: {1}", location.function, title) : title;
+}
+
+function bugTitle(bug: BugExample, t: Translate): string {
+  const violation = violationOfBug(bug);
+  return violation === undefined ? asSentence(bugFact(bug, t)) : violationTitle(violation, t);
+}
+
+/** What the rules have seen, or else how the run has failed. */
+export function bugFact(bug: BugExample, t: Translate): string {
+  const [fact = ""] = textsOf(bug, t);
+  const violation = violationOfBug(bug);
+  if (violation === undefined) return fact;
+  return hasObservedFact(causeOfBug(bug))
+    ? t("In this run, {0}", fact)
+    : violationTitle(violation, t);
 }
 
 function textsOf(
@@ -128,32 +143,69 @@ function textsOf(
       );
 }
 
-function factBehindViolation({ cause }: Bug, fact: string, t: Translate): string {
-  return hasObservedFact(cause) ? t("In this run, {0}", fact) : "";
+function doubtText(bug: LabBug, t: Translate): string {
+  if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
+    return t("This run is not shortened or diagnosed yet.");
+  if (!hasObservedFact(bug.cause)) return t("The cause is not known.");
+  return bug.cause?.isHint === true ? t("The suggested cause is not certain.") : "";
 }
 
-function riskText(bug: Bug, t: Translate): string {
-  const { cause, reach, isEarlier } = bug;
-  const hasCausedFailure =
-    reach === "fails" ||
-    violationOfBug(bug) !== undefined ||
-    (bug.kind === "course" && bug.failure.isRefused && !isEarlier);
+/** Another mistake or a hint that came first in the same run, unless the list has it already. */
+function earlierTexts({ kind, failure }: LabBug, listed: readonly LabBug[], t: Translate) {
+  const { earlier } = failure.diagnosis;
+  // In a test of the course, a certain earlier mistake is always a bug of its own.
+  if (earlier === undefined || (kind === "course" && !earlier.isHint)) return [];
+  const mistake = mistakeKeyOf(earlier);
+  const isListed = listed.some(
+    ({ cause }) =>
+      isSameCause(cause, earlier) || (mistake !== undefined && mistake === mistakeKeyOf(cause)),
+  );
+  if (isListed || isCauseInCounterexample(failure.diagnosis.harm, earlier)) return [];
+  const [fact = ""] = causeTexts(earlier, t);
+  const locations = earlier.places
+    .slice(0, 1)
+    .map((location) => `(${formatSourceLocation(location, t)})`);
+  return [[earlierCauseLabel(earlier, t), fact, ...locations].join(" ")];
+}
+
+/** One line may be wrong for two reasons, so the item names each failure that it stands for. */
+function otherFailureTexts({ bug, bugs }: FoundItem, t: Translate): readonly string[] {
+  const reason = bug.cause?.parts?.cause;
+  const others = bugs.filter((each) => {
+    const hasSameReason = reason !== undefined && each.cause?.parts?.cause === reason;
+    return each !== bug && (violationOfBug(each) !== undefined || !hasSameReason);
+  });
+  const titles = new Set(others.map((each) => bugTitle(each, t)));
+  titles.delete(bugTitle(bug, t));
+  return [...titles].map((title) => t("The same code in another run: {0}", title));
+}
+
+/** What a broken rule can lead to, if no run has shown that. */
+function riskTexts({ bug: { cause }, bugs }: FoundItem, t: Translate): readonly string[] {
+  const hasCausedFailure = bugs.some(
+    (bug) =>
+      bug.reach === "fails" ||
+      violationOfBug(bug) !== undefined ||
+      (bug.kind === "course" && bug.failure.isRefused && !bug.isEarlier),
+  );
   const rule = cause === null || hasCausedFailure ? null : ruleOfExported(cause);
   return rule === null
-    ? ""
-    : t("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);
+    ? []
+    : [t("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise)];
 }
 
-function headingOf({ kind, reach, tests }: Bug, t: Translate): string {
-  if (kind === "short" && reach !== "fails") return t("Found by the short tests");
+function finderText(bugs: readonly LabBug[], reach: LabBug["reach"], t: Translate): string {
+  const isOfShortTests = bugs.some(({ kind }) => kind === "short");
+  if (isOfShortTests && reach !== "fails") return t("Found by the short tests.");
+  const tests = testsOf(bugs.filter((each) => each.reach === reach));
   const parts = [...new Set(tests.map(labPartOfTest))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
-      return parts.length === 0 ? t("Fails a test") : t("Fails {0}", joinWithAnd(parts, t));
+      return parts.length === 0 ? t("Fails a test.") : t("Fails {0}.", joinWithAnd(parts, t));
     case "hidden":
-      return t("Breaks a rule, which the tester does not notice");
+      return t("Breaks a rule, which the tester does not notice.");
     case "harsh":
-      return t("Appears only under harsh faults, which the course does not grade");
+      return t("Appears only under harsh faults, which the course does not grade.");
     default:
       return unreachable(reach);
   }
@@ -161,7 +213,7 @@ function headingOf({ kind, reach, tests }: Bug, t: Translate): string {
 
 const maxNamed = 3;
 
-function oftenText(bug: Bug, t: Translate): string {
+function oftenText(bug: LabBug, t: Translate): string {
   const { shown, runs, failure } = bug;
   const tests = bug.tests.filter((test) => test !== shortTestName);
   const names =

@@ -11,9 +11,8 @@ import {
 } from "../lab-check/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { labResultSentence, partName } from "./lab-result-sentence.ts";
-import { formatFixVerdict, type FormattedFixVerdict } from "./fix-verdict-texts.ts";
-import { formatBugs, type FormattedBug } from "./format-bugs.ts";
-import { formatLimitations } from "./format-limitations.ts";
+import { formatResultItems, type FormattedResultItem } from "./format-result-items.ts";
+import { formatLimitations, uncheckedRulesSummary } from "./format-limitations.ts";
 import {
   formatShortTest,
   shortTestWarnings,
@@ -25,8 +24,7 @@ export interface FormattedLabResult {
   readonly sentence: string;
   readonly parts: readonly FormattedLabPart[];
   readonly short: FormattedShortTest | null;
-  readonly bugs: readonly FormattedBug[];
-  readonly verdicts: readonly FormattedFixVerdict[];
+  readonly items: readonly FormattedResultItem[];
   /** Hints, and what has kept the check from running as it should. Most checks have none. */
   readonly warnings: readonly string[];
   /** What has run, in one line. `parts`, `short` and `limits` have the details. */
@@ -55,8 +53,7 @@ export function formatLabResult(result: LabCheckResult, t: Translate): Formatted
     sentence: labResultSentence(result, t),
     parts,
     short: result.short && formatShortTest(result.short, t),
-    bugs: formatBugs(result, t),
-    verdicts: result.verdicts.map((verdict) => formatFixVerdict(verdict, t)),
+    items: formatResultItems(result, t),
     warnings: [
       ...(result.short === null ? [] : shortTestWarnings(result.short, t)),
       ...result.notes,
@@ -73,6 +70,9 @@ function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): st
     count.runs === 0
       ? t("no result yet")
       : t("{0} of {1} runs passed", countPassedRuns(count), count.runs),
+    ...(count.broken > 0
+      ? [t("{0} broke a rule that the tester does not check", count.broken)]
+      : []),
     ...excusedTexts(count, t),
     ...parts
       .filter(({ state }) => state === "unwritten")
@@ -82,7 +82,7 @@ function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): st
   return [
     ...(parts.length > 0 ? [t("The course's tests: {0}.", ofCourse.join("; "))] : []),
     ...(short === null ? [] : [t("Short tests: {0}.", formatShortTest(short, t).text)]),
-    ...(unjudged.length > 0 ? [t("Some rules were not always checked.")] : []),
+    ...(unjudged.length > 0 ? [uncheckedRulesSummary(unjudged, t)] : []),
   ].join(" ");
 }
 
@@ -110,12 +110,9 @@ function stateText({ state, tests, unwritten }: LabPartResult, t: Translate): st
         ? t("fails its test")
         : t("fails {0} of {1} tests", having("fails"), tests.length);
     case "breaksRule":
-      if (tests.some(({ hasResult }) => !hasResult)) {
-        return t("breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
-      }
       return tests.length === 1
-        ? t("passes, but breaks a rule")
-        : t("passes, but breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
+        ? t("breaks a rule")
+        : t("breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
     case "unwritten":
       return unwritten?.function
         ? t("not written yet: {0} does nothing", unwritten.function)
@@ -152,13 +149,12 @@ export function testResultText({ own, harsh, race, real }: LabTestResult, t: Tra
 
 function seedsText({ runs, judged, failed, broken, doubtful }: RunCounts, t: Translate): string {
   if (runs === 1 && failed + broken > 0)
-    return failed > 0 ? t("failed its first seed") : t("passed 1 seed, but broke a rule");
+    return failed > 0 ? t("failed its first seed") : t("broke a rule in its first seed");
   if (failed > 0) return t("fails in {0} of {1} seeds", failed, runs);
-  if (broken > 0 && doubtful > 0) return t("breaks a rule in {0} of {1} seeds", broken, runs);
   if (broken > 0) {
     return judged === runs
-      ? t("passes, but breaks a rule in {0} of {1} seeds", broken, runs)
-      : t("passes {0} seeds, but breaks a rule in {1} of {2} that were read", runs, broken, judged);
+      ? t("breaks a rule in {0} of {1} seeds", broken, runs)
+      : t("ran {0} seeds, and breaks a rule in {1} of {2} that were read", runs, broken, judged);
   }
   if (doubtful > 0) return t("passed {0} of {1} seeds", runs - doubtful, runs);
   return runs === 1 ? t("passed 1 seed") : t("passed {0} seeds", runs);
@@ -166,7 +162,7 @@ function seedsText({ runs, judged, failed, broken, doubtful }: RunCounts, t: Tra
 
 function realText({ runs, failed, broken }: RunCounts, t: Translate): string {
   if (failed > 0) return runs === 1 ? t("failed") : t("fails in {0} of {1} runs", failed, runs);
-  return broken > 0 ? t("passes, but breaks a rule") : t("passed");
+  return broken > 0 ? t("breaks a rule") : t("passed");
 }
 
 function harshTexts({ runs, failed, broken }: RunCounts, t: Translate): readonly string[] {

@@ -42,7 +42,7 @@ function excuseTexts(test: LabTestResult, t: Translate): readonly string[] {
     runs,
     name,
   );
-  if (real.runs > 0) return [`${excuse} ${t("The tester passed it in real time.")}`];
+  if (real.runs > 0) return [`${excuse} ${t("The tester accepted it in real time.")}`];
   const rest = hasResult
     ? t("They had harsh faults, which the course does not grade.")
     : t("A run in real time decides.");
@@ -123,6 +123,7 @@ function checkedTexts(
 /** The JSON has all reasons, and all rules. */
 const maxReasons = 3;
 const maxRules = 8;
+const maxRulesInSummary = 4;
 
 function uncheckedTexts(unchecked: LabCheckResult["unjudged"], t: Translate): readonly string[] {
   const sorted = unchecked.toSorted((one, other) => other.runs - one.runs);
@@ -139,8 +140,17 @@ function uncheckedTexts(unchecked: LabCheckResult["unjudged"], t: Translate): re
   return [...texts, t("Not checked in some runs, for other reasons: {0}.", rulesText(others, t))];
 }
 
-function rulesText(rules: readonly string[], t: Translate): string {
-  if (rules.length <= maxRules) return joinWithAnd(rules, t);
-  const named = rules.slice(0, maxRules - 1);
+/** One short sentence. The limitations have the reasons. */
+export function uncheckedRulesSummary(unchecked: LabCheckResult["unjudged"], t: Translate): string {
+  const sorted = unchecked.toSorted((one, other) => other.runs - one.runs);
+  const all = [...new Set(sorted.flatMap(({ rules }) => rules))];
+  return all.length === 0
+    ? t("Some rules were not always checked.")
+    : t("Not always checked: {0}.", rulesText(all, t, maxRulesInSummary));
+}
+
+function rulesText(rules: readonly string[], t: Translate, max = maxRules): string {
+  if (rules.length <= max) return joinWithAnd(rules, t);
+  const named = rules.slice(0, max - 1);
   return joinWithAnd([...named, t("{0} more rules", rules.length - named.length)], t);
 }

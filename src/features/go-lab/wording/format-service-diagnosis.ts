@@ -39,11 +39,11 @@ function whoseText({ raft }: ServiceDiagnosis, t: Translate): string {
     case "partlyJudged":
       return t("No rule of Raft is known to be broken in this run.");
     case "suspect":
-      return t("The bug may be in your Raft:");
+      return t("The bug may be in your Raft.");
     case "broken":
-      return t("Look at your Raft first:");
+      return t("Look at your Raft first.");
     case "brokenToo":
-      return t("Your Raft broke a rule, too, but this bug is in the service:");
+      return t("Your Raft broke a rule, too, but this bug is in the service.");
     default:
       return unreachable(raft);
   }

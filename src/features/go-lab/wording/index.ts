@@ -1,4 +1,5 @@
-export type { FormattedBug } from "./format-bugs.ts";
+export { bugFact, bugHeading, type FormattedBug } from "./format-bugs.ts";
+export type { FormattedResultItem } from "./format-result-items.ts";
 export {
   formatLabResult,
   testResultText,

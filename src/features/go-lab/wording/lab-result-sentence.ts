@@ -2,14 +2,14 @@ import { groupBy } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabCheckResult, LabPartResult } from "../lab-check/index.ts";
 import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
-import { verdictsSentence } from "./fix-verdict-texts.ts";
+import { verdictsSentence } from "./format-result-items.ts";
 
-type Verdict = LabPartResult["state"] | "failsSometimes" | "breaksRuleSoFar" | "undecided";
+type Verdict = LabPartResult["state"] | "failsSometimes" | "undecided";
 
 /** Such as "A bug was found. 3A and 3B pass. 3C fails. 3D is not written yet." */
 export function labResultSentence(result: LabCheckResult, t: Translate): string {
   const { parts, short, bugs, unread } = result;
-  if (result.isReplayOnly) return verdictsSentence(result.verdicts, t);
+  if (result.isReplayOnly) return verdictsSentence(result.items, t);
   if (parts.length === 0 && short === null) return t("The lab has no tests.");
   const byVerdict = (some: readonly LabPartResult[]) =>
     groupBy(some, (part) => verdictOn(part, unread));
@@ -55,7 +55,6 @@ export function partName(
 
 function verdictOn({ state, tests }: LabPartResult, unread: LabCheckResult["unread"]): Verdict {
   const open = tests.filter(({ hasResult }) => !hasResult);
-  if (state === "breaksRule" && open.length > 0) return "breaksRuleSoFar";
   const hasOpenFailure = open.some(({ name, own, race }) => {
     return own.doubtful + race.doubtful > 0 || unread.some(({ test }) => test === name);
   });
@@ -75,8 +74,6 @@ function ofOnePart(verdict: Verdict, name: string, t: Translate): string {
     case "failsSometimes":
       return t("{0} fails sometimes.", name);
     case "breaksRule":
-      return t("{0} passes, but breaks a rule.", name);
-    case "breaksRuleSoFar":
       return t("{0} breaks a rule.", name);
     case "undecided":
       return t("{0} is not decided yet.", name);
@@ -100,8 +97,6 @@ function ofSeveralParts(verdict: Verdict, names: string, t: Translate): string {
     case "failsSometimes":
       return t("{0} fail sometimes.", names);
     case "breaksRule":
-      return t("{0} pass, but break a rule.", names);
-    case "breaksRuleSoFar":
       return t("{0} break a rule.", names);
     case "undecided":
       return t("{0} are not decided yet.", names);

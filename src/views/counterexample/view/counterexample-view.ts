@@ -1,16 +1,21 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { FormattedCounterexample, FormattedLogs, FormattedStep } from "../../wording/index.ts";
+import type {
+  FormattedCounterexample,
+  FormattedLocation,
+  FormattedLogs,
+  FormattedStep,
+} from "../../wording/index.ts";
 
 /** The steps and the logs, without the title. `linkTo` draws the link that opens the line of the mistake. */
 export function counterexampleView(
   { steps, logs }: FormattedCounterexample,
-  linkTo: (location: NonNullable<FormattedStep["location"]>) => unknown,
+  linkTo: (location: FormattedLocation) => unknown,
 ): TemplateResult {
-  const stepView = ({ text, label, location }: FormattedStep) => {
+  const stepView = ({ text, label, location, reasons }: FormattedStep) => {
     if (label === "") return html`<li>${text}</li>`;
-    const code = location?.quote ? html`<code>${location.quote}</code>` : nothing;
     return html`<li class="is-mistake">
-      <b>${label}</b> ${text} ${location && html`<div>${linkTo(location)} ${code}</div>`}
+      <b>${label}</b> ${text} ${location && causeLocationView(location, linkTo)}
+      ${reasons.map((reason) => html`<div>${reason}</div>`)}
     </li>`;
   };
   return html`<div class="counterexample">
@@ -18,6 +23,16 @@ export function counterexampleView(
       ${steps.map(stepView)}
     </ol>
     ${logs && logsView(logs)}
+  </div>`;
+}
+
+export function causeLocationView(
+  location: FormattedLocation,
+  linkTo: (location: FormattedLocation) => unknown,
+): TemplateResult {
+  const { label, quote } = location;
+  return html`<div>
+    ${label} ${linkTo(location)} ${quote === "" ? nothing : html`<code>${quote}</code>`}
   </div>`;
 }
 

@@ -1,1 +1,1 @@
-export { counterexampleView } from "./counterexample-view.ts";
+export { causeLocationView, counterexampleView } from "./counterexample-view.ts";

@@ -9,6 +9,7 @@ import {
   labResultOf,
   shortTestName,
   type LabCheckResult,
+  type ShortTestRun,
 } from "../../../../src/features/go-lab/lab-check/index.ts";
 import {
   BuildCache,
@@ -35,7 +36,11 @@ import {
   formatRoundSteps,
   readRoundTraces,
 } from "../../../../src/features/go-lab/short/round-trace.ts";
+import { labResultText } from "../../../../src/features/go-lab/cli/check-report.ts";
+import { caseCount } from "../../../support/case-count.ts";
+import { checkOf, counterexampleWith, shortRecordOf } from "../unit/lab-check/checks.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
+import { findContradictions } from "./find-contradictions.ts";
 
 const builds = new BuildCache();
 const scope = { hasCrashes: true, hasSnapshots: true };
@@ -46,6 +51,17 @@ let playerEnvironment: SeedEnvironment;
 const variants = raftFileChanges([
   ["Start(command interface{})", "Start(command Command)"],
   ["// Entry is an", "type Command interface{}\n\n$&"],
+  ["func (rf *Raft) persist() {", "$&\nif savesNothing { return }"],
+  [
+    "const heartbeat",
+    'var savesNothing = broken == "unsaved:commits-alone" || broken == "unsaved:counts-one-behind"\n\n$&',
+  ],
+  [
+    "rf.sendAll()\n\treturn rf.last()",
+    "if savesNothing { rf.matched(rf.me, 0); return rf.last(), rf.currentTerm, true }\n$&",
+  ],
+  ["count > len(rf.peers)/2", '$& || broken == "unsaved:commits-alone"'],
+  ["match >= n", '($& || match == n-1 && broken == "unsaved:counts-one-behind")'],
   ["heartbeat = 20", "heartbeat = 60"],
   ["rand.Intn(80)", "rand.Intn(300)"],
   ["rf.snapshot = args.Data", '$&\nif broken == "empty-snapshot" { rf.snapshot = nil }'],
@@ -98,10 +114,10 @@ function playerWith(bug: string, contract?: string) {
   );
 }
 
-function drawnRounds(first: number): readonly Round[] {
+function drawnRounds(first: number, faults = scope): readonly Round[] {
   return Array.from({ length: 64 }, (_, at) => ({
     number: first + at,
-    script: generateScript(first + at, scope),
+    script: generateScript(first + at, faults),
   }));
 }
 
@@ -110,9 +126,14 @@ function roundOf(text: string): Round {
 }
 
 /** One bug may cause several kinds of violation. */
-async function firstViolation(bug: string, kind = ""): Promise<PlayedRound> {
-  for (let first = 0; first < 2000; first += 64) {
-    const last = (await playerWith(bug)(drawnRounds(first))).at(-1);
+async function firstViolation(
+  bug: string,
+  kind = "",
+  from = 0,
+  faults = scope,
+): Promise<PlayedRound> {
+  for (let first = from; first < from + 2000; first += 64) {
+    const last = (await playerWith(bug)(drawnRounds(first, faults))).at(-1);
     if (last?.violation && last.violation.startsWith(kind)) return last;
   }
   return assert.fail(`${bug} does no harm`);
@@ -157,6 +178,41 @@ for (const [bug, kind, rule] of [
     assert.deepEqual(diagnosis.harm.steps, told.harm?.steps);
     const rules = [diagnosis.cause?.check, diagnosis.earlier?.check];
     assert(rule === undefined || rules.includes(rule), rules.join());
+  });
+}
+
+/** Without saves, the table of logs comes from messages. */
+const plantedMistakes = [
+  "unsaved:commits-alone",
+  "unsaved:counts-one-behind",
+  "majority-holds-committed",
+  "conflict-is-removed",
+  "entries-are-saved",
+  "vote-for-up-to-date-log",
+  "one-vote-per-term",
+  "term-survives-crash",
+  "reads-below-the-snapshot",
+  "applies-under-the-lock",
+];
+
+for (const bug of plantedMistakes) {
+  test(`no item contradicts itself in random runs with the bug ${bug}`, async () => {
+    const faults = bug.startsWith("unsaved:") ? { hasCrashes: false, hasSnapshots: false } : scope;
+    const runs: ShortTestRun[] = [];
+    for (let first = 0; runs.length < caseCount(12);) {
+      const round = await firstViolation(bug, "", first, faults);
+      first = round.number + 1;
+      const [diagnosis = assert.fail("no diagnosis")] = (await recorded(round, bug)).diagnoses;
+      const counterexample = { ...counterexampleWith(null), diagnosis };
+      runs.push({ kind: "failed", seed: "", isRead: true, symptom: String(first), counterexample });
+    }
+    for (const some of [...runs.map((run) => [run]), runs]) {
+      const text = labResultText(checkOf([], [], { short: shortRecordOf(some) }), "raft", {
+        isVerbose: true,
+      });
+      assert.match(text, /^1\. .*\n[ >]+1\. /);
+      assert.deepEqual(findContradictions(text), [], text);
+    }
   });
 }
 

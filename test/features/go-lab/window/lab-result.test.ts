@@ -64,7 +64,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
     await result.locator("h1:not(.is-old)", { hasText: sentence }).waitFor(long);
     for (const [, , name] of left) {
       await result
-        .locator(".bug.reaches-fails .link", { hasText: `in ${name}` })
+        .locator(".bug.reaches-fails > details > summary", { hasText: `in ${name}` })
         .first()
         .waitFor(long);
     }
@@ -103,7 +103,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
     await workbench.picture(`answer-old-${left.length}`);
     await result.getByRole("button", { name: "Check Again" }).click();
     await result
-      .locator(".results:not(.is-old) .verdict:not(.is-stillFails, .is-unsure)")
+      .locator(".results:not(.is-old) .verdict:not(.is-stillFails, .is-unsure, .is-new)")
       .first()
       .waitFor(long);
   }

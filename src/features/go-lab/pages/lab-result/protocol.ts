@@ -14,7 +14,7 @@ export interface LabResultUpdate {
   /** What Go has said if it could not build the tests; otherwise empty. */
   readonly output: string;
   readonly buttons: readonly LabResultButton[];
-  readonly labels: Readonly<Record<"before" | "debug" | "show" | "why", string>>;
+  readonly labels: Readonly<Record<"debug" | "show", string>>;
 }
 
 export interface LabResultButton {

@@ -5,20 +5,21 @@ import {
   l10n,
   Location,
 } from "vscode";
-import type { FormattedBug } from "../../wording/index.ts";
+import type { FormattedResultItem } from "../../wording/index.ts";
 import { toEditorLocation, toEditorLocationAfterEdit } from "../editor-location.ts";
 import type { BugProblem } from "../problems.ts";
 import type { LabTest } from "../test-tree.ts";
 
-/** One problem for each bug. A bug of an old result stays as long as its line does. */
+/** One problem for each item that fails. An item of an old result stays as long as its line does. */
 export async function bugProblems(
   tests: readonly LabTest[],
-  bugs: readonly FormattedBug[],
+  items: readonly FormattedResultItem[],
   isOld: boolean,
 ): Promise<readonly BugProblem[]> {
-  const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
-    const { causeKey, heading, reach, violation, location, doubt } = bug;
-    const fact = violation === null ? bug.fact : `${violation.title} ${bug.fact}`;
+  const problems = items.map(async ({ heading, bug }): Promise<readonly BugProblem[]> => {
+    if (bug === null) return [];
+    const { causeKey, reach, location, doubt } = bug;
+    const fact = `${heading} ${bug.fact}`.trim();
     const own = tests.filter(({ name }) => bug.tests.includes(name));
     const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
       uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],
@@ -31,7 +32,7 @@ export async function bugProblems(
     const { Error: ofFailure, Warning: ofHidden, Information: ofOld } = DiagnosticSeverity;
     const severity = isOld ? ofOld : reach === "fails" ? ofFailure : ofHidden;
     const diagnostic = new Diagnostic(editorLocation.range, text, severity);
-    diagnostic.source = l10n.t("Raft Lab: {0}", heading);
+    diagnostic.source = l10n.t("Raft Lab: Check My Lab");
     diagnostic.relatedInformation = ofTests;
     return [{ bug: causeKey, uri: editorLocation.uri, diagnostic }];
   });

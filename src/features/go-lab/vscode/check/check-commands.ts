@@ -152,7 +152,7 @@ export class CheckCommands implements Disposable {
   async #publishResult({ lab, result, isOld }: CheckedLab): Promise<void> {
     if (result === null) return;
     const tests = this.#testsOf(lab);
-    await this.#problems.showBugs(lab, bugProblems(tests, result.formatted.bugs, isOld));
+    await this.#problems.showBugs(lab, bugProblems(tests, result.formatted.items, isOld));
     const states = result.checkResult.parts.flatMap((part) => part.tests.map(({ state }) => state));
     const isRunning = this.#checked.isRunning(lab);
     // Each marking is a run in VS Code's list of results, so the states are marked when the check has ended.

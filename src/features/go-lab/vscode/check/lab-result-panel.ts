@@ -114,8 +114,6 @@ function resultUpdateOf(shown: CheckedLab, canReplay: boolean): LabResultUpdate 
     labels: {
       debug: l10n.t("Debug This Moment"),
       show: l10n.t("Show on the Cluster Panel"),
-      why: l10n.t("Why"),
-      before: l10n.t("Before your edit:"),
     },
   };
 }

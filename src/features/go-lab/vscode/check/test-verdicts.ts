@@ -15,15 +15,15 @@ export async function failureMessageFor(
 ): Promise<TestMessage | undefined> {
   const test = checkResult.parts.flatMap(({ tests }) => tests).find((each) => each.name === name);
   if (test?.state !== "fails" && test?.state !== "breaksRule") return undefined;
-  const bugs = formatted.bugs.filter(
-    ({ tests, reach }) => reach !== "harsh" && tests.includes(name),
+  const items = formatted.items.filter(
+    ({ bug }) => bug?.reach !== "harsh" && bug?.tests.includes(name),
   );
   const lines = [
-    ...bugs.map(({ fact }) => fact),
+    ...items.map(({ heading, bug }) => `${heading} ${bug?.fact ?? ""}`.trim()),
     l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, t)),
   ];
   const message = new TestMessage(lines.join("\n"));
-  const sourceLocation = bugs[0]?.location;
+  const sourceLocation = items[0]?.bug?.location;
   const location = sourceLocation ? await toEditorLocation(sourceLocation, lab) : undefined;
   if (location !== undefined) message.location = location;
   return message;

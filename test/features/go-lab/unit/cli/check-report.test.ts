@@ -28,7 +28,8 @@ function terminalInto(printed: string[]) {
 
 test("the text has each bug, and then three lines with the parts, the runs and the next command", () => {
   const lines = labResultText(check, "my lab/raft").split("\n");
-  assert.equal(lines[0], "Fails 3B");
+  assert.match(lines[0] ?? "", /^1\. Node 1 .*keeps it\.$/);
+  assert.match(lines[lines.indexOf("") - 1] ?? "", /^ +Fails 3B\. In 1 of 2 runs/);
   assert.deepEqual(lines.slice(lines.indexOf("") + 1, -2), [
     "A bug was found. 3A passes. 3B fails sometimes.",
     "The course's tests: 13 of 14 runs passed. --verbose has the details.",
@@ -114,10 +115,10 @@ test("a bug in a key/value lab says whose it is and lists the tries, but an earl
   const service = { raft: "brokenToo", requests, notes: [] } as const;
   const run = failing(b, cause, { service, earlier: causeIn("RequestVote", "vote-is-saved") });
   const ofService = checkOf([b], [run]);
-  const [first = "", second = assert.fail("one row")] = labResultText(ofService, "kvraft").split(
-    "Breaks a rule",
-  );
-  assert.match(first, /this bug is in the service:\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
+  const [first = "", second = assert.fail("one row")] = labResultText(ofService, "kvraft", {
+    isVerbose: true,
+  }).split("\n2. ");
+  assert.match(first, /this bug is in the service\.\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
   assert.doesNotMatch(second, /service|clerk/);
   assert.deepEqual(JSON.parse(JSON.stringify(labResultJson(ofService))).bugs[0].service, service);
 });

@@ -42,6 +42,10 @@ test("a part passes only if each test has run, and each failure is excused by a 
         const own = gradedIn(runs, name).filter((run) => run.test === each.name);
         const refused = own.filter(({ failure }) => failure?.isRefused);
         assert(own.length > 0 && !stopped.includes(each.name));
+        assert(
+          own.every(({ failure }) => failure?.isRefused !== false),
+          "a broken rule is no pass",
+        );
         assert(refused.every(({ failure, way }) => failure?.isDoubtful && way !== "real"));
         assert(refused.length === 0 || own.some(({ way }) => way === "real"));
       }
@@ -100,6 +104,7 @@ test("each rule that could not be checked is named", () => {
     const limits = formatted.limits.join(" ");
     const gaps = runs.filter(({ isJudged }) => isJudged).flatMap(({ unjudged = [] }) => unjudged);
     for (const rule of gaps.flatMap(({ rules }) => rules)) assert(limits.includes(rule));
+    if (gaps.length > 0) assert.match(formatted.summary, /Not always checked: \w+-/);
     if (gaps.length > 0) assert.doesNotMatch(limits, /rules of Raft checked/);
   });
 });

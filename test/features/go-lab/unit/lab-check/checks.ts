@@ -1,4 +1,9 @@
-import type { Cause, ServiceDiagnosis, Violation } from "../../../../../src/rules/index.ts";
+import type {
+  Cause,
+  ServiceDiagnosis,
+  SourceLocation,
+  Violation,
+} from "../../../../../src/rules/index.ts";
 import {
   diagnosisWithoutCause,
   emptyCheck,
@@ -41,6 +46,26 @@ export function causeIn(
   } as const;
   const about = { isHint: false, section: "", method: null, node: 0, seconds: 1, repeats: 0 };
   return { check, text: `${check} in ${name}`, ...about, places: [location], ...more };
+}
+
+/** A proved cause at a line that was seen to run. Without `did`, the line is from a stack. */
+export function seenIn(
+  name: string,
+  check: string,
+  line: number,
+  did?: SourceLocation["did"],
+): Cause {
+  const location = {
+    file: "raft.go",
+    line,
+    precision: "exact",
+    function: name,
+    code: "x",
+  } as const;
+  return causeIn(name, check, {
+    text: `node 0 breaks ${check}`,
+    places: [{ ...location, ...(did && { did }) }],
+  });
 }
 
 export interface Failing {

@@ -23,7 +23,11 @@ function checked(runs: readonly EndedRun[], more: Partial<LabCheck> = {}): LabCh
 }
 
 function formatted(check: LabCheck) {
-  return formatLabResult(labResultOf(check), createTranslator({}));
+  const result = formatLabResult(labResultOf(check), createTranslator({}));
+  const bugs = result.items.flatMap(({ heading, bug }) =>
+    bug ? [{ ...bug, heading, finder: bug.foundBy.split(".")[0] }] : [],
+  );
+  return { ...result, bugs };
 }
 
 const unsaved = causeIn("RequestVote", "vote-is-saved");
@@ -107,12 +111,9 @@ test("failures with the same cause in the same function are one bug, with its te
   const { sentence, bugs } = formatted(checked([failing(c, unsaved), ...passing(c, 8), short]));
   assert.equal(sentence, "A bug was found. 3A and 3B pass. 3C fails sometimes. 3D fails.");
   assert.deepEqual(
-    bugs.map(({ heading, often }) => [heading, often]),
+    bugs.map(({ foundBy }) => foundBy),
     [
-      [
-        "Fails 3C and 3D",
-        "In 2 of 10 runs of TestC3C and TestD3D. Shortest seed: 9-k3f9-D3D (2.0\u00A0s).",
-      ],
+      "Fails 3C and 3D. In 2 of 10 runs of TestC3C and TestD3D. Shortest seed: 9-k3f9-D3D (2.0\u00A0s).",
     ],
   );
 });
@@ -143,7 +144,7 @@ test("a later run with a known symptom counts, although it has no diagnosis", ()
   const first = failing(b, cutLog, { isRefused: false });
   const again = { ...first, failure: first.failure && { ...first.failure, diagnosis: null } };
   const { parts } = formatted(checked([first, again, ...passing(b, 3)]));
-  assert.equal(parts[1]?.tests[0]?.text, "passes, but breaks a rule in 2 of 5 seeds");
+  assert.equal(parts[1]?.tests[0]?.text, "breaks a rule in 2 of 5 seeds");
 });
 
 test("a run that only the tester has checked says nothing about a hidden bug", () => {
@@ -160,7 +161,7 @@ test("a run that only the tester has checked says nothing about a hidden bug", (
 test("a failure with only a hint, or without a cause, comes after those with a certain cause", () => {
   const { bugs } = formatted(checked([failing(b, stall), failing(c, null), failing(d, cutLog)]));
   assert.deepEqual(
-    bugs.map(({ heading, doubt }) => `${heading}. ${doubt}`),
+    bugs.map(({ finder, doubt }) => `${finder}. ${doubt}`),
     [
       "Fails 3D. ",
       "Fails 3B. The suggested cause is not certain.",
@@ -199,7 +200,7 @@ test("two failures may have one fix, so no sentence counts the bugs", () => {
     const { sentence, bugs } = formatted(checked([failing(c, cutLog), failing(c2, other)]));
     assert.equal(sentence, "A bug was found. 3A, 3B and 3D pass. 3C fails.");
     assert.deepEqual(
-      bugs.map(({ heading }) => heading),
+      bugs.map(({ finder }) => finder),
       ["Fails 3C", "Fails 3C"],
     );
   }
@@ -207,7 +208,7 @@ test("two failures may have one fix, so no sentence counts the bugs", () => {
 
 test("an earlier hint is shown with the failure of its run", () => {
   const [bug] = formatted(checked([failing(c, cutLog, { earlier: stall })])).bugs;
-  assert.match(bug?.earlier ?? "", /^An earlier hint: next-index-finds-match in send\./);
+  assert.match(bug?.remarks[0] ?? "", /^An earlier hint: next-index-finds-match in send\./);
 });
 
 test("a panic belongs to its origin, also in a shorter run that does not show the origin", () => {
@@ -216,7 +217,7 @@ test("a panic belongs to its origin, also in a shorter run that does not show th
     checked([failing(b, panic, { seconds: 1 }), failing(c, panic, { earlier })]),
   );
   assert.deepEqual(
-    bugs.map(({ heading, fact }) => [heading, fact]),
+    bugs.map(({ finder, heading }) => [finder, heading]),
     [["Fails 3B and 3C", `${cutLog.text}.`]],
   );
 });
@@ -258,7 +259,7 @@ test("an excused failure stays in its row, and is not counted as passed", () => 
   assert.equal(formatted(checked(runs)).sentence, "3A, 3C and 3D pass. 3B is not decided yet.");
   const { parts, limits } = formatted(checked([...runs, ...passing(b, 1, "real")]));
   assert.equal(parts[1]?.text, "passes: 5 runs passed; 1 failed seed is excused");
-  assert.match(limits[0] ?? "", /passed it in real time/);
+  assert.match(limits[0] ?? "", /accepted it in real time/);
 });
 
 test("a part that breaks a rule does not pass while a test is too long to end, and the result says what to do", () => {
@@ -281,19 +282,16 @@ const old = checked([
 test("after an edit, a bug no longer fails, still fails, or is new", () => {
   const moved = causeIn("RequestVote", "vote-is-saved", {}, 99);
   const runs = [failing(c, moved), failing(d, causeIn("Snapshot", "save-keeps-snapshot"))];
-  const { bugs, verdicts } = formatted(checked(runs, failuresToReplay(old)));
+  const { items } = formatted(checked(runs, failuresToReplay(old)));
   assert.deepEqual(
-    bugs.map(({ age }) => age),
-    ["still fails", "new"],
-  );
-  assert.deepEqual(
-    verdicts.map(({ text, fact }) => [text, fact]),
+    items.map(({ heading, verdict }) => [heading, verdict?.text]),
     [
+      ["vote-is-saved in RequestVote.", "Still fails."],
+      ["save-keeps-snapshot in Snapshot.", "New."],
       [
-        "No longer fails in 30 runs; before, it failed in 3 of 3.",
         "late-request-keeps-log in AppendEntries.",
+        "No longer fails in 30 runs; before, it failed in 3 of 3.",
       ],
-      ["Still fails.", "vote-is-saved in RequestVote."],
     ],
   );
 });

@@ -40,7 +40,7 @@ test("a violation changes no part, has one row, and comes before its cause", () 
   );
   assert.match(
     textOf(check),
-    /^Found by the short tests\n +Your Raft can elect two leaders in one term\.\n +1\. Node 1 crashes\.\n +2\. Two lead\.\n.*vote-is-saved/,
+    /^1\. Your Raft can elect two leaders in one term\.\n +1\. Node 1 crashes\.\n +2\. Two lead\.\n.*vote-is-saved/,
   );
 });
 
@@ -53,7 +53,9 @@ test("a violation comes before a hint and before a broken rule, which says what 
     ["vote-is-saved", "next-index-finds-match", "entries-are-saved"],
   );
   assert.equal(
-    textOf(check).match(/No failure was traced to it\. Why the rule matters: \w/g)?.length,
+    labResultText(check, "raft", { isVerbose: true }).match(
+      /No failure was traced to it\. Why the rule matters: \w/g,
+    )?.length,
     1,
   );
 });
@@ -188,12 +190,12 @@ function afterEdit(result: Partial<CounterexampleReplay>, check = checkWith(allP
   return { ...check, before, replays: replays.map((each) => ({ ...each, ...result })) };
 }
 
-test("a counterexample no longer fails only after enough runs of its own, and the result begins with that", () => {
-  const verdictOn = (check: LabCheck) => textOf(check).split("\n")[0];
+test("a counterexample no longer fails only after enough runs of its own, and its item says so", () => {
+  const verdictOn = (check: LabCheck) => textOf(check).split("\n")[1]?.trim();
   assert.equal(verdictOn(afterEdit({})), "Not replayed yet.");
   assert.equal(
     verdictOn(afterEdit({ passed: 59 })),
-    "Too few runs to say: 59 passed; before, it failed in 10 of 50.",
+    "Too few runs to say: 59 without this failure; before, it failed in 10 of 50.",
   );
   assert.equal(
     verdictOn(afterEdit({ passed: 60 })),

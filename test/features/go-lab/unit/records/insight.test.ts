@@ -239,6 +239,32 @@ test("a quote leaves out the number that the finding's line has set", () => {
     "Just before that, on node 0, matchIndex was [0, 4, 0]",
   );
   assert.equal(quoted.about({ ...findingAbout("", "commitIndex"), places }), undefined);
+  quoted.take(variablesAt(2, { matchIndex: "[0, 4, 4]" }));
+  assert.equal(
+    quoted.about({ ...findingAbout("", "matchIndex"), places }),
+    undefined,
+    "it is newer than the write",
+  );
+});
+
+test("a quote leaves out what the replying handler has set, and what the fact says", () => {
+  const quoted = new QuotedVariables();
+  quoted.take(variablesAt(1, ofLeader));
+  quoted.take({ ...variablesAt(2, { commitIndex: "5" }), step: 30 });
+  const finding = findingAbout("", "commitIndex");
+  const message = {
+    kind: "RequestVoteReply",
+    from: "n0",
+    to: "n2",
+    term: 1,
+    voteGranted: true,
+  } as const;
+  const quoteIn = (step: number) => quoted.about({ ...finding, at: { ...request, message, step } });
+  assert.deepEqual([30, 31].map(quoteIn), [
+    undefined,
+    "Just before that, on node 0, commitIndex was 5",
+  ]);
+  assert.equal(quoted.about({ ...finding, parts: { fact: "its commitIndex is 5" } }), undefined);
 });
 
 test("a quote has the variables that a finding is about, as they were at its moment", () => {

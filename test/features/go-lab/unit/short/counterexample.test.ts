@@ -121,10 +121,10 @@ test("the mistake comes before the fault that reacts to it, and is stored with t
     "Your Raft can apply two different commands as one entry.",
     "  1. Node 0 leads term 1. Node 1 takes a snapshot up to entry 1.",
     "> 2. Mistake: Node 0 saves nothing.",
-    "     at raft.go:7, in Start: return",
+    "     Related code: at raft.go:7, in Start: return",
     "  3. Node 0 crashes.",
     "  4. Node 1 applies B.",
-    "The logs, as last seen on disk (t is the term):",
+    "The logs at the end, as last seen on disk (t is the term):",
     "  entry   1         2",
     "  node 0  A t1      -",
     "  node 1  snapshot  B t1",
@@ -145,6 +145,25 @@ test("a log is unknown if it has a snapshot that nobody took, or lacks that of i
     "  node 1  ?",
     "  node 2  A t1",
   ]);
+});
+
+test("a log is unknown from where it lacks what its node has applied or received since its last crash", () => {
+  const rowAfter = (...acts: readonly RoundTraceLine[]) => {
+    const own = { ...trace, lines: [...acts, ...trace.lines.slice(-1)] };
+    const logs = { source: "saves", nodes: [logOf(0, 0, "AB"), logOf(1, 0, "ABC")] } as const;
+    return formatCounterexample(
+      explained({ cause }, own, logs),
+      inEnglish,
+    ).logs?.rows[0]?.cells.join();
+  };
+  assert.equal(
+    rowAfter(act(1, 0, "receives", 0, "B"), act(1, 0, "applies", 2, "B")),
+    "A t1,B t1,-",
+  );
+  assert.equal(rowAfter(act(1, 0, "applies", 2, "X")), "A t1,?,?");
+  assert.equal(rowAfter(act(1, 0, "applies", 3, "C")), "A t1,B t1,?");
+  assert.equal(rowAfter(act(1, 0, "receives", 0, "C")), "A t1,B t1,?");
+  assert.equal(rowAfter(act(1, 0, "applies", 3, "C"), act(2, 0, "reboots")), "A t1,B t1,-");
 });
 
 test("a hint, a mere effect and an unrelated earlier mistake are not marked", () => {

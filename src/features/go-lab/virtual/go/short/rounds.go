@@ -122,7 +122,11 @@ func (round *raftlabRound) log(kind string, format string, values ...interface{}
 
 // A routine act has no sentence yet, because short/summarize-steps.ts joins it with others.
 func (round *raftlabRound) logAct(kind string, node int, verb string, number int, command interface{}) {
-	round.write(kind, fmt.Sprintf("\t%s\t%d\t%d\t%s", verb, node, number, raftlabOneField.Replace(raftlabCommandName(command))))
+	round.write(kind, raftlabActFields(node, verb, number, command))
+}
+
+func raftlabActFields(node int, verb string, number int, command interface{}) string {
+	return fmt.Sprintf("\t%s\t%d\t%d\t%s", verb, node, number, raftlabOneField.Replace(raftlabCommandName(command)))
 }
 
 var raftlabOneField = strings.NewReplacer("\n", " ", "\t", " ")
@@ -143,10 +147,15 @@ func (round *raftlabRound) write(kind string, fields string) {
 }
 
 func (round *raftlabRound) fail(kind string, format string, values ...interface{}) {
+	round.failWithAct(kind, fmt.Sprintf(format, values...), "")
+}
+
+// The table of logs must agree with the act of a violation, so the trace has that act as data, too.
+func (round *raftlabRound) failWithAct(kind string, text string, actFields string) {
 	if !round.isOver {
-		round.log(kind, format, values...)
+		round.write(kind, raftlabOneField.Replace(text)+actFields)
 		RaftLabFatal()
-		round.stop(fmt.Sprintf(format, values...))
+		round.stop(text)
 	}
 }
 

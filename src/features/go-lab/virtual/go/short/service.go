@@ -61,8 +61,13 @@ func (round *raftlabRound) noteStart(node *raftlabPeer, command string, results 
 func (round *raftlabRound) checkIndex(node int, index int, command interface{}) {
 	text, _ := command.(string)
 	if started, isKnown := round.started[text]; isKnown && started.index != index {
-		round.fail("wrongIndex", "Node %d applies %s as entry %d, but Start on node %d returned index %d for it.", node, text, index, started.node, started.index)
+		round.failApplying("wrongIndex", node, index, command, "but Start on node %d returned index %d for it", started.node, started.index)
 	}
+}
+
+func (round *raftlabRound) failApplying(kind string, node int, index int, command interface{}, format string, values ...interface{}) {
+	text := fmt.Sprintf("Node %d applies %s as entry %d, %s.", node, raftlabCommandName(command), index, fmt.Sprintf(format, values...))
+	round.failWithAct(kind, text, raftlabActFields(node, "applies", index, command))
 }
 
 func (round *raftlabRound) noteLeader(node *raftlabPeer) {
@@ -135,7 +140,8 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 			round.giveUp("your Raft applies a message that is neither a command nor a snapshot")
 		}
 		round.complain("server %d apply out of order %d", node.number, index)
-		round.fail("outOfOrder", "Node %d applies entry %d, but entry %d is next.", node.number, index, node.applied+1)
+		text := fmt.Sprintf("Node %d applies entry %d, but entry %d is next.", node.number, index, node.applied+1)
+		round.failWithAct("outOfOrder", text, raftlabActFields(node.number, "applies", index, command))
 		return
 	}
 	isRepeated := index <= node.applied
@@ -145,7 +151,7 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 	}
 	if index <= len(round.committed) && !reflect.DeepEqual(round.committed[index-1], command) {
 		other, first := round.firstAppliers[index-1], round.committed[index-1]
-		round.fail("twoCommands", "Node %d applies %v as entry %d, where node %d has applied %v.", node.number, raftlabCommandName(command), index, other, raftlabCommandName(first))
+		round.failApplying("twoCommands", node.number, index, command, "where node %d has applied %v", other, raftlabCommandName(first))
 		return
 	}
 	if isRepeated {

@@ -1,0 +1,96 @@
+import { groupBy } from "../../../platform/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import type { FixVerdict, LabCheckResult, ResultItem } from "../lab-check/index.ts";
+import { bugHeading, formatBug, type FormattedBug } from "./format-bugs.ts";
+
+/** An item of the numbered list. The first one is shown in full, and the others with their heading and one line. */
+export interface FormattedResultItem {
+  /** What is wrong, with its function if that is known. */
+  readonly heading: string;
+  /** Such as "Still fails."; null if no earlier code was checked. */
+  readonly verdict: { readonly kind: VerdictKind; readonly text: string } | null;
+  /** Null if only the code before the last edit has shown it. */
+  readonly bug: FormattedBug | null;
+}
+
+type VerdictKind = FixVerdict["kind"] | "new";
+
+export function formatResultItems(
+  { items, bugs }: LabCheckResult,
+  t: Translate,
+): readonly FormattedResultItem[] {
+  const isAfterEdit = bugs.some(({ isNew }) => isNew !== null);
+  const ofNew = isAfterEdit ? ({ kind: "new", text: labelOf("new", t) } as const) : null;
+  return items.map((item) => ({
+    heading: bugHeading(item.kind === "found" ? item.bug : item.verdict, t),
+    verdict: item.verdict ? { kind: item.verdict.kind, text: verdictText(item.verdict, t) } : ofNew,
+    bug: item.kind === "found" ? formatBug(item, bugs, t) : null,
+  }));
+}
+
+function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: Translate): string {
+  if (kind === "noLongerFails")
+    return t("No longer fails in {0} runs; before, it failed in {1} of {2}.", passed, failed, runs);
+  if (kind !== "unsure") return labelOf(kind, t);
+  if (passed === 0) return t("Not replayed yet.");
+  return t(
+    "Too few runs to say: {0} without this failure; before, it failed in {1} of {2}.",
+    passed,
+    failed,
+    runs,
+  );
+}
+
+/** The headline after a save, such as "Items 1 and 2 still fail. Item 3 no longer fails." */
+export function verdictsSentence(items: readonly ResultItem[], t: Translate): string {
+  const byKind = [...groupBy([...items.keys()], (at) => items[at]?.verdict?.kind ?? "new")];
+  const onlyKind = byKind[0]?.[0] ?? "unsure";
+  if (byKind.length <= 1 && onlyKind !== "new") return labelOf(onlyKind, t);
+  return byKind.map(([kind, indexes]) => numberedLabelOf(kind, indexes, t)).join(" ");
+}
+
+function labelOf(kind: VerdictKind, t: Translate): string {
+  switch (kind) {
+    case "new":
+      return t("New.");
+    case "stillFails":
+      return t("Still fails.");
+    case "noLongerFails":
+      return t("No longer fails.");
+    case "failsInAnotherWay":
+      return t("Fails in another way.");
+    case "unsure":
+      return t("Not decided yet.");
+    default:
+      return unreachable(kind);
+  }
+}
+
+function numberedLabelOf(kind: VerdictKind, indexes: readonly number[], t: Translate): string {
+  const isOne = indexes.length === 1;
+  const numbers = joinWithAnd(
+    indexes.map((at) => String(at + 1)),
+    t,
+  );
+  switch (kind) {
+    case "new":
+      return isOne ? t("Item {0} is new.", numbers) : t("Items {0} are new.", numbers);
+    case "stillFails":
+      return isOne ? t("Item {0} still fails.", numbers) : t("Items {0} still fail.", numbers);
+    case "noLongerFails":
+      return isOne
+        ? t("Item {0} no longer fails.", numbers)
+        : t("Items {0} no longer fail.", numbers);
+    case "failsInAnotherWay":
+      return isOne
+        ? t("Item {0} fails in another way.", numbers)
+        : t("Items {0} fail in another way.", numbers);
+    case "unsure":
+      return isOne
+        ? t("Item {0} is not decided yet.", numbers)
+        : t("Items {0} are not decided yet.", numbers);
+    default:
+      return unreachable(kind);
+  }
+}

@@ -7,6 +7,7 @@ export type {
   PersistedState,
   Reply,
   Request,
+  ShownRequest,
   ServiceFact,
   SnapshotDigest,
   TesterComplaint,

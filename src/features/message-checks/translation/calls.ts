@@ -1,5 +1,5 @@
 import { unreachable, type Entry, type Millis, type Term } from "../../../raft/index.ts";
-import type { Call, FactSubject, Reply, Request } from "../observed/index.ts";
+import type { Call, FactSubject, Reply, ShownRequest } from "../observed/index.ts";
 import type { MethodCorrection } from "./corrections.ts";
 import type { EntryInterner } from "./entry-interner.ts";
 import {
@@ -26,7 +26,7 @@ export interface ObservedCall extends Call {
   readonly barrier: "cut" | "down" | null;
   readonly values: Fields;
   /** The request for the trace. Where `request` has no index because we are not sure, this has our guess. */
-  readonly shown: Request;
+  readonly shown: ShownRequest;
   arrived?: Millis;
   answered?: Millis;
   reply?: { readonly values: Fields } & Reply;
@@ -49,7 +49,7 @@ export function toPaperRequest(
   values: Fields,
   store: EntryStore,
   { is, request: names }: MethodCorrection = {},
-): Request | undefined {
+): ShownRequest | undefined {
   const number = (meaning: FieldMeaning) => numberFieldOf(values, meaning, names);
   // Before the first entry, the term is 0 in the paper. Some students use -1.
   const termOf = (meaning: FieldMeaning): Term | undefined => {
@@ -101,7 +101,7 @@ export function toPaperRequest(
  */
 export function fieldsThatMayHideEntries(
   method: string,
-  kind: Request["kind"] | "other",
+  kind: ShownRequest["kind"] | "other",
   values: Fields,
   names?: GivenFieldNames,
 ): readonly string[] {
@@ -152,7 +152,7 @@ export function kindOfCall(
   method: string,
   values: Fields,
   names?: GivenFieldNames,
-): Request["kind"] | "other" {
+): ShownRequest["kind"] | "other" {
   // Some solutions send a reply as a call of its own. Its sender is neither a candidate nor a leader.
   if (/reply|resp|result/i.test(method) || method.endsWith("Ack")) return "other";
   const has = (meaning: FieldMeaning): boolean => fieldOf(values, meaning, names) !== undefined;
@@ -177,7 +177,7 @@ export function kindOfCall(
  */
 export function possibleSubjectsOfCall(
   values: Fields,
-  isShown: (kind: Request["kind"]) => boolean,
+  isShown: (kind: ShownRequest["kind"]) => boolean,
 ): readonly FactSubject[] {
   const all = Object.values(values);
   const hasContents = all.some((value) => isBytes(value) || (typeof value === "object" && value));
@@ -228,7 +228,7 @@ const fieldsOfFigure = {
 /** The fields of the paper that we do not find in a request, and about which the student has said nothing. */
 export function absentFields(
   method: string,
-  kind: Request["kind"],
+  kind: ShownRequest["kind"],
   values: Fields,
   names?: GivenFieldNames,
 ): readonly FieldMeaning[] {
@@ -239,7 +239,11 @@ export function absentFields(
 }
 
 /** The fields of a request that have no meaning of the paper. */
-export function unknownFields(kind: Request["kind"], values: Fields, names: GivenFieldNames = {}) {
+export function unknownFields(
+  kind: ShownRequest["kind"],
+  values: Fields,
+  names: GivenFieldNames = {},
+) {
   const meanings: readonly FieldMeaning[] = ["term", ...fieldsOfFigure[kind]];
   const known = new Set(meanings.map((each) => names[each] ?? fieldNameOf(values, each)));
   return Object.keys(values).filter((name) => !known.has(name));
@@ -247,7 +251,7 @@ export function unknownFields(kind: Request["kind"], values: Fields, names: Give
 
 /** Whether a request has numbers, lists or bytes that we do not know, apart from its sender and its snapshot. */
 export function hasUnknownDataField(
-  kind: Request["kind"],
+  kind: ShownRequest["kind"],
   values: Fields,
   names?: GivenFieldNames,
 ) {

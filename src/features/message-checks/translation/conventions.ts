@@ -6,6 +6,7 @@ import {
   type NodeNumber,
   type Reply,
   type Request,
+  type ShownRequest,
   type TranslationFact,
 } from "../observed/index.ts";
 import { ReplyFlagInference, type CallerInTerm } from "./reply-flag-inference.ts";
@@ -48,7 +49,9 @@ import { matchesMeaning, type FieldMeaning } from "./vocabulary.ts";
 
 type Route = Pick<Call, "from" | "to" | "method">;
 
-export interface ClassifiedRequest extends ReindexedRequest {
+export interface ClassifiedRequest extends Pick<ReindexedRequest, "shown"> {
+  /** For the rules. It has no value of which we are not sure. */
+  readonly request: Request;
   readonly form: CallForm;
 }
 
@@ -193,7 +196,8 @@ export class Conventions {
     }
     this.#stateIndexes();
     if (this.isUnsure) this.#provisional.push(() => this.#correct(counted, form, own, stripped));
-    return { request, shown, form };
+    const isUnread = request.kind === "AppendEntries" && request.unreadField !== undefined;
+    return { request: isUnread ? { ...request, entries: undefined } : request, shown, form };
   }
 
   /** `asked` is what `request` has returned for this call. */
@@ -260,7 +264,12 @@ export class Conventions {
     return unnamed;
   }
 
-  #withoutRepeat({ from }: Route, own: Request, values: Fields, names?: GivenFieldNames): Request {
+  #withoutRepeat(
+    { from }: Route,
+    own: ShownRequest,
+    values: Fields,
+    names?: GivenFieldNames,
+  ): ShownRequest {
     if (own.kind !== "AppendEntries") return own;
     this.#repeats.learn(from, own, this.normalizer.emptyTerm, () => {
       const list = fieldOf(values, "entries", names);
@@ -270,7 +279,12 @@ export class Conventions {
     return this.#repeats.strip(own);
   }
 
-  #correct({ request, shown }: ReindexedRequest, form: CallForm, own: Request, stripped: Request) {
+  #correct(
+    { request, shown }: ReindexedRequest,
+    form: CallForm,
+    own: ShownRequest,
+    stripped: ShownRequest,
+  ) {
     const set = (fields: object): void => {
       for (const each of [request, shown]) Object.assign(each, fields);
     };
@@ -337,7 +351,7 @@ export class Conventions {
   }
 
   /** Looks at the fields of the first call of a form. */
-  #inspect(form: CallForm, values: Fields, own?: Request, names?: GivenFieldNames): void {
+  #inspect(form: CallForm, values: Fields, own?: ShownRequest, names?: GivenFieldNames): void {
     const { method } = form;
     if (Object.keys(values).length > 0) this.#checkNames(`request of ${method}`, values, names);
     if (own === undefined) return;

@@ -1,19 +1,19 @@
 import { unreachable, type Entry, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber, Request } from "../observed/index.ts";
+import type { Call, NodeNumber, Request, ShownRequest } from "../observed/index.ts";
 import { correctionsLocationText } from "./corrections.ts";
 import { isZeroEntry } from "./entry-interner.ts";
 import type { AssumptionReporter, Inference } from "./assumption-reporter.ts";
 
-type Candidacy = Extract<Request, { readonly kind: "RequestVote" | "PreVote" }>;
-type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
+type Candidacy = Extract<ShownRequest, { readonly kind: "RequestVote" | "PreVote" }>;
+type Append = Extract<ShownRequest, { readonly kind: "AppendEntries" }>;
 type Route = Pick<Call, "from" | "to" | "method">;
 
 /** A request with the indexes of the paper. */
 export interface ReindexedRequest {
   /** For the rules. An index is undefined unless we are sure of it. */
-  readonly request: Request;
+  readonly request: ShownRequest;
   /** For the trace, which shows our best guess. */
-  readonly shown: Request;
+  readonly shown: ShownRequest;
 }
 
 /** After the tester has confirmed so many indexes, another index for a command is a bug, not a convention. */
@@ -104,7 +104,7 @@ export class IndexNormalizer {
   }
 
   /** Whether the lastLogIndex or leaderCommit of a counted request fits the run; undefined if that shows nothing. */
-  predicts(from: NodeNumber, request: Request): boolean | undefined {
+  predicts(from: NodeNumber, request: ShownRequest): boolean | undefined {
     const { highest, applied, held } = this.#test;
     if (request.kind === "InstallSnapshot" || this.#doubt !== undefined) return undefined;
     if (request.kind === "AppendEntries") {
@@ -165,7 +165,7 @@ export class IndexNormalizer {
   }
 
   /** `request` has the student's own indexes. */
-  count(route: Route, request: Request): ReindexedRequest {
+  count(route: Route, request: ShownRequest): ReindexedRequest {
     switch (request.kind) {
       case "RequestVote":
       case "PreVote":
@@ -188,7 +188,7 @@ export class IndexNormalizer {
   accepted(node: NodeNumber, request: Request): void {
     if (request.kind !== "AppendEntries" || request.prevLogIndex === undefined) return;
     const { term, prevLogIndex, entries } = request;
-    if (entries.at(-1)?.term !== term) return;
+    if (entries === undefined || entries.at(-1)?.term !== term) return;
     const before = this.#test.held.get(node);
     const min = before?.term === term ? before.index : 0;
     this.#test.held.set(node, { term, index: Math.max(min, prevLogIndex + entries.length) });

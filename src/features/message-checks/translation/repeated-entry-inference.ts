@@ -1,9 +1,9 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
-import type { NodeNumber, Request } from "../observed/index.ts";
+import type { NodeNumber, ShownRequest } from "../observed/index.ts";
 import { isZeroEntry } from "./entry-interner.ts";
 import type { Inference } from "./assumption-reporter.ts";
 
-type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
+type Append = Extract<ShownRequest, { readonly kind: "AppendEntries" }>;
 
 /**
  * Finds out whether the entries of a request begin with the one at prevLogIndex. Some leaders send it again, and

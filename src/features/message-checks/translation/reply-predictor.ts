@@ -51,7 +51,7 @@ export class ReplyPredictor {
   #append(node: number, request: Extract<Request, { kind: "AppendEntries" }>): ExpectedReply {
     const { prevLogIndex, prevLogTerm = 0, entries } = request;
     if (prevLogIndex === undefined && mayCarryEntries(request)) this.#unknown.add(node);
-    if (this.#unknown.has(node)) return undefined;
+    if (entries === undefined || this.#unknown.has(node)) return undefined;
     const index = prevLogIndex ?? 0;
     if (prevLogTerm > 0 && index > this.#held.of(`${node} ${prevLogTerm}`)) return "noMatch";
     const isFirst = index === 0 && !this.#filled.has(node);

@@ -209,7 +209,7 @@ export class MessageRuleRunner {
     this.#seen.append = method;
     this.#seen.entryField ||= entries !== undefined;
     this.#seen.commit ||= numbers.has("leaderCommit");
-    this.#hasEntries ||= request.entries.length > 0;
+    this.#hasEntries ||= request.entries?.length !== 0;
     this.#stateFields();
   }
 
@@ -304,7 +304,7 @@ export class MessageRuleRunner {
     if (happened.kind === "returned" && returned?.isOk === true)
       this.elections.onReply(happened.call);
     const isAccepted = happened.kind === "answered" && reply?.isGranted === true;
-    if (isAccepted && request.kind === "AppendEntries" && request.entries.length > 0) {
+    if (isAccepted && request.kind === "AppendEntries" && request.entries?.length !== 0) {
       if (this.#restarted.get(to) !== "unknown") return;
       if ((request.prevLogIndex ?? 0) > 0) this.#restarted.delete(to);
       else this.#restarted.set(to, "empty");

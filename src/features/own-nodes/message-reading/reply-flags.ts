@@ -96,7 +96,8 @@ export class ReplyFlagLearner {
       flag.heard.set(from, { term: request.term, values: new Set([value]) });
     else if (request.term === heard?.term && heard.values.size < 2) heard.values.add(value);
     // Some followers never say yes to a heartbeat, and a node may refuse a trial for reasons of its own.
-    const isWeak = "entries" in request ? request.entries.length === 0 : request.kind === "PreVote";
+    const isWeak =
+      "entries" in request ? request.entries?.length === 0 : request.kind === "PreVote";
     // A candidate may say yes to another node's trial, so only an older term surely gets a no.
     const mustRefuse = expected === "olderTerm";
     if (expected === "yes") this.#noteYes(flag, value, isWeak ? "weak" : "prediction");

@@ -1,12 +1,12 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex, Millis, Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber, Request } from "../../message-checks/index.ts";
+import type { Call, NodeNumber, ShownRequest } from "../../message-checks/index.ts";
 import type { RequestKind } from "./message-kind.ts";
 
 /** A request on its way, or waiting for its reply. */
 export interface OpenRequest {
   readonly call: Call;
-  readonly shown: Request;
+  readonly shown: ShownRequest;
   /** The last index of its entries, or of the entry before them. Undefined if it says nothing about the log. */
   readonly end: LogIndex | undefined;
   /** Keeps the requests of a trial election apart from the real ones. */

@@ -1,5 +1,5 @@
 import { unreachable, type Entry, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { NodeNumber, Request, Corrections } from "../../message-checks/index.ts";
+import type { NodeNumber, ShownRequest, Corrections } from "../../message-checks/index.ts";
 import { CommitOffsetLearner } from "./commit-offset-learner.ts";
 import { EntryParser, type MessageEntry } from "./entry-parser.ts";
 import type { EvidenceGapReporter, UnreadableEntriesReason } from "./evidence-gaps.ts";
@@ -9,9 +9,9 @@ import { SentEntries, toLogEntry, type SenderInTerm } from "./sent-entries.ts";
 
 export interface NormalizedWireRequest {
   /** For the rules. It has only what we are sure of. */
-  readonly request: Request;
+  readonly request: ShownRequest;
   /** For the trace, which shows our best guess. */
-  readonly shown: Request;
+  readonly shown: ShownRequest;
 }
 
 /** Logs are followed up to this index, so that their memory stops growing. */

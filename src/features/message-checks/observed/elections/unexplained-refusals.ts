@@ -1,6 +1,6 @@
 import type { Term } from "../../../../raft/index.ts";
 import type { PossibleCause } from "../../../../rules/index.ts";
-import { callInFact, type CallOf } from "../model/calls.ts";
+import { callInFact, type CallOf, mayCarryEntries } from "../model/calls.ts";
 import { handlerClue, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
@@ -136,7 +136,5 @@ function bringsEntries(fact: ClusterFact): boolean {
   if (fact.kind === "started") return fact.isLeader;
   if (fact.kind !== "called") return fact.kind === "clientCalled" || fact.kind === "applied";
   const { request } = fact.call;
-  return request.kind === "AppendEntries"
-    ? request.entries.length > 0
-    : request.kind === "InstallSnapshot";
+  return mayCarryEntries(request) || request.kind === "InstallSnapshot";
 }

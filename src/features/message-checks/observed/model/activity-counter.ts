@@ -66,7 +66,7 @@ export class ActivityCounter {
     if (request.kind !== "AppendEntries") return;
     const { term, prevLogIndex = 0, entries, leaderCommit = 0 } = request;
     counts.leaderships = this.#leaderships.add(term).size;
-    if (entries.length > 0)
+    if (entries !== undefined && entries.length > 0)
       counts.entries = Math.max(counts.entries, prevLogIndex + entries.length);
     counts.commits = Math.max(counts.commits, leaderCommit);
   }

@@ -1,4 +1,4 @@
-import type { LogIndex } from "../../../../raft/index.ts";
+import type { Entry, LogIndex } from "../../../../raft/index.ts";
 import type { Call, ClusterFact, Request } from "./facts.ts";
 
 /** A call with a request of this kind. */
@@ -20,9 +20,9 @@ function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K>
   return call.request.kind === kind;
 }
 
-/** A call of AppendEntries whose position in the log is known. */
+/** A call of AppendEntries whose entries and position in the log are known. */
 export type IndexedAppend = CallOf<"AppendEntries"> & {
-  readonly request: { readonly prevLogIndex: LogIndex };
+  readonly request: { readonly prevLogIndex: LogIndex; readonly entries: readonly Entry[] };
 };
 
 /** Like `callInFact` for AppendEntries, but also undefined if the request's position in the log is not known. */
@@ -51,7 +51,12 @@ export function acceptedAppendsIn(fact: ClusterFact): readonly IndexedAppend[] {
 }
 
 export function isIndexedAppend(call: Call): call is IndexedAppend {
-  return call.request.kind === "AppendEntries" && call.request.prevLogIndex !== undefined;
+  const { request } = call;
+  return (
+    request.kind === "AppendEntries" &&
+    request.prevLogIndex !== undefined &&
+    request.entries !== undefined
+  );
 }
 
 export function isHeartbeat({ request }: Call): boolean {
@@ -60,7 +65,9 @@ export function isHeartbeat({ request }: Call): boolean {
 
 /** Whether the request has entries, or may have some that we cannot read. */
 export function mayCarryEntries(request: Request): boolean {
-  return request.unreadField !== undefined || ("entries" in request && request.entries.length > 0);
+  return (
+    request.unreadField !== undefined || ("entries" in request && request.entries?.length !== 0)
+  );
 }
 
 /** The fact's call, if its request may carry entries that we cannot read. */

@@ -151,14 +151,18 @@ export interface Call {
  * A request as the paper defines it: the first entry has the index 1, and the term before it is 0. A value is
  * undefined if the student's request has no field for it, or if we are not sure what the field means.
  */
-export type Request = PaperRequest & {
+export type Request<Entries = readonly Entry[] | undefined> = PaperRequest<Entries> & {
   readonly sent?: SentValues;
   /**
    * The field that may carry entries in a form that we cannot read. The entries of such a request are unknown, and
-   * AppendEntries then has no `prevLogIndex`. From then on, no rule about entries reports anything in the test.
+   * AppendEntries then has neither `entries` nor `prevLogIndex`. From then on, no rule about entries reports
+   * anything in the test.
    */
   readonly unreadField?: string;
 };
+
+/** A request with as many of its entries as could be read. The trace shows it, but no rule may rest on it. */
+export type ShownRequest = Request<readonly Entry[]>;
 
 /** The program's own values, before we have shifted an index or turned a term of -1 into 0. Only for quoting. */
 export type SentValues = {
@@ -173,7 +177,7 @@ export type SentValues = {
   ]?: number | undefined;
 };
 
-type PaperRequest =
+type PaperRequest<Entries> =
   | ({ readonly kind: "RequestVote" } & Candidacy)
   | ({ readonly kind: "PreVote" } & Candidacy)
   | {
@@ -185,7 +189,8 @@ type PaperRequest =
        */
       readonly prevLogIndex: LogIndex | undefined;
       readonly prevLogTerm: Term | undefined;
-      readonly entries: readonly Entry[];
+      /** Undefined if they cannot be read, which is not the same as none. */
+      readonly entries: Entries;
       readonly leaderCommit: LogIndex | undefined;
       /** The leader may mean a later entry than `leaderCommit`, but surely no earlier one. */
       readonly mayCommitMore?: boolean;

@@ -263,6 +263,6 @@ export class RebuiltLogs {
 export function logSliceOfCall({ request }: Call): LogSlice | undefined {
   if (request.kind !== "AppendEntries") return undefined;
   const { term, prevLogIndex, prevLogTerm, entries } = request;
-  if (prevLogIndex === undefined || prevLogIndex < 0) return undefined;
+  if (entries === undefined || prevLogIndex === undefined || prevLogIndex < 0) return undefined;
   return { term, prevLogIndex, prevLogTerm, entries };
 }

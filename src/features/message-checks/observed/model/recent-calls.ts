@@ -150,7 +150,7 @@ export class RecentCalls {
 }
 
 function entriesIn({ call: { request } }: ObservedExchange): number {
-  return request.kind === "AppendEntries" ? request.entries.length : 0;
+  return request.kind === "AppendEntries" ? (request.entries?.length ?? 0) : 0;
 }
 
 export type ExchangeOf<K extends Request["kind"]> = ObservedExchange<CallOf<K>>;

@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import { isHeartbeat } from "../model/calls.ts";
+import { isHeartbeat, mayCarryEntries } from "../model/calls.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type ExchangeOf } from "../model/recent-calls.ts";
 
@@ -10,7 +10,7 @@ export type RefusedAppend = Append & { readonly index: LogIndex };
 
 /** Some followers accept every heartbeat, so only a request with entries shows that the logs match. */
 export function hasAcceptedEntries({ call }: Append): boolean {
-  return call.reply?.isGranted === true && call.request.entries.length > 0;
+  return call.reply?.isGranted === true && mayCarryEntries(call.request);
 }
 
 /**

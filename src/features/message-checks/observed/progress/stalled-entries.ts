@@ -1,7 +1,7 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../../raft/index.ts";
 import type { PossibleCause } from "../../../../rules/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
-import { isHeartbeat } from "../model/calls.ts";
+import { isHeartbeat, isIndexedAppend, mayCarryEntries } from "../model/calls.ts";
 import { callerClue, handlerClue, possibleCause, replyClue } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
@@ -31,8 +31,8 @@ type Append = ExchangeOf<"AppendEntries">;
 const maxStepMillis: Millis = 0.7 * progressTimeoutMillis;
 
 /** The last index that the request vouches for; 0 if its position in the log is not known. */
-function lastIndexIn({ call: { request } }: Append): LogIndex {
-  return request.prevLogIndex === undefined ? 0 : request.prevLogIndex + request.entries.length;
+function lastIndexIn({ call }: Append): LogIndex {
+  return isIndexedAppend(call) ? call.request.prevLogIndex + call.request.entries.length : 0;
 }
 
 /** `Start` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
@@ -77,8 +77,8 @@ function unsent(
 
 function mayCarry({ call: { request } }: ObservedExchange, index: LogIndex): boolean {
   if (request.kind === "InstallSnapshot") return (request.lastIncludedIndex ?? index) >= index;
-  if (request.kind !== "AppendEntries" || request.entries.length === 0) return false;
-  return (request.prevLogIndex ?? index) + request.entries.length >= index;
+  if (request.kind !== "AppendEntries" || !mayCarryEntries(request)) return false;
+  return (request.prevLogIndex ?? index) + (request.entries?.length ?? Infinity) >= index;
 }
 
 /** What the follower has accepted in place of the entry. */
@@ -182,7 +182,7 @@ function uncommittedIn(
   const commit = Math.max(...commits.map((each) => each ?? 0));
   const accepted = exchanges.filter((each) => {
     const { request, reply } = each.call;
-    const isOwn = request.entries.at(-1)?.term === term && lastIndexIn(each) > commit;
+    const isOwn = request.entries?.at(-1)?.term === term && lastIndexIn(each) > commit;
     const isHeardLongAgo = (each.heard ?? Infinity) <= last.sent - maxStepMillis;
     return isOwn && reply?.isGranted === true && isHeardLongAgo;
   });

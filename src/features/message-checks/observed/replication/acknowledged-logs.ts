@@ -130,7 +130,7 @@ export class AcknowledgedLogs {
       else own.acknowledged = undefined;
     }
     if (request.term !== acknowledged.leaderTerm || request.kind !== "AppendEntries") return;
-    const end = (request.prevLogIndex ?? Infinity) + request.entries.length;
+    const end = (request.prevLogIndex ?? Infinity) + (request.entries?.length ?? Infinity);
     if (end < (acknowledged.shorter ?? acknowledged.end.index)) acknowledged.shorter = end;
   }
 
@@ -171,7 +171,8 @@ function followsEntry({ request }: Call, { index, term }: LogEnd): boolean {
 
 /** The newest entry that a request may bring. */
 function lastEntryIn({ request }: Call): LogEnd {
-  if (request.kind !== "AppendEntries") return { index: Infinity, term: request.term };
+  if (request.kind !== "AppendEntries" || request.entries === undefined)
+    return { index: Infinity, term: request.term };
   const last = request.entries.at(-1);
   if (last === undefined) return { index: 0, term: 0 };
   if (request.prevLogIndex === undefined) return { index: Infinity, term: request.term };

@@ -38,10 +38,10 @@ export const observedCommittedStays: ObservedDetector = {
       const call = callInFact(fact, "called", "AppendEntries");
       if (call === undefined) return;
       const { from } = call;
-      const { term, prevLogIndex = 0, entries, leaderCommit = 0 } = call.request;
+      const { term, prevLogIndex = 0, leaderCommit = 0 } = call.request;
       let sent = leaders.get(from);
       if (sent?.term !== term) leaders.set(from, (sent = { term, entries: new Map(), commit: 0 }));
-      for (const [at, entry] of isIndexedAppend(call) ? entries.entries() : []) {
+      for (const [at, entry] of isIndexedAppend(call) ? call.request.entries.entries() : []) {
         const index = prevLogIndex + 1 + at;
         const before = committed.get(index);
         if (before === undefined) sent.entries.set(index, entry);

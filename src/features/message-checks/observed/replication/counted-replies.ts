@@ -6,6 +6,7 @@ import {
   callInFact,
   indexedAppendIn,
   type IndexedAppend,
+  mayCarryEntries,
 } from "../model/calls.ts";
 import { possibleCause, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
@@ -131,5 +132,5 @@ function reachOf(call: Call): LogIndex {
   if (call.request.kind === "InstallSnapshot") return call.request.lastIncludedIndex ?? Infinity;
   const slice = logSliceOfCall(call);
   if (slice !== undefined) return lastIndexOfSlice(slice);
-  return "entries" in call.request && call.request.entries.length > 0 ? Infinity : 0;
+  return mayCarryEntries(call.request) ? Infinity : 0;
 }

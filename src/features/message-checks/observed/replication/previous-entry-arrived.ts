@@ -26,8 +26,9 @@ export const previousEntryHasArrived: ObservedDetector = {
       if (request.kind === "InstallSnapshot") unknown.add(node);
       if (request.kind !== "AppendEntries") return;
       ledTerms.add(request.term);
-      if (request.entries.length === 0) return;
-      if (request.prevLogIndex === undefined) return void unknown.add(node);
+      if (request.entries?.length === 0) return;
+      if (request.entries === undefined || request.prevLogIndex === undefined)
+        return void unknown.add(node);
       for (const [at, { term }] of request.entries.entries()) {
         const index = request.prevLogIndex + 1 + at;
         const ofTerm = holders.get(term) ?? new Map<LogIndex, number>();

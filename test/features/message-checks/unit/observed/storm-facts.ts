@@ -71,7 +71,7 @@ function isReplyTo(reply: Message, request: Request): boolean {
   if (reply.kind !== "AppendEntriesReply" || request.kind !== "AppendEntries") return true;
   const { outcome } = reply;
   if (!outcome.success) return outcome.prevLogIndex === request.prevLogIndex;
-  return outcome.matchIndex === (request.prevLogIndex ?? 0) + request.entries.length;
+  return outcome.matchIndex === (request.prevLogIndex ?? 0) + (request.entries?.length ?? 0);
 }
 
 function isGranted(reply: Message): boolean {

@@ -6,6 +6,7 @@ import type {
   NodeNumber,
   Reply,
   Request,
+  ShownRequest,
 } from "../../../../../src/features/message-checks/observed/index.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 
@@ -46,7 +47,9 @@ export type Mistake = (typeof mistakes)[number];
 
 export type Trait = (typeof habits)[number] | Mistake;
 
-type Append = Extract<Request, { readonly kind: "AppendEntries" }> & { prevLogIndex: LogIndex };
+type Append = Extract<ShownRequest, { readonly kind: "AppendEntries" }> & {
+  prevLogIndex: LogIndex;
+};
 
 class StudentNode {
   term: Term = 0;

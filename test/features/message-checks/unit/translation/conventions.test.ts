@@ -47,6 +47,14 @@ function appendOf(request: Request | undefined) {
   return request;
 }
 
+test("the rules get entries that travel as bytes as unknown, and not as none", () => {
+  const entriesOf = (Entries: string) => {
+    const values = { Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries };
+    return appendOf(solution().send("AppendEntries", values).request).entries;
+  };
+  assert.deepEqual(["40 bytes", "0 bytes"].map(entriesOf), [undefined, []]);
+});
+
 test("a heartbeat with prevLogIndex -1 says nothing about the log, and shifts no later index", () => {
   const { vote, append, conventions, missing } = solution();
   vote(0, 0);
@@ -180,11 +188,11 @@ test("a placeholder that the leader sends along is no entry, unless it is sent a
   const Entries = [0, 1].map((Term) => ({ Term, Command: Term === 0 ? null : 101 }));
   const values = { Term: 1, PrevLogIndex: -1, PrevLogTerm: -1, Entries };
   const { prevLogIndex, entries } = appendOf(send("AppendEntries", values).request);
-  assert.deepEqual([prevLogIndex, entries.length], [0, 1]);
+  assert.deepEqual([prevLogIndex, entries?.length], [0, 1]);
   const wrong = appendOf(send("AppendEntries", { ...values, PrevLogIndex: 0 }).request);
   conventions.stopWaiting();
   conventions.takeUpdates();
-  assert.deepEqual([wrong.prevLogIndex, wrong.entries.length], [0, 2]);
+  assert.deepEqual([wrong.prevLogIndex, wrong.entries?.length], [0, 2]);
   const again = appendOf(send("AppendEntries", values).request);
   assert.deepEqual([again.hasPlaceholder, wrong.hasPlaceholder], [true, undefined]);
 });
@@ -424,7 +432,7 @@ test("what a follower applies shows whether a request repeats the entry at PrevL
     assert.equal(conventions.isUnsure, true);
     conventions.applied(1, 1, command);
     assert.deepEqual(stated(conventions, "entries"), ["confirmed", false]);
-    assert.equal(appendOf(request).entries.length, length);
+    assert.equal(appendOf(request).entries?.length, length);
   }
 });
 
@@ -436,7 +444,7 @@ test("a command that the test sends twice is not taken for a repeated entry", ()
     const again = append(1, prevLogTerm, [101]);
     conventions.stopWaiting();
     assert.doesNotMatch(JSON.stringify(conventions.takeUpdates().at(-1)), /begin with the entry/);
-    assert.equal(again.entries.length, 1);
+    assert.equal(again.entries?.length, 1);
   }
 });
 

@@ -11,6 +11,7 @@ import { chmod, cp, mkdir, readdir, readFile, rm, stat, writeFile } from "node:f
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
 import { extensionPage } from "./tools/extension-page.mjs";
+import { repositoryUrl } from "./tools/repository-url.mjs";
 import { labFolder, prepareLab } from "./tools/lab-folder.mjs";
 import { buildLibrary } from "./tools/library.ts";
 import { noticesFor, packagesOf } from "./tools/notices.mjs";
@@ -145,7 +146,7 @@ async function buildCommand(): Promise<void> {
 
 /** vsce packs this file as the extension's README. */
 async function writeExtensionPage(): Promise<void> {
-  const { repository } = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
+  const repository = await repositoryUrl(root);
   const page = await readFile(join(root, "docs/extension.md"), "utf8");
   await writeFile(join(root, "dist/extension.md"), extensionPage(page, repository));
 }

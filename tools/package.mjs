@@ -3,16 +3,18 @@
  * the field `vsce` of package.json.
  *
  * vsce refuses an extension without the address of its source code, which is the field `repository`
- * of package.json. As long as that field is missing, we tell vsce to accept this.
+ * of package.json. We fill in that field from the checkout. If the address is unknown, we tell vsce to accept this.
  */
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { bootstrap } from "./bootstrap.mjs";
 import { npm, root, runQuietly } from "./npm.mjs";
+import { repositoryUrl } from "./repository-url.mjs";
 
 const node = await bootstrap();
 const manifest = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
+manifest.repository ??= await repositoryUrl(root);
 await npm(["run", "vscode:prepublish"], root);
 const copy = await mkdtemp(join(tmpdir(), "raft-lab-package-"));
 try {

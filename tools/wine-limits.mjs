@@ -3,6 +3,7 @@
 /** Test files that are not started, and why. */
 export const skippedTestFiles = new Map([
   ["test/commands/package/shipped.test.ts", "it needs npm and tar for Windows"],
+  ["test/commands/package/repository-url.test.ts", "there is no git for Windows"],
 ]);
 
 const testsByCause = {

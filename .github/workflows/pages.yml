@@ -2,8 +2,7 @@
 name: Publish the web page
 
 on:
-  push:
-    tags: ["v*"]
+  workflow_call:
   workflow_dispatch:
 
 permissions: {}

@@ -59,15 +59,16 @@ after(() => rm(home, { recursive: true, force: true }));
 test("vsce builds the extension, and packs exactly the files that it uses, without a warning", async () => {
   const file = join(project, "package.json");
   const text = await readFile(file, "utf8");
-  const repository = { type: "git", url: "https://git.example/raft-lab.git" };
-  await writeFile(file, JSON.stringify({ ...Object(JSON.parse(text)), repository }));
+  await writeFile(file, JSON.stringify({ ...Object(JSON.parse(text)), repository: undefined }));
+  await run("git", ["init"], { cwd: project });
+  await run("git", ["remote", "add", "origin", "git@github.com:course/lab.git"], { cwd: project });
   await writeFile(join(project, "scenarios/.DS_Store"), "");
   const packed = await run(process.execPath, ["tools/package.mjs"], { cwd: project });
   assert.match(packed.stdout, /Packaged: raft-lab\.vsix/);
   assert.doesNotMatch(packed.stdout + packed.stderr, /warning/i);
   assert.match(
     await readFile(join(project, "dist/extension.md"), "utf8"),
-    /\]\(https:\/\/git\.example\/raft-lab\/raw\/HEAD\/media\/readme\/lab\.gif\)/,
+    /\]\(https:\/\/github\.com\/course\/lab\/raw\/HEAD\/media\/readme\/lab\.gif\)/,
   );
 
   const zip = await openZip(

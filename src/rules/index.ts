@@ -44,6 +44,6 @@ export {
   type UncheckedReason,
   type FindingDecision,
 } from "./verdict.ts";
-export { locationRoleOf, type LocationRole } from "./location-role.ts";
+export { isOnlyFailure, locationRoleOf, type LocationRole } from "./location-role.ts";
 export type { FinalNodeLog, FinalNodeLogs, Violation, ViolationKind } from "./violation.ts";
 export type { OwnNodesProgress, OwnNodesSummary, SummaryRow } from "./own-nodes-summary.ts";

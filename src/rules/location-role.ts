@@ -23,6 +23,15 @@ export function locationRoleOf(cause: NamedCause, location: SourceLocation): Loc
   return isWrongAct && !cause.isHint ? "mistake" : "related";
 }
 
+/** Whether a cause says only how the program has failed, such as by a panic. The mistake may be anywhere. */
+export function isOnlyFailure(cause: NamedCause): boolean {
+  const [rule, first] = [ruleOfExported(cause), cause.places[0]];
+  const role = first && locationRoleOf(cause, first);
+  if (role === "mistake" || rule === null) return false;
+  // A run in real time does not show the line of a send.
+  return role === "failure" || rule === "applied-in-order" || stoppingRules.includes(rule);
+}
+
 /** The first location of such a cause is where a goroutine or a process has stopped. */
 const stoppingRules: readonly BookRuleId[] = [
   "no-panic",
@@ -44,8 +53,8 @@ const changesLog = writes(/log|entr/i);
 
 /** The acts that break each rule. If none was seen, a cause lists other lines that ran, which are only clues. */
 const wrongActs: Partial<Record<BookRuleId, readonly ActTest[]>> = {
-  "one-vote-per-term": [writes(/vote/i), consents],
-  "vote-is-saved": [writes(/vote/i)],
+  "one-vote-per-term": [writes(/vote|term/i), consents],
+  "vote-is-saved": [writes(/vote/i), consents],
   "vote-for-up-to-date-log": [consents],
   "up-to-date-log-gets-vote": [returns],
   "old-terms-are-refused": [consents],
@@ -56,6 +65,7 @@ const wrongActs: Partial<Record<BookRuleId, readonly ActTest[]>> = {
   "conflict-is-removed": [returns],
   "entries-are-saved": [returns, changesLog],
   "late-request-keeps-log": [changesLog],
+  "log-survives-restart": [changesLog],
   "match-index-is-acknowledged": [writes(/match/i)],
   "follower-commits-what-matches": [commits],
   "follower-commits-what-is-told": [commits],

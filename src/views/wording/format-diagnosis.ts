@@ -1,10 +1,11 @@
 import { unreachable } from "../../raft/index.ts";
-import type {
-  Cause,
-  CauseParts,
-  Diagnosis,
-  SourceLocation,
-  SupportingLine,
+import {
+  isOnlyFailure,
+  type Cause,
+  type CauseParts,
+  type Diagnosis,
+  type SourceLocation,
+  type SupportingLine,
 } from "../../rules/index.ts";
 import { withFullStop } from "./full-stop.ts";
 import type { Translate } from "./translate.ts";
@@ -35,6 +36,7 @@ export function causeHeading(diagnosis: Diagnosis, t: Translate): string {
   if (service?.raft === "brokenToo")
     return t("Your Raft broke a rule, too, but this bug is in the service:");
   if (cause.isHint) return t("A hint:");
+  if (isOnlyFailure(cause)) return t("The failure:");
   return earlier === undefined ? t("The first mistake:") : t("A mistake:");
 }
 
@@ -67,8 +69,9 @@ export function serviceFailureHeading({ service }: Diagnosis, t: Translate): str
   return count === 1 ? t("The call") : t("The {0} calls", count);
 }
 
-export function earlierCauseLabel({ isHint }: Cause, t: Translate): string {
-  return isHint ? t("An earlier hint:") : t("An earlier mistake:");
+export function earlierCauseLabel(cause: Cause, t: Translate): string {
+  if (cause.isHint) return t("An earlier hint:");
+  return isOnlyFailure(cause) ? t("An earlier failure:") : t("An earlier mistake:");
 }
 
 function causePartsOf({ text, parts }: Cause): CauseParts {

@@ -76,7 +76,7 @@ const cases: readonly Case[] = [
       assert.match(text, /^error .* dies with exit code 1\.\n +\| the leader gives up at/m);
       assert.match(
         text,
-        /^\n(?:.+\n){5}\n\d of 3 nodes died .*\nExercised: .*\nLeaders: .*\n\nThe first mistake:\nerror /,
+        /^\n(?:.+\n){5}\n\d of 3 nodes died .*\nExercised: .*\nLeaders: .*\n\nThe failure:\nerror /,
       );
       assert.match(text, /twelfth entry, in <n\d's copy>$/m);
     },

@@ -9,7 +9,11 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../../../src/trace/index.ts";
-import { causeHeading, diagnosisTexts } from "../../../../../src/views/wording/index.ts";
+import {
+  causeHeading,
+  diagnosisTexts,
+  earlierCauseLabel,
+} from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../support/parsed-go.ts";
 
@@ -78,6 +82,21 @@ test("each failed test has one diagnosis, from its own findings, with their repe
     ["TestFailed", "no leader", []],
   );
   assert.deepEqual([text, fact, node, seconds, repeats], ["at 1500", "at 1500", 2, 0.5, 2]);
+});
+
+test("a panic, a hang and a send out of order are called failures, and not mistakes", () => {
+  for (const rule of ["no-panic", "no-deadlock", "applied-in-order"] as const) {
+    const { begin, reply, find, end, list } = recording();
+    begin(0, "TestVotes");
+    find(reply(10, "n1"), rule);
+    end(1000, "failed");
+    const [diagnosis = assert.fail()] = list();
+    assert.equal(causeHeading(diagnosis, inEnglish), "The failure:");
+    assert.equal(
+      earlierCauseLabel(diagnosis.cause ?? assert.fail(), inEnglish),
+      "An earlier failure:",
+    );
+  }
 });
 
 test("a broken rule is not said to have stopped a test, and is the first only if none came before", () => {

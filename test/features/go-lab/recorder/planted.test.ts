@@ -63,6 +63,28 @@ test("a guessed function is counted apart from one that was seen to answer", () 
   assert.equal(table["function seen to run"]?.["in the function"], 0);
 });
 
+test("a line that is called the mistake is counted apart from one where the program has failed", () => {
+  const panic = {
+    file: "raft.go",
+    line: 90,
+    precision: "exact",
+    function: "tick",
+    code: "",
+  } as const;
+  const did = { kind: "wrote", name: "currentTerm", value: "0" } as const;
+  const write = { ...panic, line: 10, function: "vote", did };
+  const results = [
+    causeIn("tick", "no-panic", { places: [panic] }),
+    causeIn("vote", "term-never-falls", { places: [write] }),
+    causeIn("tick", "term-never-falls", { places: [{ ...panic, did }] }),
+  ].map((cause) => resultOf(failing("TestA3A", cause)));
+  const [lines, counts] = [locationsTable(results), resultsTable(results)];
+  assert.deepEqual(Object.values(lines["called the mistake"] ?? {}), [2, 1, 1]);
+  assert.deepEqual(Object.values(lines["called where it failed"] ?? {}), [1, 0, 0]);
+  assert.equal(counts["a line is called the mistake"], 2);
+  assert.equal(counts["each such line is in the right function"], 1);
+});
+
 test("a mistake is named if one of its locations is in the function, and has misled if none is", () => {
   const [own, other] = [failureAt("vote", 10), failureAt("tick", 90)];
   const table = resultsTable([

@@ -1,5 +1,10 @@
 import { groupBy } from "../../../../../src/platform/index.ts";
-import type { Cause, SourceLocation } from "../../../../../src/rules/index.ts";
+import {
+  locationRoleOf,
+  type Cause,
+  type LocationRole,
+  type SourceLocation,
+} from "../../../../../src/rules/index.ts";
 import {
   labResultOf,
   type EndedRun,
@@ -48,13 +53,24 @@ function causesIn({ runs }: PlantedResult): readonly Cause[] {
   });
 }
 
-function pointersOf({ check, isHint, places }: Cause): readonly Pointer[] {
+function pointersOf(cause: Cause): readonly Pointer[] {
+  const { check, isHint, places } = cause;
   const kinds = [
     { row: isHint ? "hint, any place" : "error, any place", places },
     ...places.map((location) => ({ row: kindOf(location), places: [location] })),
+    ...places.map((location) => ({
+      row: roleRows[locationRoleOf(cause, location)],
+      places: [location],
+    })),
   ];
   return kinds.flatMap((each) => [each, { ...each, row: `${each.row}: ${check}` }]);
 }
+
+const roleRows: Readonly<Record<LocationRole, string>> = {
+  mistake: "called the mistake",
+  failure: "called where it failed",
+  related: "called related",
+};
 
 function kindOf({ precision, did }: SourceLocation): string {
   if (did !== undefined)
@@ -87,6 +103,7 @@ export function resultsTable(results: readonly PlantedResult[]) {
     return {
       isFalse: hasFalseRow(labResult, result),
       first: first.map(isRight),
+      blamed: causesIn(result).flatMap(mistakeLinesOf).map(isRight),
       named: locationsOf(causesIn(result)).map(isRight),
     };
   });
@@ -96,11 +113,19 @@ export function resultsTable(results: readonly PlantedResult[]) {
     "the table of parts is false": count(({ isFalse }) => isFalse),
     "the first place is in the right function": count(({ first }) => first.includes(true)),
     "it is in another function": count(({ first }) => first.includes(false)),
+    "a line is called the mistake": count(({ blamed }) => blamed.length > 0),
+    "each such line is in the right function": count(
+      ({ blamed }) => blamed.length > 0 && !blamed.includes(false),
+    ),
     "a diagnosis names the right function": count(({ named }) => named.includes(true)),
     "they name only other functions": count(
       ({ named }) => named.length > 0 && !named.includes(true),
     ),
   };
+}
+
+function mistakeLinesOf(cause: Cause): readonly SourceLocation[] {
+  return cause.places.filter((location) => locationRoleOf(cause, location) === "mistake");
 }
 
 /** As in a check, the tester alone has checked some of the runs that pass. */

@@ -132,6 +132,11 @@ export type Clue =
     }
   /** The statement that has changed a variable, or one item of it, in the event with this number. */
   | { readonly kind: "write"; readonly name: string; readonly seq: number; readonly item?: number }
+  /**
+   * The statement behind a message. `grant`: it has made this reply say yes. `call`: it has sent this request.
+   * `ownVote`: it has set or cleared the vote of the candidate that has sent this request.
+   */
+  | { readonly kind: "grant" | "call" | "ownVote"; readonly sent: TraceEvent }
   /** The code that handles a call, that makes it, or that gets its reply. */
   | {
       readonly kind: "handler" | "caller" | "reply";

@@ -1,5 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { BookRuleId, Clue, Finding } from "../../../rules/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
 import { idOf } from "../../message-checks/index.ts";
 import {
   anyMatches,
@@ -95,12 +96,22 @@ function ofClue(clue: Clue, history: NodeExecutionHistory): Found {
     }
     case "start":
       return [lastWriteIn(history, history.code.start?.name)];
+    case "call":
+      return [sendOf(clue.sent, history)];
+    case "grant":
+    case "ownVote":
     case "line":
     case "write":
       return [];
     default:
       return unreachable(clue);
   }
+}
+
+function sendOf(request: TraceEvent, { lines, code }: NodeExecutionHistory): Witness | undefined {
+  if (request.kind !== "sent" || request.original === undefined) return undefined;
+  const history = new NodeExecutionHistory(request.node, request, lines, code);
+  return findRequestSendWitness(history, request.original.method);
 }
 
 function calling(method: RegExp): (statement: GoStatement) => boolean {

@@ -26,6 +26,7 @@ import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { ExecutedLines } from "./executed-lines.ts";
 import { clueLocations, witnessedLocations } from "./witnessed-locations.ts";
 import { witnessContextOf } from "./witnesses.ts";
+import { withOverwrittenState } from "./overwritten-state.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake-pattern.ts";
 import { MistakeFinder, type FoundMistake, type MetPreconditions } from "./mistake-finder.ts";
@@ -93,7 +94,8 @@ export class DiagnosisBuilder {
 
   /** Keeps a finding for the diagnosis of its test. Returns it with its locations in the student's source. */
   note(reported: Finding): Finding {
-    const found = withoutExcludedCauses(this.#variables.narrowed(reported), ({ variable }) => {
+    const narrowed = this.#variables.narrowed(withOverwrittenState(reported, this.#lines));
+    const found = withoutExcludedCauses(narrowed, ({ variable }) => {
       return (
         variable === "log" &&
         witnessContextOf(reported, this.#lines, this.#code)?.isLogUntouched === true
@@ -103,9 +105,11 @@ export class DiagnosisBuilder {
     const seen = witnessedLocations(found, this.#lines, this.#code);
     const placed = { ...found, places: seen.length > 0 ? seen : this.#locationsByClues(found) };
     // A guess from the source must not stand beside a cause or a write that the run itself has shown.
+    const namesWrite = found.clues?.some(({ kind }) =>
+      ["write", "grant", "ownVote"].includes(kind),
+    );
     const isShown =
-      found.parts?.cause !== reported.parts?.cause ||
-      (found.clues?.[0]?.kind === "write" && seen.length > 0);
+      found.parts?.cause !== reported.parts?.cause || (namesWrite === true && seen.length > 0);
     const hasGuess = found.parts?.guess !== undefined;
     const isOpen = test !== undefined && !isShown && !hasGuess && !isExplained(found, test);
     const mistake = isOpen

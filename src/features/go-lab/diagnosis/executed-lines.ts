@@ -45,6 +45,11 @@ interface NodeHandling extends RawHandlerReturn {
 interface NodePast {
   /** The event with which it has started. */
   readonly since: number;
+  /** As they were read last. */
+  readonly variables: Variables;
+  /** The last write of each variable from the reading of the saved state to the end of Make. */
+  readonly writesAtStart: readonly NodeVariableWrite[];
+  /** Those after Make. */
   readonly writes: readonly NodeVariableWrite[];
   readonly acts: readonly NodeSideEffect[];
   readonly handlings: readonly NodeHandling[];
@@ -55,17 +60,23 @@ const minKeptRecords = 2000;
 
 const maxLives = 8;
 
+/** Only so many pending sends on applyCh are compared. A flood may leave thousands. */
+const maxRivals = 8;
+
 /** What is known about one life of a node. */
 class FollowedNode implements NodePast {
   readonly since: number;
   acts: NodeSideEffect[] = [];
   handlings: NodeHandling[] = [];
   variables: Variables = new Map();
+  readonly writesAtStart: NodeVariableWrite[] = [];
   writes: NodeVariableWrite[] = [];
   /** The handlers that have ended, but whose replies were not sent yet, by their method. */
   readonly unanswered = new Map<string, Unanswered>();
-  /** The sends on applyCh that overlap, and how many of them the service has received. */
-  sending = { sends: [] as NodeSideEffect[], received: 0 };
+  /** The sends on applyCh that have begun, and that the service has not received. */
+  readonly pendingSends: NodeSideEffect[] = [];
+  /** The send that the service has received last, if another one was pending then. */
+  overlappingSend: NodeSideEffect | undefined;
 
   constructor(since: number) {
     this.since = since;
@@ -88,6 +99,8 @@ export class ExecutedLines {
   readonly #lives = new Map<NodeId, readonly NodePast[]>();
   /** By the `seq` of the event `applied` or `restored`. */
   readonly #sends = new BoundedMap<number, readonly NodeSideEffect[]>(minKeptRecords);
+  /** The sites that were seen to send entries, and snapshots, while no other send was pending. */
+  readonly #senders = { applied: new Set<number>(), restored: new Set<number>() };
   #nextSeq = 0;
   #panicked: NodeId | undefined;
   /** The values of the next event `variablesChanged`. */
@@ -129,7 +142,7 @@ export class ExecutedLines {
     if (event.kind === "applied" || event.kind === "restored") this.#takeApplied(event);
   }
 
-  /** The send on applyCh whose turn it was, and then those that may have changed places with it. */
+  /** The send on applyCh that has waited longest, and then those that may have changed places with it. */
   sendsOf(applied: TraceEvent): readonly NodeSideEffect[] {
     return this.#sends.get(applied.seq) ?? [];
   }
@@ -181,21 +194,34 @@ export class ExecutedLines {
     const node = this.#nodes.get(idOf(act.node));
     if (node === undefined) return;
     if (act.act === "panicked") this.#panicked = idOf(act.node);
-    if (act.act === "applied") node.sending.sends.push(act);
+    if (act.act === "applied") node.pendingSends.push(act);
     node.acts.push(act);
     if (node.acts.length > 2 * minKeptRecords) node.acts = node.acts.slice(-minKeptRecords);
   }
 
-  #takeApplied({ node: id, seq }: EventOf<"applied" | "restored">): void {
+  #takeApplied({ kind, node: id, seq }: EventOf<"applied" | "restored">): void {
     const node = this.#nodes.get(id);
-    if (node === undefined) return;
-    const { sends, received } = node.sending;
-    const [previous, own, next] = [sends[received - 1], sends[received], sends[received + 1]];
-    if (own === undefined) return;
+    const oldest = node?.pendingSends[0];
+    if (node === undefined || oldest === undefined) return;
+    const { pendingSends, overlappingSend } = node;
+    if (pendingSends.length === 1) this.#senders[kind].add(siteOf(oldest));
     // The sends of one step keep their order.
-    const rivals = [previous ?? own, next ?? own].filter(({ step }) => step !== own.step);
-    this.#sends.set(seq, [own, ...rivals]);
-    node.sending = next ? { sends, received: received + 1 } : { sends: [], received: 0 };
+    const mayBeNext = (send: NodeSideEffect) => send === oldest || send.step !== oldest.step;
+    const own =
+      this.#likeliestSend(kind, pendingSends.slice(0, maxRivals).filter(mayBeNext)) ?? oldest;
+    const next = own === oldest ? pendingSends[1] : own;
+    const rivals = [overlappingSend ?? oldest, next ?? oldest];
+    this.#sends.set(seq, [oldest, ...rivals.filter(({ step }) => step !== oldest.step)]);
+    pendingSends.splice(pendingSends.indexOf(own), 1);
+    node.overlappingSend = next && own;
+  }
+
+  /** A snapshot may overtake an entry, or an entry a snapshot. Most lines send only one of the two. */
+  #likeliestSend(kind: "applied" | "restored", sends: readonly NodeSideEffect[]) {
+    const ofOtherKind = this.#senders[kind === "applied" ? "restored" : "applied"];
+    return sends.find(
+      (each) => this.#senders[kind].has(siteOf(each)) || !ofOtherKind.has(siteOf(each)),
+    );
   }
 
   #takeHandling(handling: RawHandlerReturn): void {
@@ -232,11 +258,21 @@ export class ExecutedLines {
         const before = writes[at - 1]?.text ?? earlier.get(name);
         // Only the event has the name of the student's constant.
         const text = at === writes.length - 1 ? (variables.get(name) ?? write.text) : write.text;
-        node.writes.push({ ...write, text, name, before, seq, variables });
+        const seen = { ...write, text, name, before, seq, variables };
+        if (earlier.size > 0) node.writes.push(seen);
+        else if (at === writes.length - 1) node.writesAtStart.push(seen);
       }
     }
     if (node.writes.length > 2 * minKeptRecords) node.writes = node.writes.slice(-minKeptRecords);
   }
+}
+
+function siteOf({ sites: [site = -1] }: NodeSideEffect): number {
+  return site;
+}
+
+export function isWriteOfVote({ name }: NodeVariableWrite): boolean {
+  return /voted?_?for$/i.test(name);
 }
 
 /** Whether a write has changed this variable of the paper. */

@@ -56,8 +56,10 @@ function sitesOf(witness: Witness): readonly number[] {
 }
 
 /** A function such as `becomeLeader` only carries out the write that its caller has decided. */
-function decidingDepth(stack: readonly ProbedStatement[]): number {
-  const decides = stack.findIndex(({ guard, kind }) => guard !== undefined && kind !== "setter");
+function decidingDepth(stack: readonly ProbedStatement[], isMisplaced = false): number {
+  const decides = stack.findIndex(
+    ({ guard, kind }) => (isMisplaced || guard !== undefined) && kind !== "setter",
+  );
   return decides === -1 ? stack.length - 1 : decides;
 }
 
@@ -67,7 +69,7 @@ function locationOf(
   code: StudentCode,
 ): SourceLocation | undefined {
   const stack = callChain(sitesOf(witness), statements, code);
-  const at = witness.kind === "wrote" ? decidingDepth(stack) : 0;
+  const at = witness.kind === "wrote" ? decidingDepth(stack, witness.isMisplaced) : 0;
   const [innermost, statement, caller] = [stack[0], stack[at], stack[at + 1]];
   if (innermost === undefined || statement === undefined) return undefined;
   const { guard } = statement;

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
-import type { BookRuleId, Finding } from "../../../rules/index.ts";
-import type { EventOf } from "../../../trace/index.ts";
+import type { BookRuleId, Clue, Finding } from "../../../rules/index.ts";
+import type { EventOf, TraceEvent } from "../../../trace/index.ts";
 import { idOf } from "../../message-checks/index.ts";
 import { changesVariable, goStatementsIn } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
@@ -12,6 +12,7 @@ import {
   isLogVariable,
   isWriteByLeader,
   isWriteOf,
+  isWriteOfVote,
   termAfterWrite,
   type ExecutedLines,
   type NodeVariableWrite,
@@ -23,6 +24,8 @@ export type Witness =
       readonly kind: "wrote";
       readonly name: string;
       readonly write: Pick<RawWrite, "sites" | "text">;
+      /** The write is wrong where it stands, whichever condition in a caller has led to it. */
+      readonly isMisplaced?: boolean;
     }
   | { readonly kind: "returned"; readonly site: number }
   /** `sites` has the statement, and then those that have called its function. */
@@ -84,7 +87,7 @@ export function witnessesOf(
 ): readonly Witness[] {
   const { rule, clues = [] } = finding;
   if (rule === "leader-sends-heartbeats") return givenUpLead(finding, lines);
-  const written = namedWrites(finding, lines);
+  const written = clues.flatMap((clue) => namedWrite(clue, finding, lines, code) ?? []);
   // After a restart, a node may act wrongly because it did not save or read something.
   const isAboutDisk = clues[0]?.kind === "save" || clues[0]?.kind === "restart";
   if (written.length > 0 || isAboutDisk || rule === null) return written;
@@ -125,17 +128,40 @@ function leavesLog(handling: RawHandlerReturn, lines: ExecutedLines, code: Stude
   return logs.length > 0 && !mayWrite && !hasWaited;
 }
 
-/** The writes that the clues of a finding name. */
-function namedWrites({ clues = [], node, at }: Finding, lines: ExecutedLines): readonly Witness[] {
-  const writes = node === undefined ? [] : lines.writesOf(idOf(node), at.seq);
-  return clues.flatMap((clue) => {
-    if (clue.kind !== "write") return [];
-    const write = writes.findLast(({ seq, name, index }) => {
-      const mayBeOfItem = clue.item === undefined || index === "" || index === `${clue.item}`;
-      return seq === clue.seq && name === clue.name && mayBeOfItem;
-    });
-    return witnessOfWrite(write) ?? [];
+/** The write that a clue of the finding names. */
+function namedWrite(
+  clue: Clue,
+  finding: Finding,
+  lines: ExecutedLines,
+  code: StudentCode,
+): Witness | undefined {
+  if (clue.kind === "ownVote") return ownVote(clue.sent, lines);
+  if (clue.kind === "grant") {
+    const context = witnessContextOf({ ...finding, at: clue.sent }, lines, code);
+    return context && consent(context);
+  }
+  if (clue.kind !== "write" || finding.node === undefined) return undefined;
+  const { writesAtStart = [], writes = [] } =
+    lines.livesOf(idOf(finding.node), clue.seq).at(-1) ?? {};
+  const write = [...writesAtStart, ...writes].findLast(({ seq, name, index }) => {
+    const mayBeOfItem = clue.item === undefined || index === "" || index === `${clue.item}`;
+    return seq === clue.seq && name === clue.name && mayBeOfItem;
   });
+  return write && writesAtStart.includes(write) ? misplaced(write) : witnessOfWrite(write);
+}
+
+function misplaced(write: NodeVariableWrite): Witness {
+  return { kind: "wrote", name: write.name, write, isMisplaced: true };
+}
+
+/** The last write of a candidate's vote before its crash, if that was its vote for itself or has taken it back. */
+function ownVote(request: TraceEvent, lines: ExecutedLines): Witness | undefined {
+  if (request.kind !== "sent") return undefined;
+  const self = `${nodeNumberOf(request.node)}`;
+  const write = lines.writesOf(request.node, request.seq).findLast(isWriteOfVote);
+  if (write?.text === self) return misplaced(write);
+  const isTakenBack = write?.before === self && termAfterWrite(write) === request.message.term;
+  return isTakenBack ? witnessOfWrite(write) : undefined;
 }
 
 function isGranted({ message }: EventOf<"sent">): boolean | undefined {
@@ -168,11 +194,9 @@ function successWithoutEntries({ handling, isLogUntouched }: WitnessContext): Wi
   return { kind: "returned", site: handling.lastSite };
 }
 
-const nameOfVote = /voted?_?for$/i;
-
 /** The write with which the handler has noted the vote that it grants. */
 function notedVote(context: WitnessContext): Witness | undefined {
-  const write = writesOfHandler(context).findLast(({ name }) => nameOfVote.test(name));
+  const write = writesOfHandler(context).findLast(isWriteOfVote);
   return write?.text === `${nodeNumberOf(context.sent.message.to)}`
     ? witnessOfWrite(write)
     : undefined;
@@ -181,8 +205,8 @@ function notedVote(context: WitnessContext): Witness | undefined {
 /** The write that has taken back the first of two votes in one term. */
 function clearedVote({ finding, node, writes }: WitnessContext): Witness | undefined {
   const first = finding.because.find((event) => event.kind === "sent" && event.node === node);
-  const write = writes.find(({ seq, name, text }) => {
-    return first !== undefined && seq > first.seq && nameOfVote.test(name) && text === "-1";
+  const write = writes.find((each) => {
+    return first !== undefined && each.seq > first.seq && isWriteOfVote(each) && each.text === "-1";
   });
   return witnessOfWrite(write);
 }

@@ -95,7 +95,11 @@ export function patchForInsight(text: string, module: string): string | undefine
     const { self, type, hasPointer, name, body } = each;
     if (code.charAt(body) !== "{") continue;
     if (type === undefined && name === "Make") addToMake(each, insertions, code);
-    if (type === "Raft" && hasPointer && self !== "_" && /^[A-Z]/.test(name)) {
+    if (type !== "Raft" || !hasPointer || self === "_") continue;
+    if (code.slice(body, findClosingBracket(code, body)).includes("NewDecoder(")) {
+      insertions.add(body + 1, ` ${alias}.RaftLabRestores(${self});`);
+    }
+    if (/^[A-Z]/.test(name)) {
       insertions.add(body + 1, ` defer ${alias}.RaftLabLeave(${alias}.RaftLabEnter(${self}));`);
     }
   }

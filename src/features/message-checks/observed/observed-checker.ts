@@ -19,6 +19,7 @@ import { refusalHasReason } from "./elections/unexplained-refusals.ts";
 import {
   candidateVotesForItself,
   observedOneVotePerTerm,
+  ownVoteSurvivesRestart,
   voteForUpToDateLog,
   voteIsSaved,
 } from "./elections/votes.ts";
@@ -103,6 +104,7 @@ export const observedDetectors: readonly ObservedDetector[] = [
   termNeverFalls,
   observedTermsNeverGoBack,
   observedOneVotePerTerm,
+  ownVoteSurvivesRestart,
   voteIsSaved,
   voteForUpToDateLog,
   candidateVotesForItself,

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
 import { labResultOf, type EndedRun } from "../../../../src/features/go-lab/lab-check/index.ts";
+import { exportedFinding, locationRoleOf } from "../../../../src/rules/index.ts";
 import { Run } from "../../../../src/run/index.ts";
 import {
   BuildCache,
@@ -114,6 +115,11 @@ const replayed: Readonly<Record<string, Replay>> = {
     /^node \d hangs: greet .* takes the lock again$/,
     /^greet: if rf\.leads\(\) \{\nleads: rf\.mu\.Lock\(\)$/,
   ],
+  "wrong-heartbeats-wait-for-a-lost-call": [
+    "TestLeaderStays2A",
+    /sends nothing to node \d .*: it waits for the reply of node 2,/,
+    /^lead: peer\.Call\(.*$/,
+  ],
   "wrong-late-request-cuts-a-log-that-is-not-saved": [
     "TestBurst2B",
     /: it has cut its log, although no entry conflicts$/,
@@ -142,6 +148,25 @@ const scripted: Readonly<Record<string, readonly [script: string, text: RegExp, 
     "N3wS1aP1wS1cHp500",
     /it does not check that it still leads/,
     "send: args := AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.termAt(prev), entries, rf.commitIndex}",
+  ],
+};
+
+/** The same for variants whose first location must be called the mistake. */
+const lostVotes: typeof scripted = {
+  "wrong-restart-with-an-empty-log-resets-the-term": [
+    "N3vL2r1Rp300",
+    /^(?!.*Perhaps).*: when it restarts, it reads \w+ back as \d, and then sets it to (?:0|-1)\./,
+    "Make: rf.currentTerm, rf.votedFor = 0, -1",
+  ],
+  "wrong-candidate-saves-before-it-votes-for-itself": [
+    "N3vL2wR1",
+    /after its restart it votes for node \d in that term: its vote for itself was not in its saved state/,
+    "elect: rf.role, rf.votedFor = candidate, rf.me",
+  ],
+  "wrong-voter-never-notes-its-vote": [
+    "N3vL2p300",
+    /: it grants the first vote, and its votedFor stays -1\./,
+    "RequestVote: reply.VoteGranted = true",
   ],
 };
 
@@ -235,6 +260,12 @@ function firstCauseOf(variant: string, script: string) {
   });
 }
 
+function rolesOf(cause: Parameters<typeof locationRoleOf>[0]): readonly string[] {
+  return cause.places.map(
+    (each) => `${locationRoleOf(cause, each)} in ${each.function}: ${each.code}`,
+  );
+}
+
 function firstRoundOf(variant: string, script: string) {
   return inVariant(variant, (lab) =>
     recordTests({ ...lab, run: "", seed: shortTestSeed(1, script) }),
@@ -302,6 +333,23 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       assert.equal(`${cause.places[0]?.function}: ${cause.places[0]?.code}`, location);
     });
   }
+
+  for (const [variant, [script, text, location]] of Object.entries(lostVotes)) {
+    test(`a short test of ${variant} calls the line that did it the mistake`, async () => {
+      const cause = (await firstCauseOf(variant, script)) ?? assert.fail("no cause is known");
+      assert.match(cause.text, text);
+      assert.deepEqual(rolesOf(cause), [`mistake in ${location}`]);
+    });
+  }
+
+  test("a course's test shows a vote that is not noted at the line that a short test shows", async () => {
+    const variant = "wrong-voter-never-notes-its-vote";
+    const { findings } = await firstSeedOf(variant, "TestInitialElection2A");
+    const finding = findings[0] ?? assert.fail("there is no finding");
+    assert.match(finding.text, /^(?!.*save).*, but its votedFor stays -1\./);
+    const cause = { ...exportedFinding(finding), places: finding.places ?? [] };
+    assert.deepEqual(rolesOf(cause), [`mistake in ${lostVotes[variant]?.[2]}`]);
+  });
 
   test("a flood of heartbeats gets a hint with its rate and its line, although the test passes", async () => {
     const variant = "wrong-heartbeats-come-a-hundred-times-too-often";

@@ -141,9 +141,17 @@ test("each change of a variable has the line that made it, however that line wri
   for (const { changes: all, writes = [] } of changed) {
     const isFirst = all.some(([name]) => name === "me");
     const names = new Set(writes.map(({ name }) => name));
-    assert.deepEqual([...names], isFirst ? [] : all.map(([name]) => name));
+    // Make's writes are recorded only from readPersist on.
+    if (isFirst) assert(names.has("scribbles.sorted") && !names.has("me"));
+    else
+      assert.deepEqual(
+        [...names],
+        all.map(([name]) => name),
+      );
   }
-  const writes = await writesIn(seen.events);
+  const writes = await writesIn(
+    changed.filter((each) => each.changes.every(([name]) => name !== "me")),
+  );
   const scribbled = writes.filter(({ name }) => name.startsWith("scribbles."));
   assert.equal(new Set(scribbled.map(({ name }) => name)).size, 6);
   for (const { name, index, code } of scribbled) {

@@ -1,16 +1,17 @@
 import { counted } from "../../../../cluster/index.ts";
-import type { Term } from "../../../../raft/index.ts";
 import { TermVotes } from "../../../../rules/checks/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
 import { callInFact, type CallOf } from "../model/calls.ts";
-import { callerClue, handlerClue, possibleCause } from "../model/clues.ts";
+import { callerClue, handlerClue, messageClues, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { MaxByKey } from "../model/max-by-key.ts";
 import { savedLogEnd } from "../model/indexed-log.ts";
 import { sentFieldText } from "../model/sent-value-text.ts";
 import { isMoreUpToDate, type LogEnd } from "../model/rebuilt-log.ts";
+import { VotePositions } from "./vote-positions.ts";
 
 /**
  * The call in which a node grants its vote. A request may arrive when its sender already leads the term. A
@@ -32,24 +33,101 @@ export const observedOneVotePerTerm: ObservedDetector = {
     const votes = new TermVotes<Call>();
     /** The nodes that have restarted since their last vote. */
     const restarted = new Set<NodeNumber>();
+    const unnotedVotes = new WeakMap<Call, MistakeDescription | undefined>();
     return (fact, found) => {
       if (fact.kind === "crashed") restarted.add(fact.node);
       const call = voteIn(fact, cluster);
       if (call === undefined) return;
       const { from, to, request } = call;
       const hasRestarted = restarted.delete(to);
+      unnotedVotes.set(call, unnotedVoteIn(call, cluster));
       const before = votes.otherVoteOf(to, request.term, from, call);
       if (before === undefined) return;
       const about = `${to} ${request.term}`;
       const text = `node ${to} votes for node ${before.from} and for node ${from} in term ${request.term}`;
       const blame = { about, call, because: [before.requestEvent, before.replyEvent], node: to };
+      const unnoted = unnotedVotes.get(before);
+      if (unnoted !== undefined) {
+        const cause = `it grants the first vote, and ${unnoted.text}`;
+        return found({ ...blame, ...unnoted, text, cause });
+      }
       if (!hasRestarted) return found({ ...blame, text, clues: [handlerClue(call)] });
-      const possibleCauses = [
-        possibleCause("it does not read its vote back", { kind: "restart" }),
-        possibleCause("it had not saved its vote", { kind: "save" }),
-        possibleCause("it votes twice even without a restart"),
-      ];
-      found({ ...blame, text: `${text}, with a restart in between`, possibleCauses });
+      found({
+        ...blame,
+        text: `${text}, with a restart in between`,
+        possibleCauses: causesOfLostVote,
+      });
+    };
+  },
+};
+
+const causesOfLostVote = [
+  possibleCause("it does not read its vote back", { kind: "restart" }),
+  possibleCause("it had not saved its vote", { kind: "save" }),
+  possibleCause("it votes twice even without a restart"),
+];
+
+/** A program may keep its vote in another variable. So this only explains a finding, and never makes one. */
+function unnotedVoteIn(call: Call, { variables }: ObservedCluster): MistakeDescription | undefined {
+  const vote = variables.unsetVoteOf(call.to, call.request.term);
+  if (vote === undefined) return undefined;
+  return {
+    text: `its ${vote.name} stays ${vote.value}`,
+    advice: `A node must set ${vote.name} when it grants a vote, or it may vote again in the same term`,
+    clues: [handlerClue(call), ...messageClues("grant", call)],
+  };
+}
+
+/**
+ * The same rule for a node's vote for itself, across a restart. Only the winner of an election has surely used that
+ * vote: a correct candidate may ask for votes while it still saves its own.
+ */
+export const ownVoteSurvivesRestart: ObservedDetector = {
+  id: "one-vote-per-term",
+  needs: observedOneVotePerTerm.needs,
+  watch(cluster) {
+    const positions = new VotePositions();
+    const candidacies = new Map<NodeNumber, Call>();
+    const ledTerms = new MaxByKey<NodeNumber>();
+    const crashedWinners = new Map<NodeNumber, { candidacy: Call; saved: PersistedState }>();
+
+    function noteCrash(node: NodeNumber): void {
+      const candidacy = candidacies.get(node);
+      candidacies.delete(node);
+      // A program that saves nothing yet need not keep its vote.
+      if (candidacy === undefined || !cluster.hasSaved) return;
+      const { term } = candidacy.request;
+      const hasWon =
+        term > 0 && (ledTerms.of(node) === term || cluster.variables.hasLed(node, term));
+      if (!hasWon || cluster.termOf(node) > term) return;
+      crashedWinners.set(node, { candidacy, saved: cluster.savedBy(node) ?? { numbers: [] } });
+    }
+
+    return (fact, found) => {
+      if (fact.kind === "crashed") noteCrash(fact.node);
+      const asked = callInFact(fact, "called", "RequestVote");
+      if (asked !== undefined) candidacies.set(asked.from, asked);
+      const led = callInFact(fact, "called", "AppendEntries");
+      if (led !== undefined) ledTerms.raise(led.from, led.request.term);
+      const call = voteIn(fact, cluster);
+      if (call === undefined || call.from === call.to) return;
+      const [{ from, to }, { term }] = [call, call.request];
+      const areVotesReadable = positions.learn(cluster.statesDuring(call), term, from);
+      const winner = crashedWinners.get(to);
+      const acceptsOldTerm = (call.reply?.term ?? 0) > term;
+      if (winner?.candidacy.request.term !== term || acceptsOldTerm) return;
+      const { candidacy, saved } = winner;
+      const text = `node ${to} has won term ${term}, but after its restart it votes for node ${from} in that term`;
+      const blame = { about: `${to} ${term}`, call, because: [candidacy.requestEvent], node: to };
+      const isUnsaved = areVotesReadable && positions.showing(saved, term, to).length === 0;
+      if (!isUnsaved) return found({ ...blame, text, possibleCauses: causesOfLostVote });
+      found({
+        ...blame,
+        text,
+        cause: "its vote for itself was not in its saved state when it crashed",
+        advice: "A candidate must save its own vote, and keep it for the whole term",
+        clues: [{ kind: "save" }, ...messageClues("ownVote", candidacy)],
+      });
     };
   },
 };
@@ -91,11 +169,7 @@ export const candidateVotesForItself: ObservedDetector = {
   },
 };
 
-/**
- * The numbers in a saved state have no names. But the term and the vote always have the same two positions
- * among them. So we look for two positions that explain every vote so far. If no two positions do, a vote was
- * not saved.
- */
+/** Figure 2: votedFor is saved before the node replies. */
 export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
   needs: needsMessages({
@@ -104,67 +178,33 @@ export const voteIsSaved: ObservedDetector = {
     occasions: ["votes", "saves"],
   }),
   watch(cluster) {
-    let positions: readonly string[] | undefined;
-    /** The candidates whose votes these positions explain. */
-    const explained = new Set<NodeNumber>();
+    const positions = new VotePositions();
     return (fact, found) => {
       const call = voteIn(fact, cluster);
       if (call === undefined || !cluster.hasSaved) return;
       const { from, to, request } = call;
       const states = cluster.statesDuring(call);
-      const here = new Set(states.flatMap((state) => positionsOfVote(state, request.term, from)));
-      const left = positions?.filter((position) => here.has(position)) ?? [...here];
-      if (left.length > 0) {
-        positions = left;
-        explained.add(from);
-        return;
-      }
+      if (positions.learn(states, request.term, from)) return;
       const numbers = states.at(-1)?.numbers;
       const saved =
         numbers === undefined
           ? "it has saved nothing"
           : `the numbers that it has saved (${numbers.join(", ")}) do not show this vote`;
-      const text = `node ${to} votes for node ${from} in term ${request.term}, but ${saved}`;
+      const unnoted = unnotedVoteIn(call, cluster);
+      const text = `node ${to} votes for node ${from} in term ${request.term}, but ${unnoted?.text ?? saved}`;
       const advice =
         "A node must save its vote before it replies, or it may vote again after a crash";
       // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
       // hold the vote in another form, so the finding is then only a hint.
       const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
-      const arePositionsConfirmed = explained.size > 1;
-      const certainty = arePositionsConfirmed || isClear ? "proved" : "likely";
+      const certainty = positions.areConfirmed || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
       const clues = [handlerClue(call)];
-      found({
-        about: `${to} ${request.term}`,
-        text,
-        advice,
-        call,
-        because,
-        certainty,
-        node: to,
-        clues,
-      });
+      const blame = { about: `${to} ${request.term}`, call, because, node: to };
+      found({ ...blame, ...(unnoted ?? { advice, clues }), text, certainty });
     };
   },
 };
-
-/** All pairs of positions in the state whose numbers are this term and this candidate. */
-function positionsOfVote(
-  { numbers }: PersistedState,
-  term: Term,
-  candidate: NodeNumber,
-): readonly string[] {
-  const positionsOf = (wanted: number): readonly number[] => {
-    return numbers.flatMap((number, at) => (number === wanted ? [at] : []));
-  };
-  return positionsOf(term).flatMap((at) => {
-    // Some programs add 1 to the candidate, so that Go's zero means no vote.
-    return [0, 1].flatMap((added) => {
-      const others = positionsOf(candidate + added).filter((other) => other !== at);
-      return others.map((other) => `${at} ${other} ${added}`);
-    });
-  });
-}
 
 /** Figure 2: a node grants its vote only if the candidate's log is at least as up-to-date as its own. */
 export const voteForUpToDateLog: ObservedDetector = {

@@ -23,6 +23,12 @@ export function replyClue({ method }: Pick<Call, "method">, variables: Variables
   return { kind: "reply", method, variables };
 }
 
+/** Points at the statement behind a message of the call, if the trace has that message. */
+export function messageClues(kind: "grant" | "call" | "ownVote", call: Call): readonly Clue[] {
+  const sent = kind === "grant" ? call.replyEvent : call.requestEvent;
+  return sent === undefined ? [] : [{ kind, sent }];
+}
+
 /** Where a node that has lost state at a restart may be wrong, if we do not see what it saves. */
 export const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
 

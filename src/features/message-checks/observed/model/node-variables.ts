@@ -44,10 +44,14 @@ const keptJumps = 8;
 export class NodeVariables {
   /** The highest index that any node has called committed, before the present fact. */
   committed: LogIndex = 0;
+  /** The value of votedFor with which the nodes begin, such as `-1` or `NoVote`. */
+  noVote: string | undefined;
   readonly #nodes = new Map<NodeNumber, ObservedVariables>();
   readonly #jumps = new Map<NodeNumber, readonly AppliedJump[]>();
   readonly #missedStepDowns = new Map<NodeNumber, MissedStepDown>();
   readonly #leads = createBoundedMap<string, true>();
+  /** The nodes and terms in which votedFor had another value than `noVote`. */
+  readonly #notedVotes = createBoundedMap<string, true>();
   /** The variable whose value a node has sent as its term. */
   #termName: string | undefined;
   /** The value of commitIndex while nothing was committed. */
@@ -90,6 +94,14 @@ export class NodeVariables {
     return this.#leads.get(`${node} ${term}`) === true;
   }
 
+  /** The node's votedFor, if the node is in this term and the variable has named nobody throughout the term. */
+  unsetVoteOf(node: NodeNumber, term: Term): ObservedVariables["votedFor"] {
+    const now = this.#nodes.get(node) ?? {};
+    const mayNameNode =
+      /^\d/.test(this.noVote ?? "") || this.#notedVotes.get(`${node} ${term}`) === true;
+    return this.termIn(now) === term && !mayNameNode ? now.votedFor : undefined;
+  }
+
   /** The nodes that have taken over a newer term as leaders, and still have that role. */
   get missedStepDowns(): ReadonlyMap<NodeNumber, MissedStepDown> {
     return this.#missedStepDowns;
@@ -116,6 +128,7 @@ export class NodeVariables {
   read(node: NodeNumber, variables: ObservedVariables, at: TraceEvent): void {
     this.#noteJump(node, variables, at);
     this.#noteLead(node, variables, at);
+    this.#noteVote(node, variables);
     this.#nodes.set(node, variables);
     this.#firstCommit ??= variables.commitIndex?.value;
     this.#indexShift = variables.indexShift;
@@ -126,6 +139,12 @@ export class NodeVariables {
     if (variables.role !== undefined) this.#sure.add("role");
     if (variables.votedFor !== undefined) this.#sure.add("votedFor");
     if (variables.matchIndex !== undefined) this.#sure.add("matchIndex");
+  }
+
+  #noteVote(node: NodeNumber, { votedFor, currentTerm }: ObservedVariables): void {
+    this.noVote ??= votedFor?.value;
+    if (votedFor?.value !== this.noVote)
+      this.#notedVotes.set(`${node} ${currentTerm?.value}`, true);
   }
 
   #noteLead(node: NodeNumber, now: ObservedVariables, at: TraceEvent): void {

@@ -1,6 +1,7 @@
 import type { Millis } from "../../../../raft/index.ts";
+import type { Clue } from "../../../../rules/index.ts";
 import { isHeartbeat } from "../model/calls.ts";
-import { possibleCause } from "../model/clues.ts";
+import { messageClues, possibleCause } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-calls.ts";
@@ -68,6 +69,7 @@ export const leaderSendsHeartbeats = stallDetector(
         text,
         ...why,
         advice,
+        clues: awaitedCallClues(wait),
         call,
         node: wait.leadership.node,
         at: wait.election.call.requestEvent,
@@ -113,6 +115,16 @@ const maxIntervalMillis: Millis = 140;
 function awaitedBy({ leadership, last, election }: NeedlessElection): readonly NodeNumber[] {
   const round = leadership.exchanges.filter(({ sent }) => sent >= last.sent - sameRound);
   return awaitedNodesIn(round, election.sent - sameRound);
+}
+
+/** Points at the leader's last call to a node that it waits for. */
+function awaitedCallClues(needless: NeedlessElection): readonly Clue[] {
+  const { leadership, election } = needless;
+  const awaited = awaitedBy(needless);
+  const open = leadership.exchanges.findLast(({ call, sent }) => {
+    return awaited.includes(call.to) && sent < election.sent - sameRound;
+  });
+  return open === undefined ? [] : messageClues("call", open.call);
 }
 
 /** The calls of one round of heartbeats are sent within this time. */

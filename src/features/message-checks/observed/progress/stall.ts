@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../../raft/index.ts";
 import type { PossibleCause } from "../../../../rules/index.ts";
-import { possibleCause } from "../model/clues.ts";
+import { messageClues, possibleCause } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
@@ -142,6 +142,7 @@ export function findPendingCall(
 export function awaitedReplyCause({ call }: ObservedExchange): PossibleCause {
   return possibleCause(
     `node ${call.from} waits for the reply of node ${call.to}, which the tester has cut off`,
+    ...messageClues("call", call),
   );
 }
 

@@ -52,18 +52,16 @@ export const voteIsKept: ObservedDetector = {
   needs: needsMessages({ variables: ["currentTerm", "votedFor"], occasions: ["votes"] }),
   watch(cluster) {
     const { variables } = cluster;
-    /** The value with which the nodes begin, such as `-1` or `NoVote`. */
-    let noVote: string | undefined;
     const isNode = (text = "") => /^\d{1,3}$/.test(text) && Number(text) < cluster.members;
     return (fact, found, at) => {
-      if (fact.kind === "variablesRead") noVote ??= fact.variables.votedFor?.value;
       const step = variables.stepIn(fact);
       if (step?.now.votedFor === undefined) return;
       const { node, before, now } = step;
       const { name, value } = step.now.votedFor;
       const term = variables.termIn(now);
       const staysInTerm = term !== undefined && term === variables.termIn(before);
-      const isCleared = isNode(before.votedFor?.value) && value === noVote && !isNode(value);
+      const isCleared =
+        isNode(before.votedFor?.value) && value === variables.noVote && !isNode(value);
       if (!staysInTerm || !isCleared) return;
       found({
         about: "vote",

@@ -77,10 +77,14 @@ function runWithout(...skipped: readonly string[]) {
     lines.take(event);
     return event;
   };
-  const start = () => take({ kind: "appeared", members: [] });
+  const start = () => {
+    take({ kind: "appeared", members: [] });
+    take({ kind: "variablesChanged", changes: [["me", "0"]] });
+  };
   start();
   return {
     start,
+    take,
     act: (act: RawSideEffect["act"], label: string, step = 1) => {
       lines.takeRecord({ kind: "acted", act, node: 0, step, sites: [siteOf(label)] });
     },
@@ -141,6 +145,16 @@ test("two goroutines that send at once are both named, but not after the service
   assert.equal(locationsOf(...applying), `${counted}; ${handled}`);
   act("applied", "handled", 3);
   assert.equal(locationsOf(...applying), handled);
+});
+
+test("an entry that a snapshot has overtaken has the send that was held back first", () => {
+  const { act, take, locationsOf } = runWithout();
+  act("applied", "counted", 1);
+  assert.equal(locationsOf(...applying), counted);
+  act("applied", "counted", 2);
+  act("applied", "handled", 3);
+  take({ kind: "restored", index: 4 });
+  assert.equal(locationsOf(...applying), `${counted}; ${handled}`);
 });
 
 test("a send that may still be blocked is not said to have reached the service", () => {

@@ -19,6 +19,13 @@ test("an exported method of Raft says for which node its goroutine works", () =>
   assert.equal(patched("func (r Raft) Me() {}\nfunc (_ *Raft) None() {}"), undefined);
 });
 
+test("a method of Raft that decodes shows its node before Make has returned", () => {
+  assert.equal(
+    patched("func (r *Raft) vote() {}\nfunc (r *Raft) load() { d := labgob.NewDecoder(b) }"),
+    "func (r *Raft) vote() {}\nfunc (r *Raft) load() { Restores(r); d := labgob.NewDecoder(b) }",
+  );
+});
+
 test("the result of Make gets a name unless it has one", () => {
   assert.equal(
     patched(`${make} api.Raft { return build() }`),

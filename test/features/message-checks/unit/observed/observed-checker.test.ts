@@ -140,7 +140,10 @@ test("a rule counts as checked only if its occasion has come", () => {
       rule,
     );
   const withoutVariables = observedDetectors.filter(({ needs }) => needs.variables === undefined);
-  assert.equal(coverage.judged.length + coverage.idle.length, withoutVariables.length);
+  assert.equal(
+    coverage.judged.length + coverage.idle.length,
+    new Set(withoutVariables.map(({ id }) => id)).size,
+  );
 });
 
 test("a rule that could not be checked in one run counts as not checked in all of them together", () => {

@@ -22,6 +22,8 @@ type raftlabLife struct {
 	isMade    bool
 	// Only for the debugger, and only in a lab on top of Raft.
 	member *raftlabMember
+	// The struct into which Make reads the saved state. Its variables are watched from then on.
+	restored reflect.Value
 	// These three are set when Make returns, and dropped when the life is over.
 	raft      reflect.Value
 	lock      raftlabPath // nil if the struct has no lock
@@ -82,6 +84,23 @@ func raftlabBeforeMade(node interface{}) {
 	}
 }
 
+// RaftLabRestores is called at the beginning of each method of Raft that decodes. The first reading of the
+// variables then shows which statement of Make has overwritten a restored value.
+func RaftLabRestores(raft interface{}) {
+	if raftlabHasInsight {
+		runtime.RaftLabAside(func() {
+			life, holder := raftlabCallersLife(), reflect.ValueOf(raft).Elem()
+			if life == nil || life.isMade || life.restored.IsValid() || holder.Kind() != reflect.Struct {
+				return
+			}
+			life.restored, life.variables = holder, raftlabFieldsOf([]reflect.Type{holder.Type()}, "", nil)
+			for i := range life.variables {
+				life.variables[i].watch(holder)
+			}
+		})
+	}
+}
+
 // RaftLabEndMake is deferred in Make, with the address of its result. Only now do the variables have their
 // first values.
 func RaftLabEndMake(before int, result interface{}) {
@@ -109,7 +128,9 @@ func raftlabAdopt(made reflect.Value) {
 	raftlabTags[made.Pointer()] = runtime.RaftLabNode()
 	life.raft = made.Elem()
 	life.lock = raftlabLockIn(life.raft.Type(), nil)
-	life.variables = raftlabFieldsOf([]reflect.Type{life.raft.Type()}, "", nil)
+	if life.raft != life.restored {
+		life.variables = raftlabFieldsOf([]reflect.Type{life.raft.Type()}, "", nil)
+	}
 }
 
 // RaftLabEnter is called at the beginning of each exported method of Raft, where a goroutine of the network

@@ -40,6 +40,34 @@ test("a candidate that calls itself votes for no rival, and has only one vote of
   assert.match(found(vote(0, 0, 3, true), heartbeat(0, 1, 3)).join(), /leads term 3 with 1 vote,/);
 });
 
+/** Node 0 saves these numbers in the election of term 3. After a restart, it votes for node 2 in `term`. */
+function afterOwnElection(numbers: readonly number[], hasWon: boolean, term = 3): string {
+  const saved = (node: number, ...all: readonly number[]): readonly UntimedFact[] => {
+    return [{ kind: "saved", node, state: { numbers: all } }];
+  };
+  const election = [
+    saved(0, ...numbers),
+    saved(1, 3, 0, 0),
+    vote(0, 1, 3, true),
+    hasWon ? heartbeat(0, 1, 3) : [],
+  ];
+  const restart = [
+    { kind: "crashed", node: 0 },
+    { kind: "appeared", node: 0, members: 3 },
+  ] as const;
+  return found(...election, restart, saved(0, term, 2, 0), vote(2, 0, term, true)).join("\n");
+}
+
+test("a winner that votes again after a restart has not saved its vote, unless its state shows it", () => {
+  assert.match(afterOwnElection([3, -1, 0], true), /^proved one-vote.* not in its saved state/);
+  assert.match(afterOwnElection([3, 0, 0], true), /^proved one-vote.* Perhaps it does not read/);
+});
+
+test("a restarted candidate may vote for another node if it has not won, or in the next term", () => {
+  assert.equal(afterOwnElection([3, -1, 0], false), "");
+  assert.equal(afterOwnElection([3, -1, 0], true, 4), "");
+});
+
 test("a saved log that has only its placeholder counts against no voter, unless a snapshot was seen", () => {
   const asked = { kind: "RequestVote", term: 2, lastLogIndex: 0, lastLogTerm: 0 } as const;
   const isReported = (start: number, entries: readonly Entry[]) => {

@@ -428,3 +428,17 @@ test("a matchIndex that is too high is the cause of the commit that follows it",
   const steps = [...leads(1), matches(3), set(0, { commitIndex: 3 }), send(2, append(1, 0, 0, 3))];
   assert.equal(firstCause(findingsIn(steps), new Map())?.rule, "match-index-is-acknowledged");
 });
+
+test("votedFor is said to stay unset only if it has named nobody in the whole term", () => {
+  const causeAfter = (first: string, ...values: readonly string[]) => {
+    const terms = [0, 1, 2].map((node) => set(node, { currentTerm: 1 }));
+    const writes = values.map((votedFor) => set(1, { votedFor }));
+    const steps = [...terms, ...writes, vote(0, 1, 1, true), vote(2, 1, 1, true)];
+    const findings = findingsIn(steps, { first: { votedFor: first } });
+    return (findings.find(({ rule }) => rule === "one-vote-per-term") ?? assert.fail()).parts
+      ?.cause;
+  };
+  assert.equal(causeAfter("-1"), "it grants the first vote, and its votedFor stays -1");
+  assert.equal(causeAfter("-1", "0", "-1"), undefined);
+  assert.equal(causeAfter("0"), undefined);
+});

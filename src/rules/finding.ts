@@ -72,7 +72,9 @@ export type CausePremise =
       readonly isReached: boolean;
     }
   /** The handler has changed the log before the reply that the finding is about. */
-  | { readonly variable: "log" };
+  | { readonly variable: "log" }
+  /** No later send has overtaken the one that the finding is about. */
+  | { readonly variable: "applyCh" };
 
 /** A line in the source of an observed program. */
 export interface SourceLocation {

@@ -8,7 +8,7 @@ import { ruleOfExported, type SourceLocation } from "./finding.ts";
  */
 export type LocationRole = "mistake" | "failure" | "related";
 
-type NamedCause = Pick<Cause, "check" | "section" | "isHint" | "places">;
+type NamedCause = Pick<Cause, "check" | "section" | "isHint" | "places" | "parts">;
 
 /** What one of a cause's `places` may be called. It reads only what saved causes have, too. */
 export function locationRoleOf(cause: NamedCause, location: SourceLocation): LocationRole {
@@ -20,7 +20,17 @@ export function locationRoleOf(cause: NamedCause, location: SourceLocation): Loc
   if (file !== first?.file || line !== first.line) return "related";
   if (did === undefined) return stoppingRules.includes(rule) ? "failure" : "related";
   const isWrongAct = wrongActs[rule]?.some((fits) => fits(did)) === true;
-  return isWrongAct && !cause.isHint ? "mistake" : "related";
+  return isWrongAct && !cause.isHint && !mayRestOnWrongState(cause) ? "mistake" : "related";
+}
+
+/**
+ * A right line acts wrongly, too, if a restart has lost state or if matchIndex is too high. A saved cause has only
+ * its words to show that this is possible.
+ */
+function mayRestOnWrongState({ parts }: NamedCause): boolean {
+  const { cause = "", possibleCauses = [] } = parts ?? {};
+  const wrongState = /not read its \w+ back|matchIndex is higher|raises matchIndex/;
+  return [cause, ...possibleCauses].some((text) => wrongState.test(text));
 }
 
 /** Whether a cause says only how the program has failed, such as by a panic. The mistake may be anywhere. */
@@ -56,7 +66,6 @@ const wrongActs: Partial<Record<BookRuleId, readonly ActTest[]>> = {
   "one-vote-per-term": [writes(/vote|term/i), consents],
   "vote-is-saved": [writes(/vote/i), consents],
   "vote-for-up-to-date-log": [consents],
-  "up-to-date-log-gets-vote": [returns],
   "old-terms-are-refused": [consents],
   "term-never-falls": [writes(/term/i)],
   "terms-never-go-back": [writes(/term/i)],

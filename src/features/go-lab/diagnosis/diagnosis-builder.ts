@@ -96,6 +96,7 @@ export class DiagnosisBuilder {
   note(reported: Finding): Finding {
     const narrowed = this.#variables.narrowed(withOverwrittenState(reported, this.#lines));
     const found = withoutExcludedCauses(narrowed, ({ variable }) => {
+      if (variable === "applyCh") return this.#lines.wasOvertaken(reported.at);
       return (
         variable === "log" &&
         witnessContextOf(reported, this.#lines, this.#code)?.isLogUntouched === true

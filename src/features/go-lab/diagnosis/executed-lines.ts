@@ -101,6 +101,7 @@ export class ExecutedLines {
   readonly #sends = new BoundedMap<number, readonly NodeSideEffect[]>(minKeptRecords);
   /** The sites that were seen to send entries, and snapshots, while no other send was pending. */
   readonly #senders = { applied: new Set<number>(), restored: new Set<number>() };
+  readonly #overtaken = new WeakSet<NodeSideEffect>();
   #nextSeq = 0;
   #panicked: NodeId | undefined;
   /** The values of the next event `variablesChanged`. */
@@ -145,6 +146,12 @@ export class ExecutedLines {
   /** The send on applyCh that has waited longest, and then those that may have changed places with it. */
   sendsOf(applied: TraceEvent): readonly NodeSideEffect[] {
     return this.#sends.get(applied.seq) ?? [];
+  }
+
+  /** Whether the service has received a later send before the first of `sendsOf`. */
+  wasOvertaken(applied: TraceEvent): boolean {
+    const [oldest] = this.sendsOf(applied);
+    return oldest !== undefined && this.#overtaken.has(oldest);
   }
 
   /** The node's last lives up to this event, oldest first. */
@@ -212,6 +219,7 @@ export class ExecutedLines {
     const next = own === oldest ? pendingSends[1] : own;
     const rivals = [overlappingSend ?? oldest, next ?? oldest];
     this.#sends.set(seq, [oldest, ...rivals.filter(({ step }) => step !== oldest.step)]);
+    if (own !== oldest) this.#overtaken.add(oldest);
     pendingSends.splice(pendingSends.indexOf(own), 1);
     node.overlappingSend = next && own;
   }

@@ -101,7 +101,7 @@ export class QuotedVariables {
     const until = isAboutSafety(finding) ? at.seq : Infinity;
     const states = this.#lifeAt(idOf(node), at.seq).filter(({ seq }) => seq <= until);
     return withoutExcludedCauses(finding, (premise) => {
-      if (premise.variable === "log") return false;
+      if (!("index" in premise)) return false;
       return this.#hasReached(node, states, term, premise) === !premise.isReached;
     });
   }
@@ -123,7 +123,7 @@ export class QuotedVariables {
     node: NodeNumber,
     states: readonly State[],
     term: number,
-    { variable, index }: Exclude<CausePremise, { readonly variable: "log" }>,
+    { variable, index }: Extract<CausePremise, { readonly index: number }>,
   ): boolean | undefined {
     const shift = this.#states.get(idOf(node))?.at(-1)?.indexShift;
     const recognised = states.map(({ variables }) => recogniseVariables(variables));

@@ -73,8 +73,8 @@ function locationOf(
   const [innermost, statement, caller] = [stack[0], stack[at], stack[at + 1]];
   if (innermost === undefined || statement === undefined) return undefined;
   const { guard } = statement;
-  const isEarlyReturn = statement.kind === "return" && guard !== undefined;
-  if (witness.kind === "leftUnset" || (witness.kind === "returned" && !isEarlyReturn))
+  const isDecidingReturn = statement.kind === "return" && (guard ?? caller) !== undefined;
+  if (witness.kind === "leftUnset" || (witness.kind === "returned" && !isDecidingReturn))
     return undefined;
   const lineOf = ({ file, line, function: name }: ProbedStatement) => {
     return { file, line, function: name, code: shortenedCode(code.textAt(file, line)) };

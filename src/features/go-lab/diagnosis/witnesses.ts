@@ -31,6 +31,7 @@ export type Witness =
   /** `sites` has the statement, and then those that have called its function. */
   | {
       readonly kind:
+        | "returned"
         | "applied"
         | "sent"
         | "saved"
@@ -59,12 +60,16 @@ interface WitnessContext {
   readonly writes: readonly NodeVariableWrite[];
 }
 
-type FindWitness = (context: WitnessContext) => Witness | undefined;
+type FindWitness = (
+  context: WitnessContext,
+  lines: ExecutedLines,
+  code: StudentCode,
+) => Witness | undefined;
 
 /** The rules whose facts are the work of one statement. Most others are about something that never happens. */
 const witnessRules: Partial<Record<BookRuleId, readonly FindWitness[]>> = {
   "one-vote-per-term": [clearedVote, consent],
-  "vote-for-up-to-date-log": [consent],
+  "vote-for-up-to-date-log": [comparedLogs, consent],
   "old-terms-are-refused": [consent],
   "previous-entry-is-checked": [consent],
   "conflict-is-removed": [successWithoutEntries],
@@ -76,7 +81,7 @@ const witnessRules: Partial<Record<BookRuleId, readonly FindWitness[]>> = {
   "only-success-is-counted": [leadersCommit],
   "leader-commits-own-term": [leadersCommit],
   "leader-elected-by-quorum": [takenLead],
-  "up-to-date-log-gets-vote": [refusal],
+  "up-to-date-log-gets-vote": [refusal, comparedLogs],
   "refusal-has-reason": [refusal],
 };
 
@@ -92,7 +97,7 @@ export function witnessesOf(
   const isAboutDisk = clues[0]?.kind === "save" || clues[0]?.kind === "restart";
   if (written.length > 0 || isAboutDisk || rule === null) return written;
   const context = witnessContextOf(finding, lines, code);
-  return witnessRules[rule]?.flatMap((find) => (context && find(context)) ?? []) ?? [];
+  return witnessRules[rule]?.flatMap((find) => (context && find(context, lines, code)) ?? []) ?? [];
 }
 
 /** Undefined if the finding is not about a message of the node that it blames. */
@@ -180,6 +185,29 @@ function consent({ sent, handling }: WitnessContext): Witness | undefined {
   const [name, text] = flag;
   const write = handling.reply.find((field) => field.name === name)?.writes.at(-1);
   return write?.text === text ? { kind: "wrote", name, write } : undefined;
+}
+
+/** The return of the function that has compared the logs for the handler. Either of the two may be wrong. */
+function comparedLogs(
+  { handling }: WitnessContext,
+  lines: ExecutedLines,
+  code: StudentCode,
+): Witness | undefined {
+  const ran = (handling?.sites ?? []).flatMap((site) => {
+    const statement = lines.statements[site];
+    return statement
+      ? [{ ...statement, site, text: code.textAt(statement.file, statement.line) }]
+      : [];
+  });
+  const results = ran.flatMap(({ kind, site, file, line }): readonly Witness[] => {
+    const owner = code.functionAt(file, line);
+    if (kind !== "return" || owner === undefined || !/\bbool\)? \{/.test(owner.line.text))
+      return [];
+    const call = ran.find(({ text }) => text.includes(`${owner.name}(`));
+    const getsLastTerm = call !== undefined && /\.Last\w{0,8}Term/.test(call.text + owner.code);
+    return getsLastTerm ? [{ kind: "returned", sites: [site, call.site] }] : [];
+  });
+  return results[0];
 }
 
 /** The statement with which the handler has ended. */

@@ -139,6 +139,11 @@ const scripted: Readonly<Record<string, readonly [script: string, text: RegExp, 
     /applies entry \d+ before the snapshot/,
     "apply: applyCh <- message",
   ],
+  "wrong-snapshot-overtakes-an-entry": [
+    "N3E4wS1aC4S1cp50P4S9cHp900Up50",
+    /applies entry 2 right after the snapshot .*: the entry was already on its way/,
+    "apply: applyCh <- message",
+  ],
   "wrong-leader-that-refuses-entries-stays-leader": [
     "N3wS1aP1wS1cp50R1wHp500",
     /stay(?:s|ed) leader.* must become a follower$/,

@@ -34,6 +34,14 @@ $&	if isNews {
 	}
 `,
   ],
+  [
+    "\tif isBehind &&",
+    'if broken == "asks a helper" {\nisBehind = rf.isAhead(args.LastLogTerm)\n}\n$&',
+  ],
+  [
+    "func (rf *Raft) wait() {",
+    "func (rf *Raft) isAhead(term int) bool {\nreturn term < 0\n}\n\n$&",
+  ],
   ["\t\tif reply.Success {", 'if broken == "steps down" {\nrf.role = follower\n}\n$&'],
   ["func (rf *Raft) wait() {", "func (rf *Raft) forget() { rf.votedFor = -1 }\n\n$&"],
 ]);
@@ -262,4 +270,13 @@ test("a panic on an index has the lines of its stack, and no guess at where the 
   const locations = (await ran("stumbles")).diagnoses[0]?.cause?.places ?? [];
   assert.equal(locations.at(-1)?.code, "_ = rf.log[rf.lastApplied]");
   assert(locations.every(({ precision }) => precision === "exact"));
+});
+
+test("a wrong vote has the return of the function that has compared the logs, and then the grant", async () => {
+  const texts = await locationsOf("asks a helper", "vote-for-up-to-date-log", "TestBehind2B");
+  assert.deepEqual(texts.slice(0, 3), [
+    "returned at raft, in isAhead: return term < 0",
+    "called from raft, in RequestVote: isBehind = rf.isAhead(args.LastLogTerm)",
+    "set VoteGranted to true at raft, in RequestVote: reply.VoteGranted = true",
+  ]);
 });

@@ -262,9 +262,10 @@ function breakAfterSnapshot(
   // Only an entry that the snapshot holds can be from before it.
   if (index > end) return { text, possibleCauses: [inHandler, skips] };
   const wasWaiting = possibleCause("the entry was already on its way to applyCh", applies);
-  if (!hasCountedOn) return { text, possibleCauses: [wasWaiting, stays] };
+  const sentLater = { ...inHandler, premises: [{ variable: "applyCh" }] } as const;
+  if (!hasCountedOn) return { text, possibleCauses: [wasWaiting, sentLater] };
   const isRepeated = index <= lastEntry;
-  return { text, possibleCauses: isRepeated ? [wrongTail] : [wrongTail, wasWaiting] };
+  return { text, possibleCauses: isRepeated ? [wrongTail] : [sentLater, wasWaiting] };
 }
 
 /** `saved` is the last index of the snapshot with which the node has started. */

@@ -43,7 +43,12 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   [".hatch-line", { opacity: "0.6" }],
   [
     ".counterexample code",
-    { "font-weight": "400", "font-size": "12px", "font-family": "var(--mono)" },
+    {
+      display: "inline-block",
+      "font-weight": "400",
+      "font-size": "12px",
+      "font-family": "var(--mono)",
+    },
   ],
   [
     ".counterexample table",

@@ -17,10 +17,7 @@ export interface FormattedLocation extends SourceLocation {
 }
 
 /** The first location of a cause; null if it has none. */
-export function formatCauseLocation(
-  cause: Pick<Cause, "check" | "section" | "isHint" | "places">,
-  t: Translate,
-): FormattedLocation | null {
+export function formatCauseLocation(cause: Cause, t: Translate): FormattedLocation | null {
   const [location] = cause.places;
   if (location === undefined) return null;
   const role = locationRoleOf(cause, location);

@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, Violation } from "../../rules/index.ts";
+import { isOnlyFailure, type Cause, type Diagnosis, type Violation } from "../../rules/index.ts";
 import { alignColumns } from "./align-columns.ts";
 import {
   formatCauseLocation,
@@ -27,18 +27,20 @@ export interface FormattedStep {
 /** `reasons` explain the marked step. They may quote the variables of that moment, so they are shown at that step. */
 export function formatCounterexample(
   violation: Violation,
+  diagnosis: Pick<Diagnosis, "cause" | "earlier">,
   t: Translate,
   reasons: readonly string[] = [],
 ): FormattedCounterexample {
   const { mistake, logs } = violation;
   const steps = violation.steps.map((text, at): FormattedStep => {
     if (at !== mistake?.step) return { text, label: "", location: null, reasons: [] };
-    const { check, place } = mistake;
-    const cause = { check, section: "", isHint: false, places: place ? [place] : [] };
-    const location = formatCauseLocation(cause, t);
+    const origin = diagnosis.earlier?.isOrigin === true ? diagnosis.earlier : null;
+    const cause = isCauseInCounterexample(violation, origin) ? origin : diagnosis.cause;
+    const location = cause && formatCauseLocation(cause, t);
     // The last step is the failure itself, and an unseen mistake may have led to it.
     const isLast = at === violation.steps.length - 1;
-    const isFailure = location?.role === "failure" || (isLast && location?.role !== "mistake");
+    const isFailure =
+      (cause !== null && isOnlyFailure(cause)) || (isLast && location?.role !== "mistake");
     return { text, label: isFailure ? t("Failure:") : t("Mistake:"), location, reasons };
   });
   return { title: violationTitle(violation, t), steps, logs: logs ? formatLogs(logs, t) : null };

@@ -44,7 +44,7 @@ The command changes no file in FOLDER, and nothing leaves this machine.
                      an edit, the earlier failures are replayed first. Then short tests of
                      our own run, and then the course's tests, seed after seed, in virtual
                      time. The result is saved, and another check adds to it
-  --verbose          with --check, also print each part's runs, and what was not checked
+  --verbose          with --check, print every item in full, each part's runs and the caveats
   --minutes N        with --check, how long the seeds run; 5 by default
   --real-time        with --check, run each test once in real time
   --run NAME         the tests to run, as for go test -run, such as 3B. With --check, only

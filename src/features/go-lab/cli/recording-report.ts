@@ -69,7 +69,7 @@ function isCause({ test, check, places }: ListedFinding, diagnoses: readonly Dia
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, harm, cause, earlier } = diagnosis;
   if (harm === undefined) return explanationLines(diagnosis, isOnlyRule);
-  const steps = counterexampleLines(formatCounterexample(harm, inEnglish)).map((line) =>
+  const steps = counterexampleLines(formatCounterexample(harm, diagnosis, inEnglish)).map((line) =>
     oneLine(line),
   );
   if (harm.mistake === undefined) return [...steps, ...explanationLines(diagnosis, isOnlyRule)];

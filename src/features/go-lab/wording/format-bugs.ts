@@ -73,13 +73,16 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
   const reach = reaches.find((each) => bugs.some((one) => one.reach === each)) ?? bug.reach;
   const doubt = doubtText(bug, t);
   const finder = finderText(bugs, reach, t);
-  const where = location === null ? "" : asSentence(`${location.label} ${location.text}`.trim());
+  const where = location === null ? "" : briefLocationText(location, t);
   return {
     key,
     causeKey: cause === null ? key : causeKeyOf(cause),
     reach,
     brief: [fact, where, doubt, finder].filter((text) => text !== "").join(" "),
-    violation: violation === undefined ? null : formatCounterexample(violation, t, reasons),
+    violation:
+      violation === undefined
+        ? null
+        : formatCounterexample(violation, failure.diagnosis, t, reasons),
     isMarked: isCauseInCounterexample(violation, cause),
     fact: fact && bugFact(bug, t),
     location,
@@ -98,6 +101,14 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
 }
 
 const reaches = ["fails", "hidden", "harsh"] as const;
+
+/** As a sentence of its own, "set Success to true" would read as advice. The heading has the function. */
+function briefLocationText(
+  { role, label, text, file, line }: FormattedLocation,
+  t: Translate,
+): string {
+  return role === "mistake" ? t("At {0}.", `${file}:${line}`) : `${label} ${text}.`;
+}
 
 function testsOf(bugs: readonly LabBug[]): readonly string[] {
   return [...new Set(bugs.flatMap(({ tests }) => tests))];

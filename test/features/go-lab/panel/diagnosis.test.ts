@@ -116,15 +116,20 @@ test("a counterexample marks its mistake, links its line, and ends with the logs
     precision: "exact",
   } as const;
   const entries = [{ index: 2, term: 3, command: "<i>" }];
+  const marked = { check: "one-vote-per-term", places: [location] };
   const violation = {
     kind: "twoCommands",
     steps: ["Node 0 is cut off.", "Node 1 votes twice.", "Node 1 applies B."],
-    mistake: { step: 1, check: "one-vote-per-term", place: location },
+    mistake: { step: 1, check: marked.check, place: location },
     logs: { source: "saves", nodes: [{ node: 0, snapshotIndex: 1, entries }] },
   } as const;
-  await describe({ diagnoses: [{ ...diagnosis, harm: violation }] });
+  const cause = diagnosis.cause && { ...diagnosis.cause, ...marked };
+  await describe({ diagnoses: [{ ...diagnosis, cause, harm: violation }] });
   await page.locator("[data-fold='story']").click();
-  assert.match(await textOf(".is-mistake"), /^Mistake: Node 1 votes twice\.\s+at vote\.go:7/);
+  assert.match(
+    await textOf(".is-mistake"),
+    /^Mistake: Node 1 votes twice\.\s+Related code:\s+at vote\.go:7/,
+  );
   assert.match(await textOf(".counterexample table"), /node 0\s+snapshot\s+<i> t3/);
   assert.deepEqual(await findAxeViolations(page, "dark"), []);
   await click(".is-mistake button");

@@ -104,9 +104,12 @@ async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promi
       programFor: () => Promise.resolve(undefined),
     },
   );
-  const violation = diagnoses[0]?.harm;
-  if (violation === undefined) return `${head} Its recorded run does not fail.`;
-  return [head, ...counterexampleLines(formatCounterexample(violation, inEnglish))].join("\n");
+  const [diagnosis] = diagnoses;
+  if (diagnosis?.harm === undefined) return `${head} Its recorded run does not fail.`;
+  return [
+    head,
+    ...counterexampleLines(formatCounterexample(diagnosis.harm, diagnosis, inEnglish)),
+  ].join("\n");
 }
 
 /** A mistake that stalls the cluster makes each round long, so three such rounds end its seeds. */

@@ -3,7 +3,7 @@ import * as v from "valibot";
 const request = v.variant("kind", [
   v.object({ kind: v.literal("ready") }),
   v.object({ kind: v.literal("press"), action: v.picklist(["own", "race", "real", "stop"]) }),
-  v.object({ kind: v.picklist(["open", "openMistake", "show", "debug"]), bug: v.string() }),
+  v.object({ kind: v.picklist(["open", "show", "debug"]), bug: v.string() }),
 ]);
 
 /** A request from the page to the host. `bug` is the key of a bug. */

@@ -190,9 +190,8 @@ export class CheckCommands implements Disposable {
     }
     const bug = result?.checkResult.bugs.find(({ key }) => key === request.bug);
     if (bug === undefined) return;
-    if (request.kind === "open" || request.kind === "openMistake") {
-      const sourceLocation =
-        request.kind === "open" ? bug.cause?.places[0] : bug.failure.diagnosis.harm?.mistake?.place;
+    if (request.kind === "open") {
+      const sourceLocation = bug.cause?.places[0];
       const location =
         sourceLocation &&
         ((await toEditorLocationAfterEdit(sourceLocation, lab)) ??

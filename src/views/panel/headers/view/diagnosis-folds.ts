@@ -60,10 +60,11 @@ export function diagnosisFolds(
 
 type FoldOf = (diagnosis: Diagnosis, context: DiagnosisViewContext) => DiagnosisFold | undefined;
 
-const counterexample: FoldOf = ({ harm }, context) => {
+const counterexample: FoldOf = (diagnosis, context) => {
+  const { harm } = diagnosis;
   if (harm === undefined) return undefined;
   const { t } = context;
-  const content = counterexampleView(formatCounterexample(harm, t), (location) =>
+  const content = counterexampleView(formatCounterexample(harm, diagnosis, t), (location) =>
     codeLink(location, location.text, context),
   );
   return { name: "story", title: t("What happened"), content };

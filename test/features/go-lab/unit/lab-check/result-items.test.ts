@@ -65,6 +65,18 @@ test("a heading names the handler that has replied, but no guessed function", ()
   );
 });
 
+test("the short form gives only the line of a mistake, and says if the cause is not known", () => {
+  assert.deepEqual(
+    itemsIn(checkWith(panic, early, null))
+      .slice(1)
+      .map((item) => item.split("\n")[1]?.trim()),
+    [
+      "Node 0 breaks majority-holds-committed. At raft.go:40. Found by the short tests.",
+      "The cause is not known. Found by the short tests.",
+    ],
+  );
+});
+
 test("the JSON keeps a bug for each kind of failure", () => {
   const { bugs } = JSON.parse(JSON.stringify(labResultJson(checkWith(early, miscounted))));
   assert.deepEqual([bugs[0].harm.kind, bugs[1].harm.kind], ["twoCommands", "wrongIndex"]);

@@ -112,7 +112,11 @@ function logOf(node: number, snapshotIndex: number, commands: string): FinalNode
 
 function linesWith(...nodes: readonly FinalNodeLog[]) {
   return counterexampleLines(
-    formatCounterexample(explained({ cause }, trace, { source: "saves", nodes }), inEnglish),
+    formatCounterexample(
+      explained({ cause }, trace, { source: "saves", nodes }),
+      { cause },
+      inEnglish,
+    ),
   );
 }
 
@@ -153,6 +157,7 @@ test("a log is unknown from where it lacks what its node has applied or received
     const logs = { source: "saves", nodes: [logOf(0, 0, "AB"), logOf(1, 0, "ABC")] } as const;
     return formatCounterexample(
       explained({ cause }, own, logs),
+      { cause },
       inEnglish,
     ).logs?.rows[0]?.cells.join();
   };

@@ -52,16 +52,16 @@ export function resultItemsView(
 
 function bugView(bug: FormattedBug, { labels, isOld }: LabResultUpdate, send: Send) {
   const { key, whose, violation, fact, location, reasons, doubt, calls, remarks, seed } = bug;
-  const link = (kind: "debug" | "open" | "openMistake" | "show", label: string) =>
+  const link = (kind: "debug" | "open" | "show", label: string) =>
     html`<button class="link" @click=${() => send({ kind, bug: key })}>${label}</button>`;
-  const linkTo = (kind: "open" | "openMistake") => (to: FormattedLocation) => link(kind, to.text);
+  const linkTo = ({ text }: FormattedLocation) => link("open", text);
   const cause = [
     paragraphs([fact]),
-    location && causeLocationView(location, linkTo("open")),
+    location && causeLocationView(location, linkTo),
     paragraphs(reasons),
   ];
   return html`<div class="body">
-    ${paragraphs([whose])} ${violation && counterexampleView(violation, linkTo("openMistake"))}
+    ${paragraphs([whose])} ${violation && counterexampleView(violation, linkTo)}
     ${bug.isMarked ? nothing : cause} ${paragraphs([doubt])} ${calls && callsView(calls)}
     ${paragraphs(remarks)}
     <p class="text">${bug.foundBy}</p>

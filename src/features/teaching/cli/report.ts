@@ -103,7 +103,7 @@ function writtenText(
   const lines = [`${out} is written, with ${figures} ${figures === 1 ? "figure" : "figures"}.`];
   if (earlierAnswers > 0) {
     lines.push(
-      "The questions have changed. Answers to the earlier ones are at the end of the report.",
+      "The questions have changed. Answers to the earlier ones are in a section of their own.",
     );
   }
   if (keptAs !== null) {

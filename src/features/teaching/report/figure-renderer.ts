@@ -47,23 +47,21 @@ function widthOf(kind: PictureKind, { picture }: PictureRequest["opened"]): numb
 /** At most this many entries fit beside each other on a page. */
 const logTableColumns = 24;
 
-/** Draws the figures of one run and numbers them. */
+/** Draws the figures of one run. */
 export class FigureRenderer {
   readonly #options: FigureRendererOptions;
-  readonly #drawn: { count: number };
 
-  constructor(options: FigureRendererOptions, drawn = { count: 0 }) {
+  constructor(options: FigureRendererOptions) {
     this.#options = options;
-    this.#drawn = drawn;
   }
 
   get history(): History {
     return this.#options.history;
   }
 
-  /** The figures of another run in the same report. The numbers go on. */
+  /** The figures of another run in the same report. */
   of(run: Pick<FigureRendererOptions, "history" | "members">): FigureRenderer {
-    return new FigureRenderer({ ...this.#options, ...run }, this.#drawn);
+    return new FigureRenderer({ ...this.#options, ...run });
   }
 
   /** The part of a span that the picture of this moment shows. */
@@ -77,7 +75,7 @@ export class FigureRenderer {
     const request = { kind, opened, width: widthOf(kind, opened), title: caption };
     const picture = draw(span === undefined ? request : { ...request, span });
     const alternative = alternativeOf(kind, format);
-    return { kind: "figure", number: ++this.#drawn.count, caption, alternative, picture };
+    return { kind: "figure", caption, alternative, picture };
   }
 
   /** What the panel shows at one moment of the run. */

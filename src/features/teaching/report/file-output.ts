@@ -1,7 +1,7 @@
 import { analyseLeaders, clustersIn } from "../../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../../sources/files/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
-import { toOutputColumns, type ReportOutputLine } from "./node-output.ts";
+import { toLeaderColumns, toOutputColumns, type ReportOutputLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -23,6 +23,15 @@ export function nodeOutputColumns(
     ...toOutputColumns(nodes, before, t("Before {0} crashes", crash.node), format),
     ...toOutputColumns(nodes, after, t("After {0} crashes", crash.node), format),
   ];
+}
+
+/** The `LEADER` lines in the files of a folder, with a column for each file. */
+export function leaderLinesInFiles(
+  view: FolderView,
+  format: FormatContext,
+): readonly OutputColumns[] {
+  const { nodes, lines } = readOutput(view, format);
+  return toLeaderColumns(nodes, lines, format);
 }
 
 /** Whether the node output in a folder shows the crash of a leader. */

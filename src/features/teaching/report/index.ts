@@ -1,4 +1,5 @@
 export type { Report } from "./model.ts";
+export { withoutAppendix } from "./page/appendix.ts";
 export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
 export { reportCss as reportStyles } from "./page/html-styles.ts";
 export {

@@ -18,6 +18,7 @@ export interface Report {
   /** A few short sentences about the run; empty if the source does not tell enough. */
   readonly summary: string;
   readonly labels: ReportLabels;
+  /** The main part, and then the appendix. */
   readonly sections: readonly Section[];
 }
 
@@ -32,6 +33,7 @@ export interface ReportLabels {
   /** Screen readers say this for the sign that marks an important line of node output. */
   readonly important: string;
   readonly answer: string;
+  readonly appendix: string;
   /** Tells those who open the report in a browser how to fill it in, and what to hand in. */
   readonly hint: string;
 }
@@ -39,6 +41,8 @@ export interface ReportLabels {
 export interface Section {
   readonly heading: string;
   readonly blocks: readonly Block[];
+  /** A PDF may leave out the appendix. So it has only details, and never an answer, a finding or a caveat. */
+  readonly isInAppendix?: true;
 }
 
 export type Block =
@@ -64,8 +68,6 @@ export interface Questions {
 
 export interface Figure {
   readonly kind: "figure";
-  /** Figures are numbered through the whole report, from 1 on. */
-  readonly number: number;
   readonly caption: string;
   /** Says what kind of picture it is, for people who cannot see it. The caption says what it shows. */
   readonly alternative: string;

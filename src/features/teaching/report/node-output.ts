@@ -95,6 +95,37 @@ export function toOutputColumns(
   return parts.map((part) => ({ kind: "output", caption: shown, columns: part }));
 }
 
+const leaderLine = /LEADER (?:=>|->|IS NOW NODE) |Leader is now: /;
+const startOrStopLine = /^(?:started with |crashed$|script ended$|stopped: )/;
+
+/**
+ * Gives each node a column with the lines that name its leader, and with its starts and stops. The lab's scripts
+ * print the same leader again and again, so a line is shown only if it differs from the one before.
+ */
+export function toLeaderColumns(
+  nodes: readonly string[],
+  lines: readonly ReportOutputLine[],
+  format: Pick<FormatContext, "t">,
+): readonly OutputColumns[] {
+  if (!lines.some(({ text }) => leaderLine.test(text))) return [];
+  const wanted = lines.filter(({ text }) => leaderLine.test(text) || startOrStopLine.test(text));
+  const changes = nodes.flatMap((node) => {
+    const own = wanted.filter((line) => line.node === node);
+    return own.filter(({ text }, at) => text !== own[at - 1]?.text);
+  });
+  const caption =
+    changes.length === wanted.length
+      ? format.t("Each node's LEADER lines")
+      : format.t("Each node's LEADER lines, without repeats");
+  const printing = nodes.filter((node) => changes.some((line) => line.node === node));
+  return toOutputColumns(
+    printing,
+    changes.map((line) => ({ ...line, status: "" })),
+    caption,
+    format,
+  );
+}
+
 /** Leaves out lines that only repeat others. */
 function unlike(lines: readonly ReportOutputLine[]): readonly ReportOutputLine[] {
   const counts = new Map<string, number>();

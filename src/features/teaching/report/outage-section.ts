@@ -4,8 +4,8 @@ import { leaderDownText } from "./node-down-texts.ts";
 import type { Section } from "./model.ts";
 import { formatNodeList } from "./node-lists.ts";
 import { formatTimeInRun, momentSortKey, type PartMoment } from "./run-parts.ts";
-import { clusterFigure, paragraph, type ReportContext } from "./run-sections.ts";
-import { areContiguousParts, type ReportDetails } from "./report-details.ts";
+import { clusterFigure, leaderLines, paragraph, type ReportContext } from "./run-sections.ts";
+import { areContiguousParts, type NodeDownEvent, type ReportDetails } from "./report-details.ts";
 
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
 export function outageSection(context: ReportContext): Section {
@@ -21,8 +21,9 @@ export function outageSection(context: ReportContext): Section {
   const running = [...nodes.values()].flatMap(({ id, life }) =>
     life.kind === "running" ? id : [],
   );
+  const crash = crashBefore(last, details);
   const texts = [
-    ...crashTexts(last, context),
+    crashText(crash, context),
     t("Of the {0} nodes, that leaves only {1}.", nodes.size, formatNodeList(running, format)),
     t(
       "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
@@ -46,6 +47,7 @@ export function outageSection(context: ReportContext): Section {
       paragraph(texts.join(" ")),
       clusterFigure(context, withOwnVote(node, last)),
       paragraph(end),
+      ...leaderLines(context, crash ?? last, recovery && toPartMoment(recovery, details)),
     ],
   };
 }
@@ -61,20 +63,18 @@ function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
 const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
-function crashTexts(moment: PartMoment, { details, format }: ReportContext): string[] {
+function crashBefore(moment: PartMoment, { downEvents }: ReportDetails): NodeDownEvent | undefined {
+  const crash = downEvents.findLast((each) => momentSortKey(each) < momentSortKey(moment));
+  return crash && areContiguousParts(crash.part, moment.part) ? crash : undefined;
+}
+
+function crashText(crash: NodeDownEvent | undefined, { format }: ReportContext): string {
   const { t, nameOf } = format;
-  const downEvent = details.downEvents.findLast(
-    (each) => momentSortKey(each) < momentSortKey(moment),
-  );
-  if (downEvent === undefined || !areContiguousParts(downEvent.part, moment.part)) {
-    return [t("Too many nodes have crashed.")];
-  }
-  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent, t)];
-  return [
-    downEvent.term === undefined
-      ? t("{0} goes down at {1}.", name, when)
-      : leaderDownText(downEvent, downEvent.term, when, format),
-  ];
+  if (crash === undefined) return t("Too many nodes have crashed.");
+  const when = formatTimeInRun(crash, t);
+  return crash.term === undefined
+    ? t("{0} goes down at {1}.", nameOf(crash.node), when)
+    : leaderDownText(crash, crash.term, when, format);
 }
 
 function timeOf({ part, seq }: PartMoment, { format }: ReportContext): string {

@@ -7,6 +7,7 @@ import { bareTimeText, roleText } from "../../../views/wording/index.ts";
 import {
   isImportantLine,
   outputExcerptOf,
+  toLeaderColumns,
   toOutputColumns,
   type ReportOutputLine,
 } from "./node-output.ts";
@@ -37,6 +38,12 @@ interface LineAtMoment {
   /** True if the columns leave the line out. */
   readonly isOfCrowd: boolean;
   readonly line: ReportOutputLine;
+}
+
+/** Without `from` it begins with the run, and without `to` it ends with the run. */
+interface OutputInterval {
+  readonly from?: PartMoment | undefined;
+  readonly to?: PartMoment | undefined;
 }
 
 /** The output of all nodes in the reported runs. The report shows excerpts from it. */
@@ -84,15 +91,32 @@ export class QuotedOutput {
     nodes: readonly string[],
     run: number,
     caption: string,
-    { from, to }: { readonly from?: PartMoment; readonly to?: PartMoment } = {},
+    interval: OutputInterval = {},
   ): readonly OutputColumns[] {
+    return this.#counted(
+      toOutputColumns(nodes, this.#linesIn(run, interval), caption, this.#format),
+    );
+  }
+
+  /** The same with only the `LEADER` lines. */
+  leaderColumns(
+    nodes: readonly string[],
+    run: number,
+    interval: OutputInterval,
+  ): readonly OutputColumns[] {
+    return this.#counted(toLeaderColumns(nodes, this.#linesIn(run, interval), this.#format));
+  }
+
+  #linesIn(run: number, { from, to }: OutputInterval): readonly ReportOutputLine[] {
     const [first, end] = [from ? momentSortKey(from) : 0, to ? momentSortKey(to) : Infinity];
-    const lines = this.#lines
+    return this.#lines
       .filter(
         (each) => each.run === run && each.order >= first && each.order < end && !each.isOfCrowd,
       )
       .map(({ line }) => line);
-    const blocks = toOutputColumns(nodes, lines, caption, this.#format);
+  }
+
+  #counted(blocks: readonly OutputColumns[]): readonly OutputColumns[] {
     for (const { columns } of blocks) for (const column of columns) this.#count(column.lines);
     return blocks;
   }

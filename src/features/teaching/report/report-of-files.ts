@@ -11,11 +11,17 @@ import type { Problem } from "../../../sources/text/index.ts";
 import { formatProblemMessage } from "../../../sources/files/node/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
-import { leadersTable, leaderTablesFromLogs, nodeOutputColumns } from "./file-output.ts";
+import {
+  leaderLinesInFiles,
+  leadersTable,
+  leaderTablesFromLogs,
+  nodeOutputColumns,
+} from "./file-output.ts";
 import { historyFromStoredLogs } from "./history-from-logs.ts";
 import type { Block, Report, Section, Table } from "./model.ts";
 import { nameOfNode as nameOf, storedNodeFiles } from "./node-files.ts";
 import { FigureRenderer } from "./figure-renderer.ts";
+import { appendixSection, inReadingOrder } from "./outline.ts";
 import { questionsSection } from "./questions.ts";
 import { reportLabels, type ReportOptions, type RunToReport } from "./report-of-run.ts";
 import { filesSection, omissionsSection, paragraph } from "./run-sections.ts";
@@ -40,11 +46,11 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
       blocks: [paragraph(limitsText(view, format)), ...nodesTable(view, format)],
     },
     {
-      heading: t("Node output"),
+      heading: t("The leaders"),
       blocks: [
         ...leadersTable(view, format),
         ...leaderTablesFromLogs(view, format),
-        ...nodeOutputColumns(view, format),
+        ...leaderLinesInFiles(view, format),
       ],
     },
     { heading: t("The entries"), blocks: entriesBlocks(lab, figures, format) },
@@ -52,6 +58,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     contradictionsSection(lab, format),
     ...(options.practice === undefined ? [] : [options.practice]),
     omissionsSection(leftOut, format),
+    appendixSection(t("Node output"), nodeOutputColumns(view, format)),
   ];
   return {
     title: title ?? t("Raft lab report"),
@@ -59,7 +66,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     date: null,
     summary: "",
     labels: reportLabels(t),
-    sections: sections.filter(({ blocks }) => blocks.length > 0),
+    sections: inReadingOrder(sections),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Report } from "./model.ts";
+import { inReadingOrder } from "./outline.ts";
 import { questionsSection } from "./questions.ts";
 import { reportLabels, type ReportOptions } from "./report-of-run.ts";
 
@@ -16,6 +17,6 @@ export function reportOfPractice(options: ReportOptions): Report {
     date: null,
     summary: "",
     labels: reportLabels(t),
-    sections: sections.filter(({ blocks }) => blocks.length > 0),
+    sections: inReadingOrder(sections),
   };
 }

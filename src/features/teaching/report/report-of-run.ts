@@ -6,10 +6,11 @@ import type { FolderView } from "../../../sources/files/index.ts";
 import { createNameLookup, type FormatContext } from "../../../views/wording/sentences/index.ts";
 import type { TraceMetadata } from "../../../trace/index.ts";
 import { timeText, unobservedStateNote } from "../../../views/wording/index.ts";
-import { catchUpSection } from "./catch-up-section.ts";
+import { catchUpSections } from "./catch-up-sections.ts";
 import type { Report, ReportLabels, Section } from "./model.ts";
 import { nodeFilesFromRun, storedNodeFiles } from "./node-files.ts";
 import { outageSection } from "./outage-section.ts";
+import { appendixSection, inReadingOrder } from "./outline.ts";
 import {
   formatTimeInRun,
   startsWithSavedState,
@@ -20,13 +21,14 @@ import { FigureRenderer, type DrawPicture } from "./figure-renderer.ts";
 import { questionsSection } from "./questions.ts";
 import {
   clusterSection,
-  entriesSection,
+  entriesSections,
   filesSection,
-  firstElectionSection,
-  historySection,
-  leaderChangeSection,
+  firstElectionSections,
+  historySections,
+  leaderChangeSections,
   omissionsSection,
-  outputSection,
+  outputSections,
+  paragraph,
   type ReportContext,
 } from "./run-sections.ts";
 import { scriptSections } from "./script-sections.ts";
@@ -82,8 +84,7 @@ export interface ReportOptions {
 export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const { title, name, t, questions = [], leftOut = [] } = options;
   const { about } = run;
-  const drawn = { count: 0 };
-  const content = reportContentByTask(run, (each) => runContent(each, options, drawn), t);
+  const content = reportContentByTask(run, (each) => runContent(each, options), t);
   const format: FormatContext = { t, nameOf: (id) => id };
   const sections = [
     questionsSection(questions, t),
@@ -97,25 +98,23 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     date: about === null || about.date === null ? null : dateText(about.date),
     summary: content.summary,
     labels: reportLabels(t),
-    sections: sections.filter(({ blocks }) => blocks.length > 0),
+    sections: inReadingOrder(sections),
   };
 }
 
-/** `drawn` counts the figures of the whole report. */
-function runContent(
-  run: RunToReport,
-  { t, draw }: ReportOptions,
-  drawn: { count: number },
-): RunReportContent {
+function runContent(run: RunToReport, { t, draw }: ReportOptions): RunReportContent {
   const { history, members: first, about, saved } = run;
   const details = collectReportDetails(partsToReport(run), saved?.lacksEnd ?? false);
   const format = { t, nameOf: namesIn(details) };
   const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
-  const figures = new FigureRenderer(
-    { history, members: first, format, draw, about: isOfScripts ? about.run : null },
-    drawn,
-  );
+  const figures = new FigureRenderer({
+    history,
+    members: first,
+    format,
+    draw,
+    about: isOfScripts ? about.run : null,
+  });
   const nodeOutputs = new QuotedOutput(details, format, isOfScripts);
   const context: ReportContext = { details, members, nodeOutputs, figures, format };
   const onDisk = run.files === null ? [] : storedNodeFiles(run.files);
@@ -123,19 +122,21 @@ function runContent(
     onDisk.length > 0 || history.isObserved ? onDisk : nodeFilesFromRun(details, members);
   const sections = [
     clusterSection(context, about?.run ?? null, saved !== undefined),
-    firstElectionSection(context),
-    leaderChangeSection(context),
+    ...firstElectionSections(context),
+    ...leaderChangeSections(context),
     outageSection(context),
-    catchUpSection(context),
-    outputSection(context, run.files),
+    ...outputSections(context, run.files),
     ...(about?.run?.kind === "ownNodes" && run.files !== null
       ? scriptSections(run.files, context)
       : []),
-    historySection(context),
-    entriesSection(context),
+    ...historySections(context),
+    ...entriesSections(context),
+    ...catchUpSections(context),
     filesSection(files, format),
     { heading: t("The rules of Raft"), blocks: findingsBlocks(details, run.verdicts, format) },
     ...(run.contradictions ?? []),
+    // This comes last, because it counts the lines that the other sections quote.
+    unquotedOutputSection(context),
   ];
   return {
     sections,
@@ -200,10 +201,9 @@ function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): 
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [], contradictions = [] }: RunToReport,
-  { details, nodeOutputs, format }: ReportContext,
+  { details, format }: ReportContext,
 ): readonly string[] {
   const { t } = format;
-  const { shown, all } = nodeOutputs.counts;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
   texts.push(...missing);
@@ -223,6 +223,12 @@ function leftOutTexts(
   const { length } = details.history.timeline.chapters;
   if (length > 1)
     texts.push(t("The recording contains {0} tests. This report is about one of them.", length));
+  return texts;
+}
+
+function unquotedOutputSection({ nodeOutputs, format: { t } }: ReportContext): Section {
+  const { shown, all } = nodeOutputs.counts;
+  const texts: string[] = [];
   if (nodeOutputs.hasHarmlessErrors) {
     texts.push(
       t(
@@ -239,7 +245,7 @@ function leftOutTexts(
       ),
     );
   }
-  return texts;
+  return appendixSection(t("The rest of the node output"), texts.map(paragraph));
 }
 
 export function reportLabels(t: FormatContext["t"]): ReportLabels {
@@ -251,6 +257,7 @@ export function reportLabels(t: FormatContext["t"]): ReportLabels {
     figure: t("Figure"),
     important: t("important"),
     answer: t("Answer"),
+    appendix: t("Appendix"),
     hint: t(
       "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. What you type in a browser is printed, but not saved.",
     ),

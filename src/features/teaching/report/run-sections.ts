@@ -18,10 +18,11 @@ import {
   logsCaption,
 } from "./captions.ts";
 import { leaderDownText, nodeDownHeading, nodeDownText } from "./node-down-texts.ts";
-import { nodeOutputColumns, showsLeaderCrash } from "./file-output.ts";
+import { leaderLinesInFiles, nodeOutputColumns, showsLeaderCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Figure, Section } from "./model.ts";
 import { compareNodeFiles, type StoredNodeFiles } from "./node-files.ts";
+import { appendixSection } from "./outline.ts";
 import {
   captionWithRun,
   commitAt,
@@ -146,25 +147,75 @@ export function clusterFigure(context: ReportContext, { part, seq }: PartMoment)
   return figureOf(context, part, { kind: "cluster", seq, caption });
 }
 
-/** The messages of an election from `start` on, if the history has them, and the cluster after it. */
-function electionFigures(
+/**
+ * Each node's `LEADER` lines from the event behind `start` on. They end when the leader that is `elected` goes
+ * down or is challenged, because a script may print the new leader seconds after the election.
+ */
+export function leaderLines(
+  context: ReportContext,
+  start: PartMoment,
+  elected: PartMoment | null,
+): readonly Block[] {
+  const { details, nodeOutputs, format } = context;
+  const [end] = [
+    ...details.downEvents.filter(({ wasLeader }) => wasLeader),
+    ...details.elections.flatMap(({ candidates }) => candidates.slice(0, 1)),
+  ]
+    .filter((each) => elected !== null && momentSortKey(each) > momentSortKey(elected))
+    .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
+  const interval = { from: momentBefore(start), to: end && momentBefore(end) };
+  const isOneRun = elected === null || elected.part.run === start.part.run;
+  return (isOneRun ? [start] : [start, elected]).flatMap(({ part }) =>
+    nodeOutputs
+      .leaderColumns(nodeNames(context), part.run, interval)
+      .map((block) => ({ ...block, caption: captionWithRun(part, block.caption, format.t) })),
+  );
+}
+
+function momentBefore({ part, seq }: PartMoment): PartMoment {
+  return { part, seq: seq - 1 };
+}
+
+function nodeNames({ details, members, format }: ReportContext): readonly string[] {
+  const { nodes } = details.history.moment(details.to).view;
+  return [...new Set([...members.map(({ id }) => id), ...nodes.keys()])].map(format.nameOf);
+}
+
+/** The cluster after an election, and what the nodes have printed about it from `start` on. */
+function electionBlocks(
+  context: ReportContext,
+  won: ElectionWithWinner,
+  start: PartMoment = { part: won.leader.part, seq: won.leader.part.from },
+): readonly Block[] {
+  const { leader } = won;
+  const seq = wasElectedBeforeRecording(won) ? leader.seq : leaderKnownToAllAt(won);
+  return [clusterFigure(context, { ...leader, seq }), ...leaderLines(context, start, leader)];
+}
+
+function electionDetails(
+  { format }: ReportContext,
+  { term }: ElectionWithWinner,
+  blocks: readonly Block[],
+): Section {
+  return appendixSection(format.t("The election in term {0}, step by step", term), blocks);
+}
+
+/** The messages of an election from `start` on, if the history has them. */
+function messageFigures(
   context: ReportContext,
   won: ElectionWithWinner,
   start: NodeMoment = won.candidates[0] ?? won.leader,
   captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), context.format),
 ): readonly Figure[] {
-  if (wasElectedBeforeRecording(won)) return [clusterFigure(context, won.leader)];
+  if (wasElectedBeforeRecording(won)) return [];
   const { part } = won.leader;
   const seq = leaderKnownToAllAt(won);
   const whole = figureTimeSpan(part.history, start.part === part ? start : part.history.start, seq);
   const span = context.figures.of(part).shownSpan(whole, seq);
-  return [
-    figureOf(context, part, { kind: "time", seq, span, caption: captionOf(span) }),
-    clusterFigure(context, { part, seq }),
-  ];
+  return [figureOf(context, part, { kind: "time", seq, span, caption: captionOf(span) })];
 }
 
-export function firstElectionSection(context: ReportContext): Section {
+export function firstElectionSections(context: ReportContext): readonly Section[] {
   const { details, format } = context;
   const { t } = format;
   const heading = t("The first election");
@@ -174,28 +225,31 @@ export function firstElectionSection(context: ReportContext): Section {
       details.gaps === 0
         ? t("No leader was elected in this run.")
         : t("No leader is elected in the part of the cluster's history that was kept.");
-    return { heading, blocks: [paragraph(text)] };
+    return [{ heading, blocks: [paragraph(text)] }];
   }
-  const figures = electionFigures(context, first);
-  if (isFirstElection(first)) return { heading, blocks: figures };
+  const blocks = electionBlocks(context, first);
+  const steps = electionDetails(context, first, messageFigures(context, first));
+  if (isFirstElection(first)) {
+    return [{ heading, blocks: [paragraph(electionText(first, format)), ...blocks] }, steps];
+  }
   const text =
     wasElectedBeforeRecording(first) && details.parts.length === 1
       ? t("The beginning of the run was not kept, so the first election is missing.")
       : t(
           "An earlier part of the cluster's history is missing, and it may have had other leaders.",
         );
-  return { heading: t("The earliest known leader"), blocks: [paragraph(text), ...figures] };
+  return [{ heading: t("The earliest known leader"), blocks: [paragraph(text), ...blocks] }, steps];
 }
 
 /**
  * Tells what happened after the first leader: its crash and the next election, or that no other node was
  * elected.
  */
-export function leaderChangeSection(context: ReportContext): Section {
+export function leaderChangeSections(context: ReportContext): readonly Section[] {
   const { details, format } = context;
   const { t, nameOf } = format;
   const change = findLeaderChangeToReport(details);
-  if (change === undefined) return withoutLeaderChange(context);
+  if (change === undefined) return [withoutLeaderChange(context)];
   if (change.across !== "nothing") return interruptedLeaderChange(context, change);
   const { before, next, downEvent } = change;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
@@ -227,23 +281,23 @@ export function leaderChangeSection(context: ReportContext): Section {
         ? t("No candidate wins the term in between.")
         : t("No candidate wins the {0} terms in between.", terms - 1);
   const reasons = whyTexts(context, before.leader, next.leader);
-  return {
-    heading,
-    blocks: [
-      paragraph([first, ...(downEvent === null ? [] : [second]), lost].join(" ").trim()),
+  const text = [first, ...(downEvent === null ? [] : [second]), lost].join(" ").trim();
+  return [
+    { heading, blocks: [paragraph(text), ...electionBlocks(context, next, start)] },
+    electionDetails(context, next, [
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
-      ...electionFigures(context, next, start, ({ from }) =>
+      ...messageFigures(context, next, start, ({ from }) =>
         leaderChangeText(details, change, from, format),
       ),
-    ],
-  };
+    ]),
+  ];
 }
 
 /** A change of the leader across a start of the cluster, or across a gap. Its duration means nothing. */
 function interruptedLeaderChange(
   context: ReportContext,
   { before, next, downEvent, across }: ReportedLeaderChange,
-): Section {
+): readonly Section[] {
   const { t, nameOf } = context.format;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const texts = [
@@ -262,10 +316,16 @@ function interruptedLeaderChange(
     across === "gap"
       ? [t("A later leader"), t("{0} and a later leader", ofDownEvent)]
       : [t("The next leader"), t("{0} and the next election", ofDownEvent)];
-  return {
-    heading: headings[downEvent === null ? 0 : 1] ?? "",
-    blocks: [paragraph(texts.join(" ")), ...electionFigures(context, next)],
-  };
+  return [
+    {
+      heading: headings[downEvent === null ? 0 : 1] ?? "",
+      blocks: [
+        paragraph(texts.join(" ")),
+        ...electionBlocks(context, next, downEvent ?? undefined),
+      ],
+    },
+    electionDetails(context, next, messageFigures(context, next)),
+  ];
 }
 
 function withoutLeaderChange(context: ReportContext): Section {
@@ -294,7 +354,11 @@ function withoutLeaderChange(context: ReportContext): Section {
   const part = details.parts.findLast(({ run }) => run === downEvent.part.run) ?? downEvent.part;
   return {
     heading: nodeDownHeading(downEvent, format),
-    blocks: [paragraph(texts.join(" ")), clusterFigure(context, { part, seq: part.to })],
+    blocks: [
+      paragraph(texts.join(" ")),
+      clusterFigure(context, { part, seq: part.to }),
+      ...leaderLines(context, downEvent, null),
+    ],
   };
 }
 
@@ -302,16 +366,15 @@ function withoutLeaderChange(context: ReportContext): Section {
  * Shows each node's output before and after the crash of the leader. If the history lacks that crash, the files on
  * disk may have it.
  */
-export function outputSection(
-  { details, members, nodeOutputs, format }: ReportContext,
+export function outputSections(
+  context: ReportContext,
   files: FolderView | null,
-): Section {
-  const { t, nameOf } = format;
-  const { to, parts } = details;
+): readonly Section[] {
+  const { details, nodeOutputs, format } = context;
+  const { t } = format;
+  const { parts } = details;
   const heading = t("Node output");
-  const nodes = [
-    ...new Set([...members.map(({ id }) => id), ...details.history.moment(to).view.nodes.keys()]),
-  ].map(nameOf);
+  const nodes = nodeNames(context);
   const change = findLeaderChangeToReport(details);
   const downEvent = change?.downEvent ?? findCrashWithoutSuccessor(details);
   const ofRun = (part: ReportedPart) =>
@@ -329,20 +392,25 @@ export function outputSection(
       ...nodeOutputs.columns(nodes, part.run, captioned(after), { from: downEvent }),
       ...(heir.run === part.run ? [] : ofRun(heir)),
     ];
-    return { heading, blocks };
+    return [appendixSection(heading, blocks)];
   }
   if (files !== null && !details.history.isObserved && showsLeaderCrash(files, format)) {
     const text =
       parts.length === 1 && details.gaps === details.last.gaps
         ? t("This output comes from the node files, which go further back than the run.")
         : t("This output comes from the node files, which show more than the runs that were kept.");
-    return { heading, blocks: [paragraph(text), ...nodeOutputColumns(files, format)] };
+    const leaders = leaderLinesInFiles(files, format);
+    return [
+      {
+        heading: t("The leaders"),
+        blocks: leaders.length === 0 ? [] : [paragraph(text), ...leaders],
+      },
+      appendixSection(heading, [paragraph(text), ...nodeOutputColumns(files, format)]),
+    ];
   }
   const [first = details.last] = parts;
-  return {
-    heading,
-    blocks: [...ofRun(first), ...(first.run === details.last.run ? [] : ofRun(details.last))],
-  };
+  const ofLast = first.run === details.last.run ? [] : ofRun(details.last);
+  return [appendixSection(heading, [...ofRun(first), ...ofLast])];
 }
 
 const maxReasons = 6;
@@ -377,7 +445,7 @@ function whyTexts(
 const maxIncidents = 16;
 
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
-export function historySection(context: ReportContext): Section {
+export function historySections(context: ReportContext): readonly Section[] {
   const { details, format } = context;
   const { t } = format;
   const { parted } = details;
@@ -390,17 +458,19 @@ export function historySection(context: ReportContext): Section {
     ? t("Stops, restarts and network changes")
     : t("Crashes, restarts and network changes");
   const left = groups.length - rows.length;
-  return {
-    heading: t("Elections and faults"),
-    blocks: [
-      ...electionsTable(details, format),
+  return [
+    {
+      heading: t("The partition"),
+      blocks: parted === null ? [] : [clusterFigure(context, parted)],
+    },
+    { heading: t("The terms and their leaders"), blocks: electionsTable(details, format) },
+    appendixSection(t("Faults"), [
       ...(rows.length === 0
         ? []
         : [withRunColumn({ kind: "table", caption, columns, rows }, parts, format)]),
       ...(left > 0 ? [paragraph(t("The table leaves out {0} later events.", left))] : []),
-      ...(parted === null ? [] : [clusterFigure(context, parted)]),
-    ],
-  };
+    ]),
+  ];
 }
 
 type Group = readonly [Incident, ...Incident[]];
@@ -431,7 +501,7 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
   return groups;
 }
 
-export function entriesSection(context: ReportContext): Section {
+export function entriesSections(context: ReportContext): readonly Section[] {
   const { details, nodeOutputs, format } = context;
   const { t } = format;
   const { history, to, last } = details;
@@ -440,14 +510,19 @@ export function entriesSection(context: ReportContext): Section {
   const write = firstWrite(details);
   const about =
     write && captionWithRun(write.part, t("Node output about entry {0}", write.index), t);
-  return {
-    heading: t("The entries"),
-    blocks: [
-      figureOf(context, last, { kind: "logs", seq: to, caption }),
-      ...entriesTable(details, commit, format),
-      ...(write && about ? nodeOutputs.of(write.part, write.events, about) : []),
-    ],
-  };
+  return [
+    {
+      heading: t("The entries"),
+      blocks: [
+        figureOf(context, last, { kind: "logs", seq: to, caption }),
+        ...entriesTable(details, commit, format),
+      ],
+    },
+    appendixSection(
+      t("One entry, step by step"),
+      write && about ? nodeOutputs.of(write.part, write.events, about) : [],
+    ),
+  ];
 }
 
 export function filesSection(files: readonly StoredNodeFiles[], format: FormatContext): Section {

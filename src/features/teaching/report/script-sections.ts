@@ -1,8 +1,9 @@
 import { groupBy } from "../../../platform/index.ts";
 import type { FolderView } from "../../../sources/files/index.ts";
 import { taskNumberOfOutputFile } from "../../../sources/text/index.ts";
-import { nodeOutputColumns } from "./file-output.ts";
+import { leaderLinesInFiles, nodeOutputColumns } from "./file-output.ts";
 import type { Section } from "./model.ts";
+import { appendixSection } from "./outline.ts";
 import { paragraph, type ReportContext } from "./run-sections.ts";
 
 /** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
@@ -17,17 +18,22 @@ export function scriptSections(
     // An earlier task may have the very same lines.
     const isEarlier = tasks.some(([other]) => other > task && other !== Infinity);
     if (!isEarlier && ofTask.every(({ text }) => nodeOutputs.hasLinesOf(text))) return [];
-    return {
-      heading:
+    const view = { ...files, nodeOutputs: ofTask };
+    const note = isEarlier
+      ? [paragraph(t("These files are from another run, which the figures do not show."))]
+      : [];
+    const leaders = leaderLinesInFiles(view, format);
+    return [
+      {
+        heading: task === Infinity ? t("The leaders") : t("The leaders in task {0}", task),
+        blocks: leaders.length === 0 ? [] : [...note, ...leaders],
+      },
+      appendixSection(
         task === Infinity
           ? t("What the scripts wrote")
           : t("What the scripts of task {0} wrote", task),
-      blocks: [
-        ...(isEarlier
-          ? [paragraph(t("These files are from another run, which the figures do not show."))]
-          : []),
-        ...nodeOutputColumns({ ...files, nodeOutputs: ofTask }, format),
-      ],
-    };
+        [...note, ...nodeOutputColumns(view, format)],
+      ),
+    ];
   });
 }

@@ -13,7 +13,13 @@ import {
   type KnownCommit,
   type ReportedPart,
 } from "./run-parts.ts";
-import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
+import {
+  areContiguousParts,
+  findingsOf,
+  type Election,
+  type NodeMoment,
+  type ReportDetails,
+} from "./report-details.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
 const maxRows = 24;
@@ -58,16 +64,25 @@ export function membersTable(
   return withoutEmptyColumns({ kind: "table", caption, columns, rows });
 }
 
-/** One row for each election, in order of time. */
-export function electionsTable(
+/** An election, or an attempt at one. */
+interface HeldElection extends Omit<Election, "gaps"> {
+  /** The text in the place of the leader, if the election has none. */
+  readonly without: string;
+  /** False if the election has a winner, or if a gap may hide one. */
+  readonly isLost: boolean;
+  readonly nodeMoment: NodeMoment;
+}
+
+type ElectionSeries = readonly [HeldElection, ...HeldElection[]];
+
+function heldElections(
   { elections, attempts }: ReportDetails,
-  format: FormatContext,
-): readonly Block[] {
-  const { t } = format;
-  const held = [
-    ...elections.map((each) => ({ ...each, without: t("none") })),
-    ...attempts.map(({ isLost, ...each }) => {
-      const without = isLost ? t("not elected") : t("unknown");
+  { t }: FormatContext,
+): readonly HeldElection[] {
+  return [
+    ...elections.map((each) => ({ ...each, without: t("none"), isLost: each.leader === null })),
+    ...attempts.map((each) => {
+      const without = each.isLost ? t("not elected") : t("unknown");
       return { ...each, leader: null, votes: [], without };
     }),
   ]
@@ -76,9 +91,31 @@ export function electionsTable(
       return nodeMoment === undefined ? [] : [{ ...each, nodeMoment }];
     })
     .toSorted((one, other) => momentSortKey(one.nodeMoment) - momentSortKey(other.nodeMoment));
-  // If there are too many elections, only those with a winner are shown.
-  const won = held.filter(({ leader }) => leader !== null);
-  const shown = held.length <= maxRows ? held : won.slice(-maxRows);
+}
+
+/** Groups the failed elections that follow each other in one run. Any other election is a series of one. */
+function inSeries(held: readonly HeldElection[]): readonly ElectionSeries[] {
+  const all: [HeldElection, ...HeldElection[]][] = [];
+  for (const election of held) {
+    const series = all.at(-1);
+    const goesOn =
+      election.isLost &&
+      series?.[0].isLost === true &&
+      areContiguousParts(series[0].nodeMoment.part, election.nodeMoment.part);
+    if (goesOn) series.push(election);
+    else all.push([election]);
+  }
+  return all;
+}
+
+/** One row for each election or series of failed elections, in order of time. */
+export function electionsTable(details: ReportDetails, format: FormatContext): readonly Block[] {
+  const { t } = format;
+  const held = heldElections(details, format);
+  const all = inSeries(held);
+  // If there are too many rows, only the elections with a winner are shown.
+  const won = all.filter(([{ leader }]) => leader !== null);
+  const shown = all.length <= maxRows ? all : won.slice(-maxRows);
   if (shown.length === 0) return [];
   const table = withRunColumn(
     {
@@ -93,12 +130,12 @@ export function electionsTable(
         { title: t("Elected"), looks: "number" },
         { title: t("Duration"), looks: "number" },
       ],
-      rows: shown.map((election) => electionRow(election, election.without, format)),
+      rows: shown.map((series) => seriesRow(series, format)),
     },
-    shown.map(({ nodeMoment }) => nodeMoment.part),
+    shown.map(([{ nodeMoment }]) => nodeMoment.part),
     format,
   );
-  if (shown.length === held.length) return [table];
+  if (shown.length === all.length) return [table];
   const count = held.length - shown.length;
   const text =
     shown.length === won.length && count > 1
@@ -128,10 +165,19 @@ function leftOutText(count: number, { t }: FormatContext): string {
     : t("The table leaves out {0} elections.", count);
 }
 
-/** `without` stands in the place of the leader if the election has none. */
+function seriesRow(series: ElectionSeries, format: FormatContext): string[] {
+  const [first] = series;
+  if (series.length === 1) return electionRow(first, format);
+  const terms = series.map(({ term }) => term).toSorted((one, other) => one - other);
+  const nodes = new Set(series.flatMap(({ candidates }) => candidates.map(({ node }) => node)));
+  const range = [...new Set([terms[0], terms.at(-1)])].join("–");
+  const result = format.t("no winner in {0} elections", series.length);
+  const begins = timeText(first.nodeMoment.time, 10);
+  return [range, formatNodeList([...nodes], format), result, "", begins, "", ""];
+}
+
 function electionRow(
-  { term, candidates, votes, leader }: Omit<Election, "gaps">,
-  without: string,
+  { term, candidates, votes, leader, without }: HeldElection,
   format: FormatContext,
 ): string[] {
   const [first] = candidates;
@@ -189,7 +235,7 @@ export function entriesTable(
     kind: "table",
     caption: t("Entries"),
     columns: [
-      { title: t("Entry"), looks: "number" },
+      { title: t("Index"), looks: "number" },
       { title: t("Term"), looks: "number" },
       { title: t("Command"), looks: "code" },
       { title: t("Written by") },

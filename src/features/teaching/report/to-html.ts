@@ -11,6 +11,7 @@ import type {
   Section,
   Table,
 } from "./model.ts";
+import { figureNumber, splitAtAppendix } from "./outline.ts";
 import { fieldHtml, questionHtml } from "./page/fields.ts";
 import { escapeHtmlText as text } from "./page/escape-html.ts";
 import { pageHtml } from "./page/page-html.ts";
@@ -26,12 +27,14 @@ export function toHtml(report: Report, embedded: readonly string[] = []): string
     field(labels.date, date),
     field(labels.studentNumber, studentNumber),
   ].join("");
+  const { main, appendix } = splitAtAppendix(sections);
   const body = [
     "<main>",
     ...(warning === undefined ? [] : [`<p class="warning">${text(warning)}</p>`]),
     `<header><h1>${text(title)}</h1><dl>${fields}</dl><p class="hint">${text(labels.hint)}</p></header>`,
     ...(summary === "" ? [] : [`<p class="summary">${prose(summary)}</p>`]),
-    ...sections.map((section) => sectionHtml(section, labels)),
+    ...main.map((section) => sectionHtml(section, report)),
+    ...appendixHtml(appendix, report),
     "</main>",
     ...embedded,
   ];
@@ -47,12 +50,21 @@ function field(label: string, value: string | null): string {
   return `<div><dt>${text(label)}</dt><dd>${fieldHtml(label, value ?? "")}</dd></div>`;
 }
 
-function sectionHtml({ heading, blocks }: Section, labels: ReportLabels): string {
-  const parts = blocks.map((block) => blockHtml(block, labels));
+function appendixHtml(sections: readonly Section[], report: Report): readonly string[] {
+  if (sections.length === 0) return [];
+  return [
+    `<div class="appendix"><h1>${text(report.labels.appendix)}</h1>`,
+    ...sections.map((section) => sectionHtml(section, report)),
+    "</div>",
+  ];
+}
+
+function sectionHtml({ heading, blocks }: Section, report: Report): string {
+  const parts = blocks.map((block) => blockHtml(block, report));
   return `<section>\n<h2>${text(heading)}</h2>\n${parts.join("\n")}\n</section>`;
 }
 
-function blockHtml(block: Block, labels: ReportLabels): string {
+function blockHtml(block: Block, report: Report): string {
   switch (block.kind) {
     case "paragraph":
       return `<p>${prose(block.text)}</p>`;
@@ -63,11 +75,11 @@ function blockHtml(block: Block, labels: ReportLabels): string {
       return block.isNumbered === true ? `<ol>${items}</ol>` : `<ul>${items}</ul>`;
     }
     case "figure":
-      return figureHtml(block, labels);
+      return figureHtml(block, figureNumber(block, report), report.labels);
     case "table":
       return tableHtml(block);
     case "nodeOutput":
-      return nodeOutputHtml(block, labels);
+      return nodeOutputHtml(block, report.labels);
     case "output":
       return outputHtml(block);
     case "files":
@@ -85,7 +97,8 @@ function blockHtml(block: Block, labels: ReportLabels): string {
 }
 
 function figureHtml(
-  { number, caption, alternative, picture }: Figure,
+  { caption, alternative, picture }: Figure,
+  number: number,
   labels: ReportLabels,
 ): string {
   const { svg, width, height } = picture;

@@ -10,8 +10,10 @@ import type {
   Questions,
   Report,
   ReportLabels,
+  Section,
   Table,
 } from "./model.ts";
+import { figureNumber, figuresIn, splitAtAppendix } from "./outline.ts";
 import { sanitizeStudentInput } from "./page/escape-html.ts";
 
 /** A report as a Markdown text, which the student goes on editing, and its pictures as separate files. */
@@ -29,16 +31,19 @@ export function toMarkdown(report: Report, folder: string): MarkdownReport {
     `**${inline(labels.studentNumber)}:** ${typedLines(studentNumber).join(" ")}`.trimEnd(),
     ...(summary === "" ? [] : [inline(summary)]),
   ];
-  const parts = sections.flatMap(({ heading, blocks }) => [
+  const sectionText = ({ heading, blocks }: Section) => [
     `## ${inline(heading)}`,
-    ...blocks.flatMap((block) => blockText(block, folder, labels)),
-  ]);
-  const figures = sections.flatMap(({ blocks }) =>
-    blocks.filter((block) => block.kind === "figure"),
-  );
+    ...blocks.flatMap((block) => blockText(block, folder, report)),
+  ];
+  const { main, appendix } = splitAtAppendix(sections);
+  const parts = [
+    ...main.flatMap(sectionText),
+    ...(appendix.length === 0 ? [] : [`# ${inline(labels.appendix)}`]),
+    ...appendix.flatMap(sectionText),
+  ];
   return {
     text: `${[`# ${inline(title)}`, ...about, ...parts].join("\n\n")}\n`,
-    pictures: figures.map(({ number, picture }) => ({ name: fileOf(number), picture })),
+    pictures: figuresIn(report).map(({ picture }, at) => ({ name: fileOf(at + 1), picture })),
   };
 }
 
@@ -46,7 +51,8 @@ function fileOf(figure: number): string {
   return `figure-${figure}.svg`;
 }
 
-function blockText(block: Block, folder: string, labels: ReportLabels): readonly string[] {
+function blockText(block: Block, folder: string, report: Report): readonly string[] {
+  const { labels } = report;
   switch (block.kind) {
     case "paragraph":
       return [inline(block.text)];
@@ -57,7 +63,8 @@ function blockText(block: Block, folder: string, labels: ReportLabels): readonly
       return [block.items.map((item, at) => `${sign(at)} ${inline(item)}`).join("\n")];
     }
     case "figure": {
-      const { number, caption, alternative } = block;
+      const { caption, alternative } = block;
+      const number = figureNumber(block, report);
       const path = [...folder.split("/"), fileOf(number)].map(encodeURIComponent).join("/");
       const image = `![${inline(alternative)}](${path})`;
       return [image, `**${inline(labels.figure)} ${number}.** ${inline(caption)}`];

@@ -1,5 +1,6 @@
 import type { Translate } from "../../../views/wording/index.ts";
 import type { Block, Report, Section } from "./model.ts";
+import { inReadingOrder } from "./outline.ts";
 import { isAnswerField, type ReportField, type StudentAnswer } from "./page/fields.ts";
 import { escapeHtmlText } from "./page/escape-html.ts";
 
@@ -32,7 +33,7 @@ export function withStudentInput(
       report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? report.likelyName ?? null,
     studentNumber: filled.find(({ kind }) => kind === "studentNumber")?.text ?? "",
     date: isDateTyped ? date : (report.date ?? date ?? null),
-    sections: left.length === 0 ? sections : [...sections, earlierSection(left, t)],
+    sections: left.length === 0 ? sections : inReadingOrder([...sections, earlierSection(left, t)]),
   };
 }
 

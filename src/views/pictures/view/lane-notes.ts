@@ -81,7 +81,8 @@ function notesOf(
     if (scale.at(to) - x < 1 && to < picture.timeline.end) continue;
     const isNewTerm = term !== known && term > 0;
     known = term;
-    const short = `t${term === 0 && isLogPlayback(picture.source) ? "?" : term}`;
+    const number = term === 0 && isLogPlayback(picture.source) ? "?" : term;
+    const [long, short] = [t("term {0}", number), `t${number}`];
     if (what === "down") {
       notes.push({
         x: hasStart ? x + 8 : x,
@@ -89,9 +90,9 @@ function notesOf(
         texts: [downLegendText(picture.source, t)],
       });
     } else if (what === "leader" || what === "candidate") {
-      const texts = [`${what === "leader" ? t("leader") : t("candidate")} ${short}`, short];
+      const texts = [`${what === "leader" ? t("leader") : t("candidate")}, ${long}`, long, short];
       notes.push({ x, above: aboveVotes, texts });
-    } else if (isNewTerm) notes.push({ x, above: near, texts: [short] });
+    } else if (isNewTerm) notes.push({ x, above: near, texts: [long, short] });
   }
   return notes;
 }

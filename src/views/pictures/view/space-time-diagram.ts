@@ -146,9 +146,9 @@ function shapeOf({ nodes }: Picture, width: number): TimelineDimensions {
 function itemsOf(context: TimelineLanesContext, last: number, t: Translate): readonly LegendItem[] {
   const messages = timelineMessagesOf(context).filter(({ start }) => start.x < last - 1);
   const texts = {
-    entries: t("AppendEntries"),
+    entries: t("entries"),
     heartbeat: t("heartbeat"),
-    request: t("RequestVote"),
+    request: t("vote request"),
     reply: t("reply"),
   };
   const found = Object.entries(texts).flatMap(([look, text]) => {
@@ -161,7 +161,7 @@ function itemsOf(context: TimelineLanesContext, last: number, t: Translate): rea
   const refused = votes.find(({ flight }) => flight.success === false);
   return [
     ...found,
-    ...(lost === undefined ? [] : [messageItem(lost, t("lost message"))]),
+    ...(lost === undefined ? [] : [messageItem(lost, t("lost"))]),
     ...(granted === undefined ? [] : [ballotItem(granted, t("vote"))]),
     ...(refused === undefined ? [] : [ballotItem(refused, t("vote refused"))]),
     ...rulesOf(context, t),

@@ -8,7 +8,16 @@ import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { embeddedFiles, htmlOfReport } from "../../../../src/sources/saved/index.ts";
 import { detectReportFormat } from "../../../../src/sources/text/index.ts";
-import { typedIn, writeReport } from "../../../../src/features/teaching/report/index.ts";
+import {
+  printPdf,
+  typedIn,
+  withoutAppendix,
+  writeReport,
+} from "../../../../src/features/teaching/report/index.ts";
+import { toHtml } from "../../../../src/features/teaching/report/to-html.ts";
+import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { standardLab } from "../unit/report/reported-run.ts";
 import { chromiumPath, launchChromium } from "../../../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { findAxeViolations } from "../../../panel/axe.ts";
@@ -111,4 +120,13 @@ test("the PDF of somebody's report is printed without running or loading anythin
   assert.equal(await readFile(outcome.keptAs ?? "", "utf8"), "my own work");
   const again = await writeReport({ source, folder: null, out, replaces: true, strings: {} });
   assert.deepEqual({ ...again, figures: 0 }, { ...outcome, figures: 0, keptAs: null });
+});
+
+test("the main part of the standard lab takes five pages at most", async () => {
+  const { draw } = await loadPictureRenderer();
+  const out = join(folder, "main.pdf");
+  const main = withoutAppendix(toHtml(standardLab().report({}, { draw })));
+  await printPdf(main, out, { browser: chromiumPath(), t: inEnglish });
+  const pages = (await readFile(out, "latin1")).match(/\/Type \/Page\b/g) ?? assert.fail();
+  assert(pages.length <= 5, `${pages.length} pages`);
 });

@@ -69,6 +69,10 @@ suite(`the editor of reports in VS Code ${version}`, () => {
 
   test("one button saves a PDF, and one downloads the file", async () => {
     await press("Save as PDF");
+    await workbench.page
+      .locator(".quick-input-list")
+      .getByText("Main part", { exact: true })
+      .click();
     await workbench.page.getByText("The PDF is saved as lab-report.pdf.").first().waitFor();
     assert.match(await readFile(path("lab-report.pdf"), "latin1"), /^%PDF-/);
     const downloading = workbench.page.waitForEvent("download");

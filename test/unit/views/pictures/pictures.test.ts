@@ -103,7 +103,14 @@ longTest("a cluster that is too large for a ring is drawn as rows", () => {
 longTest("a space-time diagram tells who stood, who voted and who led in which term", () => {
   const span = { from: 11_500, to: 13_500 };
   const picture = pictureOf("election", { kind: "time", span });
-  hasTexts(picture, ["candidate t3", "leader t3", "crashed", "vote", "vote refused", "12.0 s"]);
+  hasTexts(picture, [
+    "candidate, term 3",
+    "leader, term 3",
+    "crashed",
+    "vote",
+    "vote refused",
+    "12.0 s",
+  ]);
   assert(picture.svg.includes("12.622 s: node4 becomes leader in term 3"));
 });
 
@@ -121,7 +128,7 @@ test("the time in which all wait for an election is cut short, and the diagram s
     texts.some((text) => /^\d\.\d s later$/.test(text)),
     texts.join(", "),
   );
-  hasTexts(whole, ["crashed", "candidate t2", "t2"]);
+  hasTexts(whole, ["crashed", "candidate, term 2", "term 2"]);
   // The times are in ascending order.
   const times = texts.filter((text) => /^[\d.]+ s$/.test(text)).map((text) => parseFloat(text));
   assert.deepEqual(
@@ -133,8 +140,8 @@ test("the time in which all wait for an election is cut short, and the diagram s
 
 test("messages are left out where only some of them are known", () => {
   const lanes = pictureOf("normal", { kind: "time", span: { from: 0, to: 4000 } });
-  assert(textsIn(lanes).includes("leader t1"));
-  assert(!textsIn(lanes).includes("RequestVote"));
+  assert(textsIn(lanes).includes("leader, term 1"));
+  assert(!textsIn(lanes).includes("vote request"));
   hasTexts(lanes, ["Messages are not shown."]);
 });
 

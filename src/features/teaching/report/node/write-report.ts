@@ -20,6 +20,7 @@ import { pathExists, writeAtomically } from "../../../../platform/node/index.ts"
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersFile } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
+import { figuresIn } from "../outline.ts";
 import { fieldsIn, isAnswerField, type ReportField } from "../page/fields.ts";
 import { extractReportTitle } from "../page/sanitize-page.ts";
 import { hasValidChecksum, withChecksum } from "../page/checksum.ts";
@@ -263,7 +264,12 @@ async function writeHtml(
   const moved = fieldsIn(html).filter(
     ({ kind, label }) => kind === "earlierAnswer" && asked.has(label),
   );
-  return { kind: "written", figures: figuresIn(report), earlierAnswers: moved.length, keptAs };
+  return {
+    kind: "written",
+    figures: figuresIn(report).length,
+    earlierAnswers: moved.length,
+    keptAs,
+  };
 }
 
 /**
@@ -286,10 +292,6 @@ async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome
   // The text is written last. So if it exists, all of its pictures exist, too.
   await writeAtomically(out, text);
   return { kind: "written", figures: pictures.length, earlierAnswers: 0, keptAs };
-}
-
-function figuresIn({ sections }: Report): number {
-  return sections.flatMap(({ blocks }) => blocks).filter(({ kind }) => kind === "figure").length;
 }
 
 /** The folder for the pictures of a Markdown report. It lies beside the report. */

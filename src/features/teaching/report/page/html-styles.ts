@@ -55,6 +55,7 @@ dd { margin: 0; }
 .typed:focus-visible, .wide:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
 .hint { color: var(--quiet); font-size: 0.875rem; margin: 0.75rem 0 0; }
 .warning { margin: 0 0 1.25rem; padding: 0.6rem 0.9rem; border: 2px solid var(--accent); background: var(--mark); font-weight: 600; }
+.appendix { margin-top: 4rem; }
 .summary { margin: 1.25rem 0 0; }
 .questions > li { margin: 0 0 1.25rem; }
 .questions > li > p { margin: 0 0 0.25rem; font-weight: 600; }
@@ -113,12 +114,12 @@ p.gap { color: var(--quiet); font-style: italic; }
 }
 @page { size: A4; margin: 18mm 17mm 20mm; @bottom-right { content: counter(page) " / " counter(pages); font: 9pt system-ui, sans-serif; } }
 @media print {
-  body { font-size: 10.5pt; line-height: 1.4; }
+  body { font-size: 10pt; line-height: 1.4; }
   main { max-width: none; padding: 0; }
   h1 { font-size: 20pt; }
-  h2 { font-size: 14pt; margin: 6mm 0 2mm; padding-top: 2.5mm; }
+  h2 { font-size: 13pt; margin: 4.5mm 0 1.5mm; padding-top: 2mm; }
   p, ul { margin: 1mm 0 2.5mm; }
-  figure { margin: 3mm 0 4mm; }
+  figure { margin: 2mm 0 3mm; }
   figure .wide { padding: 1mm; }
   figcaption { margin-top: 1.5mm; }
   table { font-size: 9pt; }
@@ -131,8 +132,15 @@ p.gap { color: var(--quiet); font-style: italic; }
   .stored { gap: 2mm; }
   .file h4, .file p { font-size: 8pt; line-height: 1.35; }
   .wide { overflow: visible; }
-  figure img[width="440"] { width: 102mm; }
-  .wide table { margin: 2mm 0 4mm; }
+  .appendix { margin: 0; break-before: page; }
+  /* A small ring has its caption beside it, so that two elections fit on a page. */
+  figure:has(img[width="440"]) { display: grid; grid-template-columns: 84mm 1fr; gap: 5mm; align-items: center; }
+  h3 { margin-top: 3mm; font-size: 10pt; }
+  caption, figcaption { font-size: 9.5pt; }
+  .output th { font-size: 8.5pt; }
+  .questions > li { margin-bottom: 3mm; }
+  th, td { padding-block: 0.6mm; }
+  .wide table { margin: 2mm 0 3mm; }
   h2, h3, caption { break-after: avoid; }
   h3 + p { break-after: avoid; }
   figure, tr, li, dl, .file { break-inside: avoid; }

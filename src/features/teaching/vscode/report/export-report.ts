@@ -1,5 +1,6 @@
 import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
-import { findBrowser, printPdf, sanitizeReportPage } from "../../report/index.ts";
+import { findBrowser, printPdf, sanitizeReportPage, withoutAppendix } from "../../report/index.ts";
+import { pickOne } from "../../../../hosts/vscode/ui/ask.ts";
 import { notify, notifyWithButtons, refuse } from "../../../../hosts/vscode/ui/notifications.ts";
 import { withProgress } from "../../../../hosts/vscode/ui/progress.ts";
 import { t } from "../../../../hosts/vscode/ui/translate.ts";
@@ -17,6 +18,30 @@ interface OpenReport {
   readonly download: Download;
   readonly extension: ExtensionContext;
   readonly printCopies: PrintCopies;
+}
+
+/** Asks whether to print the appendix, if there is one. Returns the HTML to print, or undefined if the user cancels. */
+export async function pickPartToPrint(html: string): Promise<string | undefined> {
+  const main = withoutAppendix(html);
+  if (main === html) return html;
+  const picked = await pickOne({
+    title: l10n.t("Lab Report"),
+    placeholder: l10n.t("Choose what to print"),
+    active: undefined,
+    items: [
+      {
+        label: l10n.t("Main part"),
+        detail: l10n.t("Your answers, the elections, the entries and the nodes' files"),
+        html: main,
+      },
+      {
+        label: l10n.t("Main part and appendix"),
+        detail: l10n.t("Also the details, such as more of the nodes' output"),
+        html,
+      },
+    ],
+  });
+  return picked?.html;
 }
 
 /** Prints the report to a PDF beside it. If that fails, offers to print it in the user's own browser. */
@@ -42,10 +67,15 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
       await printInBrowser(html, report);
   } else {
     notifyOfBackup(printed.keptAs);
-    const label = isRemote ? l10n.t("Download") : l10n.t("Show File");
+    const reveal = () => revealOrDownloadFile(out, report.download);
+    const buttons = isRemote
+      ? [{ label: l10n.t("Download"), press: reveal }]
+      : [
+          { label: l10n.t("Open"), press: () => openInBrowser(out) },
+          { label: l10n.t("Show File"), press: reveal },
+        ];
     const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
-    if ((await notifyWithButtons("information", text, [{ label }])) !== undefined)
-      await revealOrDownloadFile(out, report.download);
+    await (await notifyWithButtons("information", text, buttons))?.press();
   }
 }
 

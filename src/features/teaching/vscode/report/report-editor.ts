@@ -38,7 +38,13 @@ import {
 import { labReportUri } from "../lab-report.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
-import { printInBrowser, revealOrDownloadFile, savePdf, type Download } from "./export-report.ts";
+import {
+  pickPartToPrint,
+  printInBrowser,
+  revealOrDownloadFile,
+  savePdf,
+  type Download,
+} from "./export-report.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
 
 /** What was typed is saved at most this much later. So a large report is not written for every key. */
@@ -204,10 +210,12 @@ export class ReportEditor {
     };
     switch (action) {
       case "pdf":
-        return await savePdf(await file.save(), report);
       case "openPage":
-      case "downloadPage":
-        return await printInBrowser(await file.save(), report);
+      case "downloadPage": {
+        const html = await pickPartToPrint(await file.save());
+        if (html === undefined) return;
+        return await (action === "pdf" ? savePdf(html, report) : printInBrowser(html, report));
+      }
       case "showFile":
       case "downloadFile":
         await file.save();

@@ -245,7 +245,7 @@ function toResult(result: ReportResult | undefined, { out }: WriteRequest): Resu
 function notifyOfEarlier(count: number): void {
   if (count === 0) return;
   const text = l10n.t(
-    "The questions have changed. Your answers to the earlier ones are at the end of the report.",
+    "The questions have changed. Your answers to the earlier ones are in a section of their own.",
   );
   notify("information", text, []);
 }

@@ -47,11 +47,11 @@ longTest(
     await reportOf(".", "a.html");
     const text = await reportOf("a.html", "a.md");
     assert.deepEqual(text.match(/Task \d: What (?:the scripts|each node)|writing run\d/g), [
+      "Task 3: What each node",
       "Task 2: What the scripts",
       "writing run3",
       "Task 3: What the scripts",
       "writing run2",
-      "Task 3: What each node",
     ]);
     const { requirements } = await markSubmission(join(project, "a.html"), defaultTask);
     assert.deepEqual(
@@ -64,7 +64,7 @@ longTest(
 test("a damaged run of an earlier task is named, and its scripts' files are still shown", async (context) => {
   const { project, reportOf } = await projectAfter(context, [2, 3]);
   await writeFile(join(project, "raft-lab-runs/run-1", embeddedRunName), "damaged");
-  assert.match(await reportOf(".", "a.md"), /writing run1[^]*The run of task 2 cannot be read/);
+  assert.match(await reportOf(".", "a.md"), /The run of task 2 cannot be read[^]*writing run1/);
 });
 
 test("the output of a restarted script is shown once, with the lines that its file has lost", async (context) => {

@@ -401,7 +401,7 @@ function claimsAbout(
   return [
     [String.raw`(node\d) wins the first election`, (node) => leaders[0]?.node === node],
     [
-      String.raw`"The first election","blocks":\[\{"kind":"figure".*?in term (\d+)`,
+      String.raw`"The first election","blocks":\[\{"kind":"paragraph".*?in term (\d+)`,
       (term) => leaders[0]?.term === Number(term),
     ],
     [String.raw`No leader (?:is elected\.|was elected)`, () => leaders.length === 0],
@@ -575,21 +575,29 @@ for (const isCutOff of [false, true]) {
     assert.equal(report.summary.includes("history is missing"), isCutOff);
     const { rows = [] } =
       blocksOf(report, "table").find(({ caption }) => caption === "Elections") ?? {};
-    const shown = rows.flatMap(([run, term, names = ""]) =>
-      names.split(/, | and /).map((name) => `${run} ${term} ${name}`),
-    );
+    const shown = rows.flatMap(([run, terms = "", names = ""]) => {
+      const [from = 0, to = from] = terms.split("–").map(Number);
+      return names.split(/, | and /).map((name) => ({ run: Number(run), from, to, name }));
+    });
     const held = lab.runs.flatMap((history, at) =>
       history
         .events(0, history.count)
         .flatMap((event) =>
           event.kind === "roleChanged" && event.role === "candidate"
-            ? `${at + 1} ${event.term} ${named(event.node)}`
+            ? { run: at + 1, term: event.term, name: named(event.node) }
             : [],
         ),
     );
-    assert.deepEqual(shown.toSorted(), held.toSorted());
+    const covered = shown.map(({ run, from, to, name }) =>
+      held.filter(
+        (each) => each.run === run && each.name === name && each.term >= from && each.term <= to,
+      ),
+    );
+    assert(covered.every(({ length }) => length > 0));
+    assert.deepEqual(new Set(covered.flat()), new Set(held));
     const lost = rows.flatMap(([, , , leader = ""]) => (leader.startsWith("node") ? [] : leader));
-    assert.deepEqual(new Set(lost), new Set(["not elected", "none"]));
+    assert.match(lost.at(-1) ?? "", /^no winner in \d elections$/);
+    assert(!lost.includes("unknown"));
     assert(rows.every((row) => row[5] !== ""));
   });
 }

@@ -7,7 +7,7 @@ import type { Report } from "../../../../../src/features/teaching/report/model.t
 import type { DrawPicture } from "../../../../../src/features/teaching/report/figure-renderer.ts";
 import { reportOfFiles } from "../../../../../src/features/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { blocksOf, textOf } from "./reported-run.ts";
+import { appendixOf, blocksOf, textOf } from "./reported-run.ts";
 
 const sets = join(import.meta.dirname, "../../../../fixtures/raftos-sets");
 
@@ -50,7 +50,7 @@ test("files of raftos give logs, node outputs and files, and say what they canno
 });
 
 test("what a script has printed again and again is folded", () => {
-  const nodeOutputs = blocksOf(reportOn("c1_5nodes_crashes_head"), "output").flatMap(
+  const nodeOutputs = blocksOf(appendixOf(reportOn("c1_5nodes_crashes_head")), "output").flatMap(
     ({ columns }) => columns,
   );
   assert.equal(nodeOutputs.length, 5);
@@ -68,5 +68,14 @@ test("logs that contradict each other are told once, and not as the same", () =>
   assert.deepEqual(
     found?.rows.map(([kind, where]) => `${kind} ${where?.split(":")[1]}`),
     ["warning 5"],
+  );
+});
+
+test("the main part has each script's changes of the leader, and no other output", () => {
+  const [leaders] = blocksOf(reportOn("b2_crash_task3_py39"), "output");
+  assert.equal(leaders?.caption, "Each node's LEADER lines, without repeats");
+  assert.deepEqual(
+    leaders.columns.map(({ lines }) => lines.map(({ text }) => text.split(/[ :]/).at(-1)).join()),
+    ["8000,1", "8000,None,8002,None", "8000,None,8002,3"],
   );
 });

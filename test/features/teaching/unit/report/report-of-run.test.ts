@@ -5,8 +5,10 @@ import { History } from "../../../../../src/run/history/index.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../../src/features/teaching/report/model.ts";
 import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
+import { toHtml } from "../../../../../src/features/teaching/report/to-html.ts";
+import { toMarkdown } from "../../../../../src/features/teaching/report/to-markdown.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { blocksOf, defaultLab, ReportedRun, textOf } from "./reported-run.ts";
+import { appendixOf, blocksOf, defaultLab, ReportedRun, textOf } from "./reported-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 const defaultRun = defaultLab();
@@ -17,19 +19,13 @@ const crash = events.find(({ kind }) => kind === "crashed") ?? assert.fail();
 const nameOf = (id: string | null | undefined) => (id ?? "").replace(/^n/, "node");
 
 test("the default lab has its figures in order, each with what it shows", () => {
-  const drawn: string[] = [];
-  const report = defaultRun.report({}, drawn);
-  const figures = blocksOf(report, "figure");
+  const figures = blocksOf(defaultRun.report(), "figure");
   assert.deepEqual(
-    figures.map(({ number }) => number),
-    [1, 2, 3, 4, 5, 6],
-  );
-  assert.deepEqual(
-    drawn.map((picture) => picture.split(":")[0]),
-    ["time", "cluster", "time", "cluster", "logs", "logs"],
+    figures.map(({ alternative }) => alternative.split(" ")[1]),
+    ["nodes", "nodes", "logs", "messages", "messages", "logs"],
   );
   const [first, second] = leaders.map(({ node }) => nameOf(node));
-  const [election = "", led = "", crashed = "", then = "", , logs = ""] = figures.map(
+  const [led = "", then = "", logs = "", election = "", crashed = ""] = figures.map(
     ({ caption }) => caption,
   );
   assert.match(
@@ -70,8 +66,8 @@ test("a node that was down while others elected a leader is no candidate of that
     assert.match(takes, /^[0-3]\.\d+ s$/);
   }
   assert.equal(table?.rows.filter(([, , leader]) => leader?.startsWith("node")).length, 3);
-  const [, candidate] = table?.rows.find(([, , leader]) => leader === "not elected") ?? [];
-  assert.equal(candidate, nameOf(third));
+  const [, candidate] = table?.rows.find(([, , leader]) => leader?.startsWith("no winner")) ?? [];
+  assert(candidate?.includes(nameOf(third)));
 });
 
 const electionsIn = (report: Report) =>
@@ -87,7 +83,7 @@ test("a candidate's next election is shown, even if only its vote tells of it", 
     if (event.kind !== "roleChanged" || event.role !== role) seen.take(event);
     else seen.take({ ...event, kind: "termChanged" });
   }
-  assert(electionsIn(run.report()).length > 2);
+  assert.match(electionsIn(run.report())[0]?.[2] ?? "", /^no winner in \d+ elections$/);
   assert.deepEqual(electionsIn(run.report({ history: seen })), electionsIn(run.report()));
 });
 
@@ -142,11 +138,13 @@ test("each entry has its leader and the time at which it was committed", () => {
   assert(texts.some((text) => text.startsWith("A no-op is an empty entry")));
 });
 
-test("if many elections fail, those with a winner are shown, and the others are counted", () => {
+test("if the elections take too many rows, those with a winner are shown, and the others are counted", () => {
   const run = new ReportedRun(3, 9).elect();
-  const [one = "", other = "", third = ""] = run.simulator.members.map(({ id }) => id);
-  run.act({ kind: "partition", groups: [[one], [other], [third]] }).run(120_000);
-  const report = run.act({ kind: "healAll" }).run(20_000).report();
+  for (let count = 0; count < 13; count++) {
+    run.act({ kind: "partition", groups: [["n1"], ["n2"], ["n3"]] }).run(10_000);
+    run.act({ kind: "healAll" }).run(12_000);
+  }
+  const report = run.report();
   const table = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
   assert(table?.rows.every(([, , leader]) => leader?.startsWith("node")));
   const texts = blocksOf(report, "paragraph").map(({ text }) => text);
@@ -222,7 +220,7 @@ test("a long file shows its start, its end, and where it differs", () => {
 
 /** The texts in each column of each table of node output. */
 function columnsOf(report: Report): readonly Readonly<Record<string, readonly string[]>>[] {
-  return blocksOf(report, "output").map(({ columns }) =>
+  return blocksOf(appendixOf(report), "output").map(({ columns }) =>
     Object.fromEntries(columns.map(({ node, lines }) => [node, lines.map(({ text }) => text)])),
   );
 }
@@ -231,7 +229,7 @@ test("each node's output has a column of its own, before and after the crash", (
   const [first = "", second = ""] = leaders.map(({ node }) => nameOf(node));
   const report = defaultRun.report();
   assert.deepEqual(
-    blocksOf(report, "output").map(({ caption }) => caption),
+    blocksOf(appendixOf(report), "output").map(({ caption }) => caption),
     [`Before ${first} crashes`, `After ${first} crashes`],
   );
   const [before = {}, after = {}] = columnsOf(report);
@@ -255,8 +253,8 @@ test("a crash before the cluster was last started is shown from the node files",
 });
 
 function catchingUp(report: Report): string {
-  const section = report.sections.find(({ heading }) => /catches up|stays down/.test(heading));
-  return textOf({ ...report, sections: section === undefined ? [] : [section] });
+  const sections = report.sections.filter(({ heading }) => /catches up|stays down/.test(heading));
+  return textOf({ ...report, sections });
 }
 
 test("it shows how the restarted node got the entries that it missed", () => {
@@ -292,15 +290,13 @@ test("the questions come first, and the figures are numbered in order", () => {
   const report = defaultRun.report();
   const figures = blocksOf(report, "figure");
   assert.equal(report.sections[0]?.heading, "Questions");
-  assert.match(figures[0]?.caption ?? "", /starts an election in term 1/);
-  assert.deepEqual(
-    figures.map(({ number }) => number),
-    [1, 2, 3, 4, 5, 6],
-  );
+  assert.match(figures[0]?.caption ?? "", /is the leader of term 1/);
+  for (const text of [toHtml(report), toMarkdown(report, "pictures").text])
+    assert.equal(text.match(/(?<=Figure )\d/g)?.join(""), "123456");
 });
 
 test("the teacher's questions replace ours", () => {
-  const [asked] = blocksOf(defaultRun.report({}, [], { questions: ["Why\n  Raft?"] }), "questions");
+  const [asked] = blocksOf(defaultRun.report({}, { questions: ["Why\n  Raft?"] }), "questions");
   assert.deepEqual(asked?.questions, ["Why Raft?"]);
 });
 
@@ -463,7 +459,7 @@ function withLateCandidate(pauseMillis: number) {
   const report = defaultRun.report({ history: observed, members, about: null });
   const table = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
   return {
-    caption: blocksOf(report, "figure")[2]?.caption ?? "",
+    caption: blocksOf(appendixOf(report), "figure")[1]?.caption ?? "",
     rows: table?.rows.map((row) => row.slice(0, 3).join(" ")),
   };
 }

@@ -56,26 +56,19 @@ export class ReportedRun {
     return this.act({ kind: "submit", node: null, command: found.command }).run(1500);
   }
 
-  /**
-   * The report without its pictures. `drawn` gets the names of the pictures that were asked for.
-   */
-  report(
-    changes: Partial<RunToReport> = {},
-    drawn: string[] = [],
-    options: Partial<ReportOptions> = {},
-  ): Report {
+  /** The report, by default without its pictures. */
+  report(changes: Partial<RunToReport> = {}, options: Partial<ReportOptions> = {}): Report {
     const { history } = this;
     const { members } = this.simulator;
     const about = { date: Date.UTC(2026, 11, 19, 12), run: { kind: "live" } } as const;
     const { verdicts } = this.#checker;
     const run = { history, members, about, verdicts, files: null, problem: null, ...changes };
     return reportOfRun(run, {
-      ...options,
       t: inEnglish,
-      draw: ({ kind, title, width }) => {
-        drawn.push(`${kind}: ${title}`);
+      draw: ({ width }) => {
         return { svg: `<svg xmlns="http://www.w3.org/2000/svg"/>`, width, height: 100 };
       },
+      ...options,
     });
   }
 }
@@ -86,6 +79,21 @@ export function defaultLab(): ReportedRun {
   const first = run.leader ?? "";
   run.act({ kind: "crash", node: first }).elect(first).submit("z=3");
   return run.act({ kind: "restart", node: first }).run(4000);
+}
+
+/** The steps of the checklist: two leaders crash, elections fail, and a node catches up on one entry. */
+export function standardLab(): ReportedRun {
+  const run = new ReportedRun(3, 9).elect();
+  const first = run.leader ?? "";
+  run.act({ kind: "crash", node: first }).elect(first);
+  const second = run.leader ?? "";
+  run.act({ kind: "crash", node: second }).run(30_000);
+  run.act({ kind: "restart", node: second }).elect().submit("x=1");
+  return run.act({ kind: "restart", node: first }).run(4000);
+}
+
+export function appendixOf(report: Report): Report {
+  return { ...report, sections: report.sections.filter(({ isInAppendix }) => isInAppendix) };
 }
 
 export function blocksOf<Kind extends Block["kind"]>(

@@ -47,6 +47,7 @@ function saying(text: string): Report {
       figure: "Figure",
       important: "important",
       answer: "Answer",
+      appendix: "Appendix",
       hint: "",
     },
     sections: [
@@ -55,7 +56,7 @@ function saying(text: string): Report {
         blocks: [
           { kind: "paragraph", text },
           { kind: "list", items: [text] },
-          { kind: "figure", number: 1, caption: text, alternative: text, picture },
+          { kind: "figure", caption: text, alternative: text, picture },
           {
             kind: "table",
             caption: text,

@@ -4,7 +4,7 @@ import { win32 } from "node:path";
 import { env, type Uri } from "vscode";
 
 /**
- * Opens an HTML file in the user's own browser.
+ * Opens an HTML file in the user's own browser, or a PDF in their viewer.
  *
  * VS Code hands Windows the file's URL, in which Windows cannot decode letters outside ASCII
  * (microsoft/vscode 88273). A user's folder often has such a letter, so Explorer then gets the path itself.

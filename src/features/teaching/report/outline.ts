@@ -1,0 +1,27 @@
+import type { Block, Figure, Report, Section } from "./model.ts";
+
+/** The sections that are not empty: first those of the main part, and then those of the appendix. */
+export function inReadingOrder(sections: readonly Section[]): readonly Section[] {
+  const { main, appendix } = splitAtAppendix(sections.filter(({ blocks }) => blocks.length > 0));
+  return [...main, ...appendix];
+}
+
+export function splitAtAppendix(sections: readonly Section[]) {
+  return {
+    main: sections.filter(({ isInAppendix }) => !isInAppendix),
+    appendix: sections.filter(({ isInAppendix }) => isInAppendix),
+  };
+}
+
+export function appendixSection(heading: string, blocks: readonly Block[]): Section {
+  return { heading, blocks, isInAppendix: true };
+}
+
+export function figuresIn({ sections }: Report): readonly Figure[] {
+  return sections.flatMap(({ blocks }) => blocks.filter((block) => block.kind === "figure"));
+}
+
+/** Figures are numbered through the whole report, from 1 on. */
+export function figureNumber(figure: Figure, report: Report): number {
+  return figuresIn(report).indexOf(figure) + 1;
+}

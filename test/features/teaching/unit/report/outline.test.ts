@@ -1,0 +1,87 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { typedIn, withoutAppendix } from "../../../../../src/features/teaching/report/index.ts";
+import { withFieldText } from "../../../../../src/features/teaching/report/page/edit-field.ts";
+import { fieldsIn } from "../../../../../src/features/teaching/report/page/fields.ts";
+import { toHtml } from "../../../../../src/features/teaching/report/to-html.ts";
+import { toMarkdown } from "../../../../../src/features/teaching/report/to-markdown.ts";
+import { withStudentInput } from "../../../../../src/features/teaching/report/with-student-input.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import { releasedReport } from "../../support/sample-reports.ts";
+import { blocksOf, standardLab } from "./reported-run.ts";
+
+const lab = standardLab();
+const report = lab.report();
+
+function headingsIn(html: string): readonly string[] {
+  return html.match(/(?<=<h[12]>)[^<]+/g) ?? [];
+}
+
+test("the main part follows the lab, and keeps what a reader must be warned of", () => {
+  const main = withoutAppendix(toHtml(lab.report({ problem: "The file is cut off." })));
+  assert.deepEqual(headingsIn(main.replaceAll(/node\d/g, "N")), [
+    "Raft lab report",
+    "Questions",
+    "The cluster",
+    "The first election",
+    "The crash of N and the next election",
+    "No majority, no leader",
+    "The terms and their leaders",
+    "The entries",
+    "How N catches up",
+    "What each node has stored",
+    "The rules of Raft",
+    "What this report leaves out",
+  ]);
+});
+
+test("HTML and Markdown both have the appendix", () => {
+  const headings = headingsIn(toHtml(report));
+  assert.match(headings.join(), /The rules of Raft,Appendix,.*Node output/);
+  assert.deepEqual(toMarkdown(report, "pictures").text.match(/(?<=^##? ).+/gm), headings);
+});
+
+test("the election and each crash have their own LEADER lines", () => {
+  const tables = blocksOf(report, "output").filter(({ caption }) => caption.includes("LEADER"));
+  const [elected, replaced, recovered] = tables.map(({ columns }) =>
+    columns.map(({ lines }) => lines.map(({ text }) => text).join("; ")),
+  );
+  assert.deepEqual(elected, [
+    "started with 0 entries; LEADER => None; LEADER IS NOW NODE 1; LEADER => 127.0.0.1:8000",
+    "started with 0 entries; LEADER => None; LEADER => 127.0.0.1:8000",
+    "started with 0 entries; LEADER => None; LEADER => 127.0.0.1:8000",
+  ]);
+  assert.deepEqual(replaced, [
+    "crashed",
+    "LEADER => None; LEADER IS NOW NODE 2; LEADER => 127.0.0.1:8001",
+    "LEADER => None; LEADER => 127.0.0.1:8001",
+  ]);
+  assert.deepEqual(recovered, [
+    "started with 1 entry; LEADER => None; LEADER => 127.0.0.1:8002",
+    "crashed; started with 2 entries; LEADER => None; LEADER => 127.0.0.1:8002",
+    "LEADER => None; LEADER IS NOW NODE 3; LEADER => 127.0.0.1:8002",
+  ]);
+});
+
+test("a series of failed elections is one row", () => {
+  const table = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
+  assert.deepEqual(
+    table?.rows.map((row) => row.slice(0, 3).join(" ")),
+    ["1 node1 node1", "2 node2 node2", "3–13 node3 no winner in 11 elections", "14 node3 node3"],
+  );
+});
+
+test("without its appendix, a report keeps the answers to earlier questions", () => {
+  const answer = (html: string, label: string) =>
+    withFieldText(html, { kind: "answer", label, repeats: 0 }, "So.", inEnglish);
+  const updated = withStudentInput(report, fieldsIn(answer(toHtml(report), "Why?")), inEnglish);
+  const main = withoutAppendix(answer(toHtml(updated), "How?"));
+  assert.deepEqual(typedIn(main)?.answers.slice(-2), [
+    { question: "Why?", answer: "So." },
+    { question: "How?", answer: "So." },
+  ]);
+});
+
+test("a report of an older release has no appendix to leave out", () => {
+  assert.equal(withoutAppendix(releasedReport), releasedReport);
+});

@@ -66,7 +66,7 @@ export function catchUpSections(context: ReportContext): readonly Section[] {
   const caption = `${t("The logs when {0} restarts.", name)} ${logs}`;
   return [
     { heading: t("How {0} catches up", name), blocks: [paragraph(texts.join(" "))] },
-    appendixSection(t("How {0} catches up, step by step", name), [
+    appendixSection(t("The restart of {0}, step by step", name), [
       figureOf(context, part, { kind: "logs", seq, caption }),
       ...stepsTable(rows, name, t),
     ]),

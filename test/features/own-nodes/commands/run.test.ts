@@ -214,7 +214,8 @@ longTest("the course's lab keeps its files, and check, report and mark read them
   const report = await readFile(join(folder, "a.md"), "utf8");
   assert.equal(report.match(/(?<=^#### .*)127\.0\.0\.1_800\d\./gm)?.length, 9);
   assert.match(report, /## Node output[^#]*LEADER => 127\.0\.0\.1:8000/);
-  assert.equal(report.match(/LEADER -> 1/g)?.length, 1);
+  for (const part of report.split("# Appendix"))
+    assert.equal(part.match(/LEADER -> 1/g)?.length, 1);
   assert.doesNotMatch(report, /of an earlier run|LEADER IS NOW|Raft Lab: /);
   assert.match(report, /found no contradictions between the files/);
 

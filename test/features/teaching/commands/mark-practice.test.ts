@@ -357,7 +357,7 @@ test("a report shows the practice in words, and can be marked alone", async (t) 
   assert.doesNotMatch(withNodes.out, /is kept as/);
   assert.match(
     await readFile(out, "utf8"),
-    /<h2>Node output<.*<h2>Puzzles and practice questions</s,
+    /<h2>The leaders<.*<h2>Puzzles and practice questions</s,
   );
   assert.equal(await points(), "4 of 8 points");
 

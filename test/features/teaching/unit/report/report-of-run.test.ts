@@ -253,7 +253,9 @@ test("a crash before the cluster was last started is shown from the node files",
 });
 
 function catchingUp(report: Report): string {
-  const sections = report.sections.filter(({ heading }) => /catches up|stays down/.test(heading));
+  const sections = report.sections.filter(({ heading }) =>
+    /catches up|restart of|stays down/.test(heading),
+  );
   return textOf({ ...report, sections });
 }
 

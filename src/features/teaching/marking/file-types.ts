@@ -4,12 +4,16 @@ export function isZip(name: string): boolean {
   return /\.zip$/i.test(name);
 }
 
-/** An archive that Raft Lab recognises but cannot open. */
+export function isTar(name: string): boolean {
+  return /\.(?:tar|tgz|tar\.gz)$/i.test(name);
+}
+
+/** An archive that is no zip. Of these, Raft Lab opens only a tar. */
 export function isOtherArchive(name: string): boolean {
   return /\.(?:rar|7z|tar|tgz|gz|bz2|xz|zst)$/i.test(name);
 }
 
-/** A log that was compressed with gzip. Raft Lab reads it, although it opens no other `.gz`. */
+/** A log that was compressed with gzip. */
 export function isGzippedLog(name: string): boolean {
   return /\.gz$/i.test(name) && isNamedAsLog(name);
 }

@@ -1,9 +1,10 @@
 import { isMembersFile } from "../../../sources/files/index.ts";
 import { nodeOfFileName } from "../../../sources/text/index.ts";
-import { addToGroup } from "../../../platform/index.ts";
+import { addToGroup, groupBy } from "../../../platform/index.ts";
 import {
   isDocument,
   isHtmlFile,
+  isJsonName,
   isOtherArchive,
   isSavedRunFile,
   isZip,
@@ -17,7 +18,7 @@ import { parseCourseSiteFileNames, type CourseSiteFileName } from "./course-site
 export interface ClassFolderEntry {
   readonly name: string;
   readonly kind: "folder" | "file" | "link";
-  /** True for a file whose content shows that it is a student's work: a lab report, or moves and answers. */
+  /** True for a file whose content shows that it is a student's work, such as a lab report. */
   readonly isWork?: boolean;
 }
 
@@ -48,10 +49,11 @@ export function groupSubmissions(
     entries.map(({ name }) => name),
     new Set(entries.flatMap(({ name, kind }) => (kind === "file" ? [] : name))),
   );
+  const owners = sharedOwners(sites.size === 0 ? entries : []);
   const groups = new Map<string, Part[]>();
   for (const entry of entries.toSorted((one, other) => compare(one.name, other.name))) {
     const site = sites.get(entry.name);
-    const stem = entry.kind === "folder" ? entry.name : stemOf(entry.name);
+    const stem = owners.get(entry.name) ?? stemOfEntry(entry);
     const key = site === undefined ? keyOf(stem) : `${site.site}/${site.key}`;
     addToGroup(groups, key, { ...entry, site });
   }
@@ -67,10 +69,43 @@ export function groupSubmissions(
   return {
     inputs: uploads.map((each) => {
       const folder = each[0]?.name ?? "";
-      return { name: people.get(folder) ?? folder, folder, uploads: each };
+      return { name: owners.get(folder) ?? people.get(folder) ?? folder, folder, uploads: each };
     }),
     strays: all.flatMap((parts) => (isOfPerson(parts) ? [] : parts.map(({ name }) => name))),
   };
+}
+
+function stemOfEntry({ name, kind }: ClassFolderEntry): string {
+  return kind === "folder" ? name : stemOf(name);
+}
+
+/**
+ * The owner of each entry whose name differs from others only in what it calls the file, as `NAME_report.html` and
+ * `NAME_logs.zip` do. Two uploads of one type may be those of namesakes, and one of them would then have no row.
+ */
+function sharedOwners(entries: readonly ClassFolderEntry[]): ReadonlyMap<string, string> {
+  const owners = new Map<string, string>();
+  const types = [isHtmlFile, isSavedRunFile, isJsonName];
+  for (const [owner, own] of groupBy(entries, ownerOf)) {
+    const isName = /\p{L}|\d{5}/u.test(owner);
+    const hasTypeTwice =
+      own.filter((entry) => isPack(entry) || isOtherArchive(entry.name)).length > 1 ||
+      types.some((isOfType) => own.filter(({ name }) => isOfType(name)).length > 1);
+    if (!isName || hasTypeTwice || new Set(own.map(stemOfEntry)).size === 1) continue;
+    for (const { name } of own) owners.set(name, owner);
+  }
+  return owners;
+}
+
+function ownerOf(entry: ClassFolderEntry): string {
+  return stemOfEntry(entry)
+    .normalize("NFC")
+    .replace(/screenshots?[ _-]?\d{0,2}$/i, "")
+    .split(/[ _-]|(?<=lab)(?=\d)/i)
+    .filter(
+      (word) => !/^(?:raft|lab|report|logs?|runs?|files|output|practice|answers|)$/i.test(word),
+    )
+    .join(" ");
 }
 
 /** Raft Lab writes these folders beside `lab-report.html` in a student's workspace. They are one person's work. */
@@ -125,7 +160,7 @@ export function isOfEarlierAttempt(path: string): boolean {
   return /^attempt \d+(?:\/|$)/.test(path);
 }
 
-function isPack({ name, kind }: Part): boolean {
+function isPack({ name, kind }: ClassFolderEntry): boolean {
   return kind === "folder" || (kind === "file" && isZip(name));
 }
 

@@ -1,4 +1,5 @@
 import type { LineForm } from "../../../sources/logs/index.ts";
+import { isDocument } from "./file-types.ts";
 import type { SubmissionInput } from "./group-submissions.ts";
 import {
   checkSubmission,
@@ -22,6 +23,7 @@ import {
   UnreadableSubmission,
   type SubmissionFile,
 } from "./reading/submission-file.ts";
+import { gatherNodeFiles, type GatheredFiles } from "./reading/gather-node-files.ts";
 import { withSubmission, type SubmissionListing } from "./reading/listing.ts";
 import { withoutDiscardedClusters } from "./reading/node-folders.ts";
 import { extractReportFiles, findReportCandidates } from "./reading/reports.ts";
@@ -202,22 +204,30 @@ async function markCluster(
   const candidates: Candidate[] = [];
   const isEnough = (checked: CheckedSubmission) => !readsAll && checked.requirements.every(isMet);
   const needsRun = (evidence: SubmissionEvidence) => !isEnough(checkSubmission(evidence, task));
-  const consider = async (page: SubmissionFile | null, loose = files): Promise<void> => {
+  const check = async (page: SubmissionFile | null, loose = files): Promise<Candidate[]> => {
     try {
       const held = page === null ? loose : await extractReportFiles(page, budget);
       const read = await readSubmissionContents(held, { needsRun, forms, budget });
       problems.push(...read.problems);
       const hasRuns = read.run !== null || (read.clusterHistory ?? []).length > 0;
-      if (read.lab !== null || hasRuns) candidates.push(candidateOf(read, page, task));
+      return read.lab !== null || hasRuns ? [candidateOf(read, page, task)] : [];
     } catch (error) {
       problems.push(problemText(error));
+      return [];
     }
   };
   // The list has shown the points of the current cluster, even if an earlier one had more nodes.
   const current = withoutDiscardedClusters(files);
-  if (current !== undefined) await consider(null, current);
+  if (current !== undefined) candidates.push(...(await check(null, current)));
   for (const page of [null, ...findReportCandidates(files)]) {
-    if (!candidates.some(isEnough)) await consider(page);
+    if (!candidates.some(isEnough)) candidates.push(...(await check(page)));
+  }
+  const gathered = candidates.some(isEnough) ? undefined : gatherNodeFiles(files);
+  if (gathered !== undefined) {
+    const [guess] = await check(null, gathered.files);
+    // A wrong guess must not cost points, so it counts only if it earns more.
+    if (guess !== undefined && pointsOf(guess) > Math.max(0, ...candidates.map(pointsOf)))
+      candidates.push(withSubmittedPaths(guess, gathered));
   }
   const [best] = candidates.toSorted(
     (one, other) => pointsOf(other) - pointsOf(one) || metIn(other) - metIn(one),
@@ -228,7 +238,12 @@ async function markCluster(
       fingerprints: [],
     };
   }
-  const remarks = [...fewOf(problems), ...best.remarks, ...hiddenBy(best, candidates)];
+  const remarks = [
+    ...fewOf(problems),
+    ...best.remarks,
+    ...hiddenBy(best, candidates),
+    ...unreadDocuments(best, files),
+  ];
   const { requirements, uncounted } = best;
   const row = rowOf(input, task, { problem: null, byHand: false, remarks: [] });
   return {
@@ -255,6 +270,35 @@ function candidateOf(read: SubmissionContents, page: SubmissionFile | null, task
     remarks: [...read.remarks, ...ownLinesRemarks(read, checked, task)],
     fingerprint: runFingerprint(read.lab, read.run?.opened),
   };
+}
+
+/** Leads from each reason to the file that the student has handed in, and tells the teacher what was guessed. */
+function withSubmittedPaths(candidate: Candidate, { submittedPaths }: GatheredFiles): Candidate {
+  const requirements = candidate.requirements.map((each) => {
+    const { place } = each;
+    return {
+      ...each,
+      place: place && { ...place, file: submittedPaths.get(place.file) ?? place.file },
+    };
+  });
+  const moves = Array.from(submittedPaths, ([path, submitted]) => `${submitted} as ${path}`);
+  const remark = `Some node files seem to be renamed or moved. Raft Lab read ${formatTruncatedList(moves)}.`;
+  return { ...candidate, requirements, remarks: [...candidate.remarks, remark] };
+}
+
+/** Points that are missing for lack of evidence may be earned in a document, such as the PDF of the report. */
+function unreadDocuments(
+  { requirements, report }: Candidate,
+  files: readonly SubmissionFile[],
+): readonly string[] {
+  const lacksEvidence = requirements.some(
+    ({ verdict, most }) => verdict === "notJudged" && most > 0,
+  );
+  const documents = files.map(({ path }) => path).filter(isDocument);
+  if (report !== null || !lacksEvidence || documents.length === 0) return [];
+  return [
+    `Raft Lab cannot read ${formatTruncatedList(documents)}. Look there for what is missing.`,
+  ];
 }
 
 /** A student's own forms can hide a line, such as that of a second leader. So we say what they change. */

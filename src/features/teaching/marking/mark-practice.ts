@@ -129,8 +129,11 @@ async function* answersFilesIn({
 }
 
 /** Some course sites take no `.json`, so students add `.txt`. */
-function mayBeRenamed({ path, bytes }: SubmissionFile): boolean {
-  return bytes <= answerLimits.fileBytes && (isJsonName(path) || /\.txt$/i.test(path));
+function mayBeRenamed({ path, bytes, contentKind }: SubmissionFile): boolean {
+  return (
+    bytes <= answerLimits.fileBytes &&
+    (contentKind === "answers" || isJsonName(path) || /\.txt$/i.test(path))
+  );
 }
 
 /** A second read would count against the limits of the submission again. */

@@ -27,6 +27,7 @@ export {
 export { readFilesConsistently } from "./consistent-read.ts";
 export { FileVersions, type FileVersion } from "./file-versions.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
+export { tarMembers } from "./tar-members.ts";
 export { LineBudget } from "./line-budget.ts";
 export { detectExportFormat, mayHoldLogs } from "./exports/export-format.ts";
 export { gunzipped } from "./gunzipped.ts";

@@ -1,9 +1,8 @@
 import { join, resolve } from "node:path";
 import { textOfUserFile } from "../../../../cluster/index.ts";
 import { readRegular, listFolder } from "../../../../platform/node/index.ts";
-import { isReportAt } from "../../../../sources/saved/index.ts";
 import { nodeOfFileName, isIgnoredName } from "../../../../sources/text/index.ts";
-import { linesFileName } from "../../../../sources/files/node/index.ts";
+import { linesFileName, readFileStart } from "../../../../sources/files/node/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
 import {
@@ -11,6 +10,7 @@ import {
   type ClassFolderEntry,
   type SubmissionInput,
 } from "../group-submissions.ts";
+import { detectContent } from "../reading/detect-content.ts";
 import { parseGradescopeNames } from "../student-names.ts";
 import { parseCourseSiteFileNames } from "../course-site-file-names.ts";
 import { isTaskFile } from "./find-task.ts";
@@ -56,7 +56,12 @@ export async function readClassFolder(
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */
 async function isWork(folder: string, { name, kind }: ClassFolderEntry): Promise<boolean> {
   if (kind !== "file" || isReportBackup(name)) return false;
-  if (!isJsonName(name)) return await isReportAt(join(folder, name));
+  if (!isJsonName(name)) {
+    const start = await readFileStart(join(folder, name)).catch(() => null);
+    if (start === null) return false;
+    const { reportForm, contentKind = "" } = detectContent(name, start);
+    return reportForm !== undefined || ["zip", "run", "answers"].includes(contentKind);
+  }
   if (isAnswersFile(name)) return true;
   const reading = readRegular(join(folder, name), answerLimits.fileBytes);
   const content = await reading.catch(() => undefined);

@@ -1,16 +1,16 @@
 import { isIgnoredName } from "../../../../sources/text/index.ts";
-import { isZip } from "../file-types.ts";
+import { isTar, isZip } from "../file-types.ts";
 import type { Upload } from "../marked-submission.ts";
 import { uploadedFiles, type SkippedUpload } from "./node/folder-files.ts";
 import {
-  submissionFileName,
   submissionLimits,
   SubmissionReadBudget,
   TooManyFiles,
   UnreadableSubmission,
   type SubmissionFile,
 } from "./submission-file.ts";
-import { withReportForms } from "./reports.ts";
+import { withDetectedContent } from "./detect-content.ts";
+import { readTar } from "./node/read-tar.ts";
 import { openZip, type OpenZip } from "./zip-files.ts";
 
 /** Where a submission is on disk. */
@@ -49,7 +49,7 @@ export async function withSubmission<Result>(
 }
 
 class OpenListing implements SubmissionListing {
-  files: SubmissionFile[] = [];
+  readonly files: SubmissionFile[] = [];
   readonly problems: string[] = [];
   readonly skipped: SkippedUpload[] = [];
   readonly budget = new SubmissionReadBudget();
@@ -62,7 +62,6 @@ class OpenListing implements SubmissionListing {
     this.skipped.push(...onDisk.skipped);
     let found = onDisk.files;
     for (let depth = 0; found.length > 0; depth++) found = await this.#take(found, depth);
-    this.files = await withReportForms(this.files);
   }
 
   close(): void {
@@ -70,17 +69,22 @@ class OpenListing implements SubmissionListing {
   }
 
   /**
-   * Keeps the plain files, and returns the files in the zips among them. A file without a path is the zip
+   * Keeps the plain files, and returns the files in the zips and tars among them. A file without a path is the zip
    * that is the submission.
    */
   async #take(files: readonly SubmissionFile[], depth: number): Promise<readonly SubmissionFile[]> {
-    const zips: SubmissionFile[] = [];
+    const wanted: SubmissionFile[] = [];
     for (const file of files) {
       const { path } = file;
       if (depth > 0 && path.split("/").some(isIgnoredName)) {
         this.skipped.push({ path, why: "name" });
-      } else if (path === "" || isZip(submissionFileName(file))) zips.push(file);
-      else this.files.push(file);
+      } else wanted.push(file);
+    }
+    const zips: SubmissionFile[] = [];
+    for (const file of await withDetectedContent(wanted)) {
+      if (isZipOrTar(file)) zips.push(file);
+      // A report that poses as the zip of the whole submission has no path yet.
+      else this.files.push({ ...file, path: file.path || "report.html" });
     }
     const inside: SubmissionFile[] = [];
     for (const zip of zips) {
@@ -107,8 +111,15 @@ class OpenListing implements SubmissionListing {
     if (depth === submissionLimits.zips) {
       throw new UnreadableSubmission(`${path} was not opened: it is a zip in a zip in a zip.`);
     }
+    if (isTar(path)) return await readTar(file, this.budget);
     const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);
     this.#zips.push(zip);
     return zip.files;
   }
+}
+
+function isZipOrTar({ path, contentKind, reportForm }: SubmissionFile): boolean {
+  if (contentKind === "zip" || isTar(path)) return true;
+  // Some students make a zip by changing the ending of their report.
+  return (path === "" || isZip(path)) && reportForm === undefined;
 }

@@ -34,10 +34,15 @@ export function foldersWithNodes(files: readonly SubmissionFile[]): readonly Nod
 export function withoutDiscardedClusters(
   files: readonly SubmissionFile[],
 ): readonly SubmissionFile[] | undefined {
-  const isDiscarded = ({ path }: SubmissionFile) =>
-    /(?:^|\/)earlier\/\d{4}-\d\d-\d\d [\d -]+\//.test(path);
   const [chosen] = foldersWithNodes(files);
-  return chosen?.files.some(isDiscarded) ? files.filter((file) => !isDiscarded(file)) : undefined;
+  return chosen?.files.some(isDiscardedFile)
+    ? files.filter((file) => !isDiscardedFile(file))
+    : undefined;
+}
+
+/** Whether Start Over has moved this file out of the way. */
+export function isDiscardedFile({ path }: SubmissionFile): boolean {
+  return /(?:^|\/)earlier\/\d{4}-\d\d-\d\d [\d -]+\//.test(path);
 }
 
 /**

@@ -1,6 +1,5 @@
 import { CannotUnpack, embeddedFiles } from "../../../../sources/saved/index.ts";
-import { detectReportFormat, type SavedReportFormat } from "../../../../sources/text/index.ts";
-import { isHtmlFile, isReportBackup } from "../file-types.ts";
+import { isHtmlFile } from "../file-types.ts";
 import {
   joinSubmissionPath,
   submissionLimits,
@@ -8,30 +7,6 @@ import {
   type SubmissionFile,
   type SubmissionReadBudget,
 } from "./submission-file.ts";
-
-/**
- * Looks at the start of so many files of a submission, the largest first. docs/marking-reference.md lists this
- * limit, too.
- */
-const maxScanned = 500;
-
-/** The same files, of which each lab report has its `reportForm`. */
-export async function withReportForms(files: readonly SubmissionFile[]): Promise<SubmissionFile[]> {
-  const largest = files
-    .filter(({ path }) => !isReportBackup(path))
-    .toSorted((one, other) => other.bytes - one.bytes)
-    .slice(0, maxScanned);
-  const forms = new Map<SubmissionFile, SavedReportFormat | null>();
-  for (const file of largest) {
-    // If the file matters, reading it whole fails too, and says why.
-    const start = await file.readStart?.().catch(() => null);
-    forms.set(file, start ? detectReportFormat(start) : null);
-  }
-  return files.map((file) => {
-    const reportForm = forms.get(file);
-    return reportForm ? { ...file, reportForm } : file;
-  });
-}
 
 /** The web pages that may be lab reports. The largest come first, because a report that embeds a run is large. */
 export function findReportCandidates(files: readonly SubmissionFile[]): readonly SubmissionFile[] {

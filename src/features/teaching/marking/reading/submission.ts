@@ -39,7 +39,7 @@ import {
   type SubmissionReadBudget,
 } from "./submission-file.ts";
 import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
-import { gunzipLog } from "./gunzip-log.ts";
+import { gunzipFile } from "./gunzip-file.ts";
 import { runWithOneRecordPerLine, withOneRecordPerLine } from "./one-record-per-line.ts";
 import { formatTruncatedList } from "./unmarkable-reason.ts";
 
@@ -274,7 +274,7 @@ async function textsOf(
     if (copies.has(name)) continue;
     try {
       if (!known.has(file)) {
-        const bytes = await (isGzippedLog(name) ? gunzipLog(file, budget, problems) : file.read());
+        const bytes = await (isGzippedLog(name) ? gunzipFile(file, budget, problems) : file.read());
         if (!isLabFileName(name) && !(await mayHoldLogs(name, bytes))) continue;
         budget.takeLines(file.path, bytes);
         known.set(file, withLineFeeds(textOfBytes(bytes)));
@@ -334,7 +334,9 @@ async function readRun(
   files: readonly SubmissionFile[],
   problems: string[],
 ): Promise<SubmissionEvidence["run"]> {
-  const runs = files.filter(({ path }) => isSavedRunFile(path));
+  const runs = files.filter(
+    ({ path, contentKind }) => isSavedRunFile(path) || contentKind === "run",
+  );
   for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
     try {
       const opened = await openRunFromBytes(runWithOneRecordPerLine(await file.read()));

@@ -74,11 +74,15 @@ function howRunWasLost({ path, reportForm }: SubmissionFile): readonly string[] 
   return reportForm === "text" ? [`${path} has only the text of a report. ${advice}`] : [];
 }
 
-/** A report can be in Markdown. But a README may come with the teacher's template, so it is no report. */
+/** A report can be in Markdown or plain text. But a README may come with the teacher's template, so it is no report. */
 function isForPeople(file: SubmissionFile): boolean {
   if (file.reportForm !== undefined) return true;
   const name = submissionFileName(file);
-  return isDocument(name) || isHtmlFile(name) || /^(?!readme\.).*\.md$/i.test(name);
+  const isWrittenText =
+    file.contentKind === undefined && /(?:answers|report)[^.]*\.txt$/i.test(name);
+  return (
+    isWrittenText || isDocument(name) || isHtmlFile(name) || /^(?!readme\.).*\.md$/i.test(name)
+  );
 }
 
 function linkText(path: string): string {

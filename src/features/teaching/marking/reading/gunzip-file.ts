@@ -11,12 +11,12 @@ import {
 } from "./submission-file.ts";
 
 /**
- * The text of a log that was compressed with gzip. If the file is damaged, a sentence is added to `problems`,
+ * The content of a file that was compressed with gzip. If the file is damaged, a sentence is added to `problems`,
  * and the whole lines before the damage count.
  *
- * @throws Unreadable if the text exceeds a limit
+ * @throws Unreadable if the content exceeds a limit
  */
-export async function gunzipLog(
+export async function gunzipFile(
   file: SubmissionFile,
   budget: SubmissionReadBudget,
   problems: string[],

@@ -1,0 +1,46 @@
+import { textOfBytes } from "../../../../cluster/index.ts";
+import {
+  detectReportFormat,
+  guessFileKindFromText,
+  withLineFeeds,
+} from "../../../../sources/text/index.ts";
+import { isReportBackup } from "../file-types.ts";
+import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
+
+type DetectedContent = Pick<SubmissionFile, "reportForm" | "contentKind">;
+
+/** Recognises a file by its start. Students rename files, often because a course site refuses their ending. */
+export function detectContent(name: string, start: Uint8Array): DetectedContent {
+  const text = withLineFeeds(textOfBytes(start));
+  if (text.startsWith("PK\u0003\u0004")) return renamedZip.test(name) ? { contentKind: "zip" } : {};
+  const reportForm = detectReportFormat(start);
+  if (reportForm !== null) return { reportForm };
+  if (/^\s*\{\s*"rafttrace"/.test(text)) return { contentKind: "run" };
+  if (/^\s*\{\s*"version"/.test(text) && text.includes('"puzzles"'))
+    return { contentKind: "answers" };
+  const contentKind = guessFileKindFromText(text);
+  return contentKind === null ? {} : { contentKind };
+}
+
+/** Word files and many other formats are zips, too, and must stay closed. */
+const renamedZip = /^[^.]*$|\.zip|\.(?:txt|pdf)$/i;
+
+/** Looks at the start of so many files, the largest first. The manual lists this limit, too. */
+const maxScanned = 500;
+
+/** The same files, each with what its start shows. */
+export async function withDetectedContent(
+  files: readonly SubmissionFile[],
+): Promise<readonly SubmissionFile[]> {
+  const largest = files
+    .filter(({ path }) => !isReportBackup(path))
+    .toSorted((one, other) => other.bytes - one.bytes)
+    .slice(0, maxScanned);
+  const detected = new Map<SubmissionFile, DetectedContent>();
+  for (const file of largest) {
+    // If the file matters, reading it whole fails too, and says why.
+    const start = await file.readStart?.().catch(() => null);
+    if (start) detected.set(file, detectContent(submissionFileName(file), start));
+  }
+  return files.map((file) => ({ ...file, ...detected.get(file) }));
+}

@@ -1,0 +1,142 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { gzipSync } from "node:zlib";
+import { defaultTask, markClass } from "../../../../../src/features/teaching/marking/index.ts";
+import { unassignedPracticeNote } from "../../../../../src/features/teaching/marking/mark-one-submission.ts";
+import { createTar } from "../../../../support/create-tar.ts";
+import {
+  folderWith,
+  fullMarks,
+  prefixed,
+  reportWith,
+  rowsOf,
+  zipWith,
+  type Contents,
+} from "../../support/class-fixtures.ts";
+
+const zip = zipWith(fullMarks);
+const entry = '{"term": 1, "command": {"x": 1}}\n';
+
+async function marked(t: TestContext, files: Contents) {
+  return markClass(await folderWith(t, files), defaultTask);
+}
+
+async function markedOne(t: TestContext, files: Contents) {
+  return (await marked(t, prefixed("a/", files))).submissions[0] ?? assert.fail();
+}
+
+/** The files of `fullMarks` under other names, in which `#` is the number of the node. */
+function renamed(log: string, output: string): Contents {
+  return Object.fromEntries(
+    Object.entries(fullMarks).map(([name, text]) => {
+      const pattern = name.endsWith(".log") ? log : output;
+      return [pattern.replace("#", name.charAt(name.lastIndexOf(".") - 1)), text];
+    }),
+  );
+}
+
+for (const [log, output] of [
+  ["my_127.0.0.1_800#.log", "my_task2_node#.txt"],
+  ["127_0_0_1_800#.log", "terminal#.txt"],
+  ["node#.log", "task2_node#.txt"],
+  ["Node #/log.txt", "Node #/output.txt"],
+  ["logs/127.0.0.1_800#.log", "output/task2_node#.txt"],
+] as const) {
+  test(`${log} and ${output} earn their points, and each reason leads to a submitted file`, async (t) => {
+    const files = renamed(log, output);
+    const { points, requirements, remarks } = await markedOne(t, files);
+    assert.equal(points, 10);
+    assert(requirements.every(({ place }) => place === null || place.file in files));
+    assert.match(remarks.join(), /seem to be renamed or moved/);
+  });
+}
+
+test("a forged entry costs a renamed log as much as any other", async (t) => {
+  const forged = entry.replace('"x": 1', '"x": 2');
+  const { points } = await markedOne(t, { ...fullMarks, "127.0.0.1_8002.log": forged });
+  const files = { ...renamed("node#.log", "task2_node#.txt"), "node2.log": forged };
+  assert(points < 10);
+  assert.equal((await markedOne(t, files)).points, points);
+});
+
+test("the logs of two runs are not put together into one cluster", async (t) => {
+  const paths = [
+    "one/127.0.0.1_8001",
+    "one/127.0.0.1_8002",
+    "two/127.0.0.1_8002",
+    "two/127.0.0.1_8003",
+  ];
+  const { requirements } = await markedOne(
+    t,
+    Object.fromEntries(paths.map((path) => [`${path}.log`, entry])),
+  );
+  assert.match(requirements.find(({ id }) => id === "entries")?.reason ?? "", /only 2 of 3 nodes/);
+});
+
+test("a zip and a report are recognised by their content, but a Word file stays closed", async (t) => {
+  const files = {
+    "a/lab.zip.txt": zip,
+    b: zip,
+    "c.zip": await reportWith(fullMarks),
+    "d.docx": zip,
+  };
+  assert.deepEqual(rowsOf(await marked(t, files)), ["a: 10", "b: 10", "c: 10", "d: by hand"]);
+});
+
+test("a saved run and practice answers are recognised by their content", async (t) => {
+  const run = readFileSync(
+    join(import.meta.dirname, "../../../../fixtures/runs/version-2.rafttrace"),
+  );
+  const answers = '{"version": 1, "name": "c", "puzzles": {}, "questions": {}}';
+  const { submissions } = await marked(t, { "a.rafttrace": run, "b.txt": run, c: answers });
+  const [original, asText, practice] = submissions;
+  assert.deepEqual([asText?.problem, asText?.points], [null, original?.points]);
+  assert.deepEqual(practice?.remarks, [unassignedPracticeNote]);
+});
+
+test("a tar is read, and a damaged one is named", async (t) => {
+  const tar = createTar(Object.entries(fullMarks).map(([name, content]) => ({ name, content })));
+  const packed = gzipSync(tar);
+  const files = {
+    "a.tar": tar,
+    "b.tar.gz": packed,
+    "c.tgz": packed.subarray(0, 99),
+    "d.tar": entry,
+  };
+  assert.deepEqual(rowsOf(await marked(t, files)), [
+    "a: 10",
+    "b: 10",
+    "c: c.tgz is damaged, incomplete, or not a tar.",
+    "d: d.tar is damaged, incomplete, or not a tar.",
+  ]);
+});
+
+test("loose files that differ only in what they are called are one person's", async (t) => {
+  const files = {
+    "a_b_report.pdf": "%PDF",
+    "a_b_logs.zip": zip,
+    "a b screenshot 2.png": "",
+    "a_c.zip": zip,
+  };
+  assert.deepEqual(rowsOf(await marked(t, files)), ["a b: 10", "a_c: 10"]);
+});
+
+test("loose files that may be those of two people keep their rows", async (t) => {
+  for (const names of [
+    ["a_logs.zip", "a_lab.zip"],
+    ["lab4_report.pdf", "lab4.zip"],
+    ["a1_report.pdf", "a2.zip"],
+  ]) {
+    const { submissions } = await marked(t, Object.fromEntries(names.map((name) => [name, ""])));
+    assert.equal(submissions.length, 2, names.join());
+  }
+});
+
+test("the teacher is sent to written answers, and to a document that may show what the files lack", async (t) => {
+  assert((await markedOne(t, { "answers.txt": "Its timer ran out first." })).byHand);
+  const { remarks } = await markedOne(t, { "127.0.0.1_8001.log": entry, "a.pdf": "%PDF" });
+  assert.deepEqual(remarks, ["Raft Lab cannot read a.pdf. Look there for what is missing."]);
+  assert.deepEqual((await markedOne(t, { ...fullMarks, "a.pdf": "%PDF" })).remarks, []);
+});

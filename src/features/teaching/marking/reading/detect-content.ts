@@ -25,7 +25,7 @@ export function detectContent(name: string, start: Uint8Array): DetectedContent 
 /** Word files and many other formats are zips, too, and must stay closed. */
 const renamedZip = /^[^.]*$|\.zip|\.(?:txt|pdf)$/i;
 
-/** Looks at the start of so many files, the largest first. The manual lists this limit, too. */
+/** Looks at the start of so many files, the largest first. docs/marking-reference.md lists this limit, too. */
 const maxScanned = 500;
 
 /** The same files, each with what its start shows. */

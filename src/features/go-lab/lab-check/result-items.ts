@@ -5,10 +5,17 @@ import { isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
 import { causeOfBug, violationOfBug, type BugExample } from "./lab-check.ts";
 
 /** One item of the numbered list. Two items may still have one fix, so nothing counts them as bugs. */
-export type ResultItem =
-  | FoundItem
-  /** A failure of the code before the last edit, which is not among the present ones. */
-  | { readonly kind: "past"; readonly verdict: FixVerdict };
+export type ResultItem = FoundItem | PastItem;
+
+/** An item of the code before the last edit, which is not among the present ones. */
+interface PastItem {
+  readonly kind: "past";
+  /** The example that the item has shown, so that it keeps its heading. */
+  readonly bug: BugExample;
+  readonly verdict: FixVerdict;
+  /** Whether the example no longer fails, while another failure of the item has had too few runs. */
+  readonly isPartlyDecided: boolean;
+}
 
 export interface FoundItem {
   readonly kind: "found";
@@ -25,15 +32,29 @@ export function resultItemsOf(
   allBugs: readonly LabBug[],
   verdicts: readonly FixVerdict[],
 ): readonly ResultItem[] {
-  const past = groupByMistake(worstFirst(verdicts));
+  const past = groupByMistake(verdicts);
   const found = groupByMistake(allBugs).map((bugs): FoundItem => {
-    // A counterexample is easier to read than a run of the course's test.
-    const bug = bugs.find((each) => violationOfBug(each) !== undefined) ?? bugs[0];
-    const verdict = worstFirst(verdicts).find((each) => isAboutAny(each, bugs)) ?? null;
-    return { kind: "found", bug, bugs, verdict };
+    const verdict = verdicts.toSorted(worstFirst).find((each) => isAboutAny(each, bugs)) ?? null;
+    return { kind: "found", bug: exampleOf(bugs), bugs, verdict };
   });
-  const absent = past.filter((group) => !group.some((each) => isAboutAny(each, allBugs)));
-  return [...found, ...absent.map(([verdict]) => ({ kind: "past", verdict }) as const)];
+  const absent = past
+    .filter((group) => !group.some((each) => isAboutAny(each, allBugs)))
+    .map(pastItemOf)
+    .toSorted((one, other) => worstFirst(one.verdict, other.verdict));
+  return [...found, ...absent];
+}
+
+/** A counterexample is easier to read than a run of the course's test, and quicker to replay. */
+function exampleOf<Example extends BugExample>(group: readonly [Example, ...Example[]]): Example {
+  return group.find((each) => violationOfBug(each) !== undefined) ?? group[0];
+}
+
+function pastItemOf(group: readonly [FixVerdict, ...FixVerdict[]]): PastItem {
+  const bug = exampleOf(group);
+  const verdict = group.toSorted(worstFirst).find(hasFailedAgain) ?? bug;
+  const isPartlyDecided =
+    verdict.kind === "noLongerFails" && group.some(({ kind }) => kind === "unsure");
+  return { kind: "past", bug, verdict, isPartlyDecided };
 }
 
 function groupByMistake<Example extends BugExample>(examples: readonly Example[]) {
@@ -43,20 +64,22 @@ function groupByMistake<Example extends BugExample>(examples: readonly Example[]
   );
 }
 
-/** An item no longer fails only if that is true of all its failures. */
-function worstFirst(verdicts: readonly FixVerdict[]): readonly FixVerdict[] {
+function worstFirst(one: FixVerdict, other: FixVerdict): number {
   const rank = { stillFails: 0, failsInAnotherWay: 1, unsure: 2, noLongerFails: 3 };
-  return verdicts.toSorted((one, other) => rank[one.kind] - rank[other.kind]);
+  return rank[one.kind] - rank[other.kind];
+}
+
+function hasFailedAgain({ kind }: FixVerdict): boolean {
+  return kind === "stillFails" || kind === "failsInAnotherWay";
 }
 
 function isAboutAny(verdict: FixVerdict, bugs: readonly LabBug[]): boolean {
-  const hasFailed = verdict.kind === "stillFails" || verdict.kind === "failsInAnotherWay";
   const before = mistakeLocationOf(causeOfBug(verdict));
   return bugs.some((bug) => {
     const now = mistakeLocationOf(bug.cause);
     // The edit may have changed the number of the line.
     const isSameStatement =
       now !== undefined && now.function === before?.function && now.code === before.code;
-    return isStillFailing(bug, verdict) || (hasFailed && isSameStatement);
+    return isStillFailing(bug, verdict) || (hasFailedAgain(verdict) && isSameStatement);
   });
 }

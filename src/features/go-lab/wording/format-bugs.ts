@@ -15,6 +15,7 @@ import {
 import {
   asSentence,
   causeTexts,
+  complaintBelowHeadline,
   diagnosisTexts,
   earlierCauseLabel,
   formatCauseLocation,
@@ -52,7 +53,7 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly reasons: readonly string[];
   /** What is not certain about it; empty if nothing. */
   readonly doubt: string;
-  /** An earlier mistake in its run, the other failures of its line, and what a broken rule can lead to. */
+  /** The tester's complaint, an earlier mistake, the other failures of its line, and why a broken rule matters. */
   readonly remarks: readonly string[];
   /** Who has found it, how often, and its seed. */
   readonly foundBy: string;
@@ -74,11 +75,15 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
   const doubt = doubtText(bug, t);
   const finder = finderText(bugs, reach, t);
   const where = location === null ? "" : briefLocationText(location, t);
+  // A hint alone may not say what is wrong.
+  const isOnlyHint = bug.kind === "course" && cause?.isHint === true;
+  const complaint = isOnlyHint ? complaintBelowHeadline(failure.diagnosis, t).map(asSentence) : [];
+  const tests = testsOf(bugs.filter((each) => each.reach !== "harsh" || reach === "harsh"));
   return {
     key,
     causeKey: cause === null ? key : causeKeyOf(cause),
     reach,
-    brief: [fact, where, doubt, finder].filter((text) => text !== "").join(" "),
+    brief: [fact, ...complaint, where, doubt, finder].filter((text) => text !== "").join(" "),
     violation:
       violation === undefined
         ? null
@@ -89,12 +94,13 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
     reasons,
     doubt,
     remarks: [
+      ...complaint,
       ...earlierTexts(bug, listed, t),
       ...otherFailureTexts(item, t),
       ...riskTexts(item, t),
     ],
-    foundBy: `${finder} ${oftenText(bug, t)}`,
-    tests: testsOf(bugs.filter((each) => each.reach !== "harsh" || reach === "harsh")),
+    foundBy: `${finder} ${oftenText(bug.kind === "short" ? { ...bug, tests } : bug, t)}`,
+    tests,
     seed: failure.seed,
     ...formatServiceDiagnosis(bug, t),
   };
@@ -158,7 +164,7 @@ function doubtText(bug: LabBug, t: Translate): string {
   if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
     return t("This run is not shortened or diagnosed yet.");
   if (!hasObservedFact(bug.cause)) return t("The cause is not known.");
-  return bug.cause?.isHint === true ? t("The suggested cause is not certain.") : "";
+  return bug.cause?.isHint === true ? t("The cause is not certain.") : "";
 }
 
 /** Another mistake or a hint that came first in the same run, unless the list has it already. */

@@ -154,7 +154,12 @@ function seedsText({ runs, judged, failed, broken, doubtful }: RunCounts, t: Tra
   if (broken > 0) {
     return judged === runs
       ? t("breaks a rule in {0} of {1} seeds", broken, runs)
-      : t("ran {0} seeds, and breaks a rule in {1} of {2} that were read", runs, broken, judged);
+      : t(
+          "ran {0} seeds, and breaks a rule in {1} of {2} that were checked against the rules",
+          runs,
+          broken,
+          judged,
+        );
   }
   if (doubtful > 0) return t("passed {0} of {1} seeds", runs - doubtful, runs);
   return runs === 1 ? t("passed 1 seed") : t("passed {0} seeds", runs);

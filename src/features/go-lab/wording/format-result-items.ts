@@ -22,11 +22,25 @@ export function formatResultItems(
 ): readonly FormattedResultItem[] {
   const isAfterEdit = bugs.some(({ isNew }) => isNew !== null);
   const ofNew = isAfterEdit ? ({ kind: "new", text: labelOf("new", t) } as const) : null;
-  return items.map((item) => ({
-    heading: bugHeading(item.kind === "found" ? item.bug : item.verdict, t),
-    verdict: item.verdict ? { kind: item.verdict.kind, text: verdictText(item.verdict, t) } : ofNew,
-    bug: item.kind === "found" ? formatBug(item, bugs, t) : null,
-  }));
+  return items.map((item) => {
+    const heading = bugHeading(item.bug, t);
+    if (item.kind === "found") {
+      const verdict = item.verdict && {
+        kind: item.verdict.kind,
+        text: verdictText(item.verdict, t),
+      };
+      return { heading, verdict: verdict ?? ofNew, bug: formatBug(item, bugs, t) };
+    }
+    const rest = item.isPartlyDecided
+      ? [t("Another failure at this line has had too few runs to say.")]
+      : [];
+    const text = [verdictText(item.verdict, t), ...rest].join(" ");
+    return {
+      heading: t("(Before your edit) {0}", heading),
+      verdict: { kind: item.verdict.kind, text },
+      bug: null,
+    };
+  });
 }
 
 function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: Translate): string {

@@ -31,7 +31,9 @@ function rowTexts(short: ShortTestResult, t: Translate): readonly string[] {
     ];
   return [
     failed > 0 ? t("{0} of {1} runs failed", failed, runs) : t("no failure in {0} runs", runs),
-    ...(broken > 0 ? [t("a broken rule in {0} of {1} that were read", broken, judged)] : []),
+    ...(broken > 0
+      ? [t("a broken rule in {0} of {1} that were checked against the rules", broken, judged)]
+      : []),
     ...(scope.hasSnapshots
       ? []
       : [scope.hasCrashes ? t("without snapshots") : t("without crashes or snapshots")]),

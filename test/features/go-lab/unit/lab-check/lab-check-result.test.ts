@@ -152,7 +152,7 @@ test("a run that only the tester has checked says nothing about a hidden bug", (
   const check = checked([failing(b, cutLog, { isRefused: false }), ...passing(b, 1), ...unread]);
   assert.match(
     formatted(check).parts[1]?.tests[0]?.text ?? "",
-    /42 seeds, .* 1 of 2 that were read/,
+    /42 seeds, .* 1 of 2 that were checked against the rules/,
   );
   const { verdicts } = labResultOf(checked(unread, failuresToReplay(check)));
   assert.equal(verdicts[0]?.kind, "unsure");
@@ -162,11 +162,7 @@ test("a failure with only a hint, or without a cause, comes after those with a c
   const { bugs } = formatted(checked([failing(b, stall), failing(c, null), failing(d, cutLog)]));
   assert.deepEqual(
     bugs.map(({ finder, doubt }) => `${finder}. ${doubt}`),
-    [
-      "Fails 3D. ",
-      "Fails 3B. The suggested cause is not certain.",
-      "Fails 3C. The cause is not known.",
-    ],
+    ["Fails 3D. ", "Fails 3B. The cause is not certain.", "Fails 3C. The cause is not known."],
   );
 });
 
@@ -289,7 +285,7 @@ test("after an edit, a bug no longer fails, still fails, or is new", () => {
       ["vote-is-saved in RequestVote.", "Still fails."],
       ["save-keeps-snapshot in Snapshot.", "New."],
       [
-        "late-request-keeps-log in AppendEntries.",
+        "(Before your edit) late-request-keeps-log in AppendEntries.",
         "No longer fails in 30 runs; before, it failed in 3 of 3.",
       ],
     ],

@@ -100,6 +100,7 @@ test("a line that has led to a failure is not listed again as a rule that was on
       checkOf([b], [failing(b, miscounted, { isRefused })], { short: checkWith(early).short }),
       true,
     ).join("\n");
+  assert.match(textWith(false), /short runs, and in TestB3B\./);
   assert.doesNotMatch(textWith(false), /No failure was traced|\n2\. /);
   assert.match(textWith(true), /^1\. .*two different commands[^]*\n +Fails 3B\. [^\n]*$/);
 });
@@ -138,14 +139,37 @@ const fixed = { passed: 60 };
 const verdictsIn = (check: LabCheck) =>
   itemsIn(check).map((item) => /\n +(\D*?)[.\d]/.exec(item)?.[1]);
 
-test("an item has one verdict, and no longer fails only if none of its failures does", () => {
+test("an item has one verdict, and still fails if any of its failures does", () => {
   const [gone, open] = ["No longer fails in ", "Not replayed yet"];
   assert.deepEqual(verdictsIn(afterEdit(checkWith(), fixed, fixed, fixed)), [gone, gone]);
-  assert.deepEqual(verdictsIn(afterEdit(checkWith(), fixed, {}, fixed)), [open, gone]);
+  assert.deepEqual(verdictsIn(afterEdit(checkWith(), {}, fixed, fixed)), [open, gone]);
+  assert.deepEqual(verdictsIn(afterEdit(checkWith(), fixed, { failure: "same" }, fixed)), [
+    "Still fails",
+    gone,
+  ]);
   const moved = seenIn("matched", early.check, 45, commits);
   const check = afterEdit(checkWith(moved), { failure: "same" }, fixed, fixed);
   assert.deepEqual(verdictsIn(check), ["Still fails", gone]);
   assert.match(labResultText(check, "raft"), /\nItem 1 still fails\. Item 2 no longer fails\.\n/);
+});
+
+test("a fixed item keeps its heading, and says if another of its failures is not decided", () => {
+  const [partly = "", wholly = ""] = itemsIn(afterEdit(checkWith(), fixed, {}, fixed));
+  assert.match(
+    partly,
+    /^1\. \(Before your edit\) .*two different commands.*\n +No longer fails.*too few runs/,
+  );
+  assert.doesNotMatch(wholly, /too few runs/);
+});
+
+test("a failed test with only a hint has the tester's complaint, also in the short form", () => {
+  const check = checkOf([b], [failing(b, panic), failing(b, { ...early, isHint: true })]);
+  for (const isVerbose of [false, true]) {
+    assert.deepEqual(
+      itemsIn(check, isVerbose).map((item) => item.includes("failed to reach agreement")),
+      [false, true],
+    );
+  }
 });
 
 test("a statement that now breaks another rule keeps its item", () => {

@@ -11,6 +11,8 @@ type GobType =
     }
   | { readonly kind: "list"; readonly element: number }
   | { readonly kind: "map"; readonly key: number; readonly element: number }
+  /** A `time.Time`. As bytes, it would count as a field that may hide entries. */
+  | { readonly kind: "time" }
   /** A type with an encoding of its own. We cannot read its bytes. */
   | { readonly kind: "opaque" };
 
@@ -165,7 +167,9 @@ class Reader {
   #described(): GobType {
     const wire = this.#value(wireType);
     if (!isFields(wire)) throw new RangeError("no type");
-    const { array, slice, struct, map } = wire;
+    const { array, slice, struct, map, gob } = wire;
+    const own = isFilled(gob) ? gob["common"] : undefined;
+    if (isFields(own) && own["name"] === "Time") return { kind: "time" };
     const list = isFilled(array) ? array : slice;
     if (isFilled(struct)) {
       const fields = Array.isArray(struct["fields"]) ? struct["fields"] : [];
@@ -245,6 +249,9 @@ class Reader {
         // With its contents, one entry would look different from message to message.
         return this.#interfaces > 0 ? "a map" : value;
       }
+      case "time":
+        this.#skip();
+        return "a time";
       case "opaque":
         return `${this.#skip()} bytes`;
       default:

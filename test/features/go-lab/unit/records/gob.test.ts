@@ -150,3 +150,13 @@ test("a value is read up to the stated depth, and no deeper", () => {
   assert.equal(JSON.stringify(listOf(maxGobDepth)).split("Next").length - 1, maxGobDepth);
   assert.equal(listOf(maxGobDepth + 1), undefined);
 });
+
+test("a time is not taken for bytes, in which entries may travel", () => {
+  // Written by Go 1.19: a struct with a time.Time and a *big.Int.
+  const struct =
+    "22ff81030101014101ff82000102010453656e7401ff840001034f776e01ff8600000010ff830501010454696d6501ff840000000aff85050102ff8800000018ff82010f010000000e7791f70100000000ffff0102020700";
+  assert.equal(
+    JSON.stringify(valuesOf(Buffer.from(struct, "hex"))),
+    '[{"Sent":"a time","Own":"2 bytes"}]',
+  );
+});

@@ -61,10 +61,17 @@ export class QuotedVariables {
     const named = clues.flatMap((clue) => ("variables" in clue ? (clue.variables ?? []) : []));
     const known = this.#at(id, at.seq);
     const meant = quotable.filter((meaning) => {
-      const name = known[meaning]?.name;
+      const { name, value } = known[meaning] ?? {};
       if (name === undefined || !named.includes(meaning)) return false;
-      const isInFact = parts?.fact.includes(name) === true;
-      return !isInFact && this.#isKnownBefore(finding, id, name);
+      const isAppliedIndex =
+        meaning === "lastApplied" && at.kind === "applied" && at.first === value;
+      const isInFact = isAppliedIndex || parts?.fact.includes(name) === true;
+      // The fact of a stall says how far the node has come by its end.
+      const isOutdated =
+        !isAboutSafety(finding) &&
+        typeof value === "number" &&
+        this.#at(id, Infinity)[meaning]?.value !== value;
+      return !isInFact && !isOutdated && this.#isKnownBefore(finding, id, name);
     });
     const values = valuesText(known, meant, peerOf(id, at));
     return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;

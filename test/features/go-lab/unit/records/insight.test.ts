@@ -267,6 +267,19 @@ test("a quote leaves out what the replying handler has set, and what the fact sa
   assert.equal(quoted.about({ ...finding, parts: { fact: "its commitIndex is 5" } }), undefined);
 });
 
+test("a quote leaves out the index that is being applied, and an index that has moved during a stall", () => {
+  const quoted = new QuotedVariables();
+  quoted.take(variablesAt(1, { lastApplied: "3" }));
+  const finding = findingAbout("", "lastApplied");
+  const isQuotedAt = (first: number) => {
+    const at = { kind: "applied", seq: 5, time: 0, node: "n0", first, entries: [] } as const;
+    return quoted.about({ ...finding, node: 0, at }) !== undefined;
+  };
+  assert.deepEqual([3, 7].map(isQuotedAt), [false, true]);
+  quoted.take(variablesAt(9, { lastApplied: "4" }));
+  assert.equal(quoted.about(finding), undefined);
+});
+
 test("a quote has the variables that a finding is about, as they were at its moment", () => {
   const quoted = new QuotedVariables();
   quoted.take(variablesAt(1, ofLeader));

@@ -19,7 +19,7 @@ export function locationRoleOf(cause: NamedCause, location: SourceLocation): Loc
   // The later locations are callers, or the effects of the first one.
   if (file !== first?.file || line !== first.line) return "related";
   if (did === undefined) return stoppingRules.includes(rule) ? "failure" : "related";
-  const isWrongAct = wrongActs[rule]?.some((fits) => fits(did)) === true;
+  const isWrongAct = wrongActs[rule]?.some((fits) => fits(did, location)) === true;
   return isWrongAct && !cause.isHint && !mayRestOnWrongState(cause) ? "mistake" : "related";
 }
 
@@ -50,7 +50,7 @@ const stoppingRules: readonly BookRuleId[] = [
   "node-keeps-running",
 ];
 
-type ActTest = (did: NonNullable<SourceLocation["did"]>) => boolean;
+type ActTest = (did: NonNullable<SourceLocation["did"]>, location: SourceLocation) => boolean;
 
 function writes(name: RegExp): ActTest {
   return (did) => did.kind === "wrote" && name.test(did.name);
@@ -58,6 +58,9 @@ function writes(name: RegExp): ActTest {
 
 const consents: ActTest = (did) => did.kind === "wrote" && /^(?:true|false)$/.test(did.value);
 const returns: ActTest = (did) => did.kind === "returned";
+/** Without a condition, as in a function that `go` starts, the write carries out what other code has decided. */
+const decidesToLead: ActTest = (did, { related = [] }) =>
+  did.kind === "wrote" && related.some(({ role }) => role === "condition" || role === "else");
 const commits = writes(/commit/i);
 const changesLog = writes(/log|entr/i);
 
@@ -69,7 +72,7 @@ const wrongActs: Partial<Record<BookRuleId, readonly ActTest[]>> = {
   "old-terms-are-refused": [consents],
   "term-never-falls": [writes(/term/i)],
   "terms-never-go-back": [writes(/term/i)],
-  "leader-elected-by-quorum": [writes(/./)],
+  "leader-elected-by-quorum": [decidesToLead],
   "previous-entry-is-checked": [consents],
   "conflict-is-removed": [returns],
   "entries-are-saved": [returns, changesLog],

@@ -36,6 +36,10 @@ const ties: readonly Tie[] = [
     phrase: (_, [wrong, all]) => `a false bug in ${wrong} of ${all} finished solutions`,
   },
   {
+    row: "real bugs that the check showed",
+    phrase: (_, [shown, all]) => `showed ${shown} of ${all} known bugs`,
+  },
+  {
     row: "diagnosis names the right function",
     phrase: (_, [right, all]) => `the right function for ${right} of ${all} injected bugs`,
   },

@@ -47,3 +47,16 @@ test("a panic, a hang and a send on applyCh are where it failed", () => {
   assert.deepEqual(rolesOf(causeOf("no-deadlock", {})), ["failure"]);
   assert.deepEqual(rolesOf(causeOf("applied-in-order", { did: { kind: "applied" } })), ["failure"]);
 });
+
+test("taking the lead is the mistake only under the condition that has decided it", () => {
+  const line = { file: "raft.go", line: 9, function: "lead", code: "" };
+  const roleWith = (role: "condition" | "caller") => {
+    const did = { kind: "wrote", name: "state", value: "leader" } as const;
+    const location = { ...line, precision: "exact", did, related: [{ ...line, role }] } as const;
+    return locationRoleOf(
+      { check: "leader-has-majority", section: "", isHint: false, places: [location] },
+      location,
+    );
+  };
+  assert.deepEqual([roleWith("condition"), roleWith("caller")], ["mistake", "related"]);
+});

@@ -36,8 +36,7 @@ export interface ShownEntryStatus {
  */
 export function entryStatusesIn(files: Files, end: Files): readonly ShownEntryStatus[] {
   const folder = read(files);
-  const isLog = (file: string): boolean => fileKindOfName(file) === "log";
-  const final = [...end].find(([file]) => isLog(file))?.[1].split("\n") ?? [];
+  const final = agreedLog(end).split("\n");
   return [...files].flatMap(([file, text]) => {
     if (!isLog(file)) return [];
     const lines = text.split("\n");
@@ -48,6 +47,23 @@ export function entryStatusesIn(files: Files, end: Files): readonly ShownEntrySt
         return { file, line: line + 1, kind, stayed: lines[line] === final[line] };
       });
   });
+}
+
+function isLog(file: string): boolean {
+  return fileKindOfName(file) === "log";
+}
+
+/** The log that most nodes have at the end. A node with a damaged disk stays down, and never catches up. */
+function agreedLog(end: Files): string {
+  const logs = [...end].flatMap(([file, text]) => (isLog(file) ? [text] : []));
+  const copiesOf = (log: string) => logs.filter((each) => each === log).length;
+  return logs.toSorted((one, other) => copiesOf(other) - copiesOf(one))[0] ?? "";
+}
+
+/** Whether such a node has kept an entry that the others have replaced. */
+export function hasDivergedLog(end: Files): boolean {
+  const agreed = agreedLog(end);
+  return [...end].some(([file, text]) => isLog(file) && !agreed.startsWith(text));
 }
 
 function read(files: Files): LabFolder {

@@ -2,7 +2,7 @@
  * `npm run trial -- logs:seeds [N] [--seed S] [--json FILE]`: writes the files of the nodes in N simulated runs,
  * and the log language checks them.
  *
- * All nodes are correct, so the exit code is 1 if the files have an error or a warning at the end of a run,
+ * All nodes are correct, so the exit code is 1 if the files have an error or a false warning at the end of a run,
  * or an error in the middle of it. In the middle, a warning is right, because logs may still differ. Files
  * that were cut off may have the errors that follow from the cut.
  */
@@ -15,6 +15,7 @@ import {
   codeOf,
   entryStatusesIn,
   formatReportedProblem,
+  hasDivergedLog,
   isAboveInformation,
   type ReportedProblem,
   type ShownEntryStatus,
@@ -42,8 +43,10 @@ const shown = new Set<string>();
 for (let seed = first; seed < first + seeds; seed++) {
   const { end, middles, torn } = writeRun(seed);
   if (end === null) throw new Error(`seed ${seed} does not end`);
-  for (const reported of checked("end", end))
-    if (isAboveInformation(reported)) report(seed, "at its end", reported);
+  for (const reported of checked("end", end)) {
+    const isTrue = codeOf(reported) === "logs-diverge (warning)" && hasDivergedLog(end);
+    if (isAboveInformation(reported) && !isTrue) report(seed, "at its end", reported);
+  }
   for (const files of middles) {
     for (const status of entryStatusesIn(files, end)) tally(status, seed);
     for (const reported of checked("middle", files)) {

@@ -19,6 +19,8 @@ export interface Beat {
   readonly isInvitation?: true;
   /** If present, a simple picture with only these parts takes the place of the panel. */
   readonly drawn?: readonly SceneLayer[];
+  /** Without such a picture: what the panel shows besides the nodes, until Details is on. */
+  readonly details?: readonly BeatDetail[];
   /** The groups of nodes that this picture points out. */
   readonly marks?: readonly { readonly nodes: readonly NodeId[]; readonly label: string }[];
   readonly commentary?: BeatCommentary;
@@ -32,6 +34,18 @@ export interface BeatChoice {
 
 export const sceneLayers = ["roles", "timers", "heartbeats", "clients", "logs", "terms"] as const;
 export type SceneLayer = (typeof sceneLayers)[number];
+
+export const beatDetails = [
+  "none",
+  "timers",
+  "votes",
+  "messages",
+  "logs",
+  "commit",
+  "values",
+  "snapshots",
+] as const;
+export type BeatDetail = (typeof beatDetails)[number];
 
 /** The longer texts of a beat that explains the panel and the paper. */
 export interface BeatCommentary {

@@ -1,5 +1,12 @@
 export { OutcomeWaiter, type ActionOutcome } from "./outcomes.ts";
-export { sceneLayers, type Beat, type BeatCommentary, type SceneLayer } from "./beat.ts";
+export {
+  beatDetails,
+  sceneLayers,
+  type Beat,
+  type BeatCommentary,
+  type BeatDetail,
+  type SceneLayer,
+} from "./beat.ts";
 export { Run, type RunListener, type RunOptions } from "./run.ts";
 export { findMomentWhere } from "./search.ts";
 export {

@@ -41,7 +41,7 @@ test("an arrow key moves along the toolbar, but with a modifier it is left to VS
   assert(!(await hasFocus()));
 });
 
-test("Details adds lanes and countdowns; a lesson opens with it, and does not change the preference", async (context) => {
+test("Details adds lanes and countdowns; a lesson opens without it, and does not change the preference", async (context) => {
   const preview = await open(context, "n3");
   const { page, sent } = preview;
   const layers = () => page.locator(".stage.has-lanes, .ring .node-sub:visible").count();
@@ -50,7 +50,7 @@ test("Details adds lanes and countdowns; a lesson opens with it, and does not ch
   await waitUntilDrawn(page);
   assert.equal(await layers(), 4);
   await showSample(preview, openSample("scenario", null));
-  await page.locator(".details[aria-pressed=true]").click();
+  await page.locator(".details[aria-pressed=false]").click();
   const preferences = (await sent()).filter((request) => request?.kind === "preferDetails");
   assert.deepEqual(preferences, [{ kind: "preferDetails", isOn: true }]);
 });

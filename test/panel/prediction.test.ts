@@ -1,4 +1,4 @@
-/** Tests the question of a lesson in Chromium. */
+/** Tests the picture and the question of a lesson in Chromium. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BeatPicture } from "../../src/views/panel/index.ts";
@@ -51,6 +51,13 @@ async function asked() {
 
 test("the page asks and tells nothing else; a click on a node answers, and selects nothing", async () => {
   const { page, words, act } = await asked();
+  assert.equal(await words(), "A test | Who <b>wins</b>? node1 node2");
+  assert.deepEqual(await findAxeViolations(page, "dark"), []);
+  const controls = page.locator(":is(.toolbar, .timeline-region, .events-region):visible");
+  assert.equal(await controls.count(), 0);
+  await page.getByRole("button", { name: "Details" }).click();
+  await waitUntilDrawn(page);
+  assert.equal(await controls.count(), 3);
   assert.match(
     await words(),
     /^A test The run waits for your guess\.[^|]*\| Who <b>wins<\/b>\? node1 node2$/,
@@ -71,8 +78,8 @@ test("the keyboard reaches the choices from Next, and the end offers a way on to
   // A choice with the focus would look like the favoured one.
   assert.equal(await page.locator(".beat-choices :focus").count(), 0);
   await page.locator(".beat-next").focus();
-  await page.keyboard.press("Shift+Tab");
-  await page.keyboard.press("Shift+Tab");
+  // Back and Details lie between them.
+  for (let step = 0; step < 3; step++) await page.keyboard.press("Shift+Tab");
   await act(() => page.keyboard.press("Enter"));
   assert.match(await page.locator(".beat-guess.is-right").innerText(), /You were right: “node2”\./);
   assert.equal(
@@ -121,5 +128,39 @@ test("Next is no choice, and leads to the answer without a guess", async () => {
   assert.equal(await page.locator(".beat-choices .beat-next").count(), 0);
   await act(() => page.locator(".beat-next").click());
   assert.match(await words(), /\| It asked first\. The answer is “node2”\.$/);
+  await server.release(page);
+});
+
+test("a beat shows the detail that its sentence is about, and no other", async () => {
+  const signs = {
+    timers: '.ring .timer:not([d=""])',
+    votes: '.node-title:has-text("voted for")',
+    messages: ".ring .flight",
+    refusal: '.caption:has-text("refused, term 2")',
+    logs: ".log-table",
+    values: ".row-values:not(:empty)",
+    commit: '.row-note:has-text("commit index 1")',
+    snapshots: ".cell.is-replaced",
+  };
+  const beats = [
+    ["leader-election", 1, "timers"],
+    ["leader-election", 4, "votes"],
+    ["terms", 7, "messages refusal"],
+    ["commit", 7, "messages logs commit"],
+    ["snapshot", 4, "logs values snapshots"],
+  ] as const;
+  const { page, post } = await server.open({ theme: "light", width: 710, height: 666 });
+  for (const [name, beat, wanted] of beats) {
+    const { session } = await lessonRun(lessonText(name));
+    session.beats.visit(beat - 1);
+    await post(session.nextUpdate() ?? assert.fail());
+    await waitUntilDrawn(page);
+    await page.locator(".hides-messages .flights").waitFor({ state: "hidden" });
+    const shown: string[] = [];
+    for (const [detail, selector] of Object.entries(signs)) {
+      if ((await page.locator(`${selector}:visible`).count()) > 0) shown.push(detail);
+    }
+    assert.equal(shown.join(" "), wanted, `beat ${beat} of ${name}`);
+  }
   await server.release(page);
 });

@@ -183,6 +183,12 @@ export abstract class Panel {
     return (this.run?.description.beats?.length ?? 0) > 0;
   }
 
+  /** True if the panel shows the tour or any scenario in place of the lab's cluster. */
+  get showsLesson(): boolean {
+    const run = this.#otherRun;
+    return run !== undefined && (this.#guides.has(run) || this.#scenarioEndCallbacks.has(run));
+  }
+
   /** Updates the page. Call this after a change of the session. */
   refresh(): void {
     this.#pump.requestUpdate();
@@ -242,7 +248,12 @@ export abstract class Panel {
     const limits = limitsOf(this.#host);
     const session = new PanelSession({
       ...options,
-      source: () => ({ ...options.source(), ...limits, ...this.#edited.get(run) }),
+      source: () => ({
+        ...options.source(),
+        ...limits,
+        ...this.#edited.get(run),
+        ...this.#hiddenCluster(),
+      }),
       guided: (own) => this.guideOf(run)?.picture(own) ?? own,
       t: this.#host.t,
       strings: this.strings(),
@@ -251,6 +262,14 @@ export abstract class Panel {
     });
     this.#sessions.set(run, session);
     return session;
+  }
+
+  #hiddenCluster(): Pick<SourceInfo, "hiddenCluster"> {
+    const { started, latestStarted, runs } = this.#lab;
+    if (!this.showsLesson || started.kind !== "running") return {};
+    const shown = runs.all.find(({ running }) => running === latestStarted);
+    if (shown?.running == null) return {};
+    return { hiddenCluster: { id: shown.id, isPaused: shown.running.watch.view.paused } };
   }
 
   #onLabChanged(): void {

@@ -1,4 +1,4 @@
-import { sceneLayers } from "../../run/index.ts";
+import { beatDetails, sceneLayers } from "../../run/index.ts";
 import type { LineScanner } from "./line-scanner.ts";
 import type { KnownNodeNames } from "./read-nodes.ts";
 import { readKeywords, readQuoted } from "./read-values.ts";
@@ -20,6 +20,7 @@ export const narrationStepReaders = {
     return title === undefined ? undefined : { kind: "chapter", title };
   },
   draw: (line) => ({ kind: "draw", parts: readKeywords(line, sceneLayers) }),
+  detail: (line) => ({ kind: "detail", parts: readKeywords(line, beatDetails) }),
   // A set such as `any followers` would draw from the seed, and so change the run.
   mark(line, names) {
     const nodes = readKeywords(line, [...names].filter(isNodeId), () => line.peek() === undefined);

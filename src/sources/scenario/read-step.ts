@@ -173,6 +173,7 @@ const firstWords = [
   "invite",
   "chapter",
   "draw",
+  "detail",
   "mark",
   "ask",
   "answer",

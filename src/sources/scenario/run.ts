@@ -156,6 +156,7 @@ export class ScenarioRun {
       case "invite":
       case "chapter":
       case "draw":
+      case "detail":
       case "mark":
       case "ask":
       case "answer":

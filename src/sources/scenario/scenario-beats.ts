@@ -18,12 +18,12 @@ export function scenarioBeats(
 ): readonly Beat[] {
   const hasFailed = failures.length + findings.length > 0;
   const beats: Beat[] = [];
-  let drawn: Pick<Beat, "drawn"> = {};
+  let shown: Pick<Beat, "drawn" | "details"> = {};
   let coming: Pick<Beat, "chapter" | "marks"> = {};
   const add = (seq: number, time: Millis, content: Omit<Beat, "seq" | "time">): void => {
     const elapsed = time - (beats.at(-1)?.time ?? 0);
-    const pace = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
-    beats.push({ seq, time, ...drawn, ...pace, ...coming, ...content });
+    const pace = shown.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
+    beats.push({ seq, time, ...shown, ...pace, ...coming, ...content });
     coming = {};
   };
   for (const [at, { step, seq, time }] of starts.entries()) {
@@ -35,7 +35,8 @@ export function scenarioBeats(
     if (step.kind === "caption") add(seq, time, { text: step.text });
     if (step.kind === "invite") add(seq, time, { text: step.text, isInvitation: true });
     if (hasFailed) continue;
-    if (step.kind === "draw") drawn = { drawn: step.parts };
+    if (step.kind === "draw") shown = { drawn: step.parts };
+    if (step.kind === "detail") shown = { ...shown, details: step.parts };
     if (step.kind === "answer") add(seq, time, { text: step.why, isAnswer: true });
     if (step.kind === "ask") {
       const { question: text, choices } = step;

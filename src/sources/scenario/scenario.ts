@@ -7,7 +7,7 @@ import type {
   Term,
   Timing,
 } from "../../raft/index.ts";
-import type { SceneLayer } from "../../run/index.ts";
+import type { BeatDetail, SceneLayer } from "../../run/index.ts";
 import type { DriverSettings, TimeRange } from "../simulator/index.ts";
 
 /**
@@ -186,7 +186,9 @@ export type NarrationStep =
   /** From here on, the simple picture with these parts takes the place of the panel. */
   | { readonly kind: "draw"; readonly parts: readonly SceneLayer[] }
   /** At the next stop, that picture points these nodes out as a group. */
-  | { readonly kind: "mark"; readonly nodes: readonly NodeId[]; readonly label: string };
+  | { readonly kind: "mark"; readonly nodes: readonly NodeId[]; readonly label: string }
+  /** From here on, the panel shows these parts besides the nodes. */
+  | { readonly kind: "detail"; readonly parts: readonly BeatDetail[] };
 
 /** A choice of a question: a node, or a text. */
 export interface QuestionChoice {

@@ -19,6 +19,7 @@ import { readSavedState } from "./saved-state.ts";
 import { restoreFocusOnReturn, watchFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
 import { FailedView } from "./view/failed-view.ts";
+import { HiddenClusterView } from "./view/hidden-cluster-view.ts";
 import { isMotionReduced } from "./drawing/view/motion.ts";
 import { svgToPngUrl } from "./view/svg-to-png.ts";
 import { browserFrameSource } from "./view/browser-frame-source.ts";
@@ -45,7 +46,12 @@ class Page {
   readonly #context: ViewContext;
   #clock = new DisplayClock();
   #stage: StageView;
-  readonly #beats = new BeatView(this.#host.send, () => this.#drawNext());
+  readonly #beats = new BeatView(
+    this.#host.send,
+    () => this.#drawNext(),
+    () => this.#toggleDetails(),
+  );
+  readonly #hiddenCluster = new HiddenClusterView(this.#host.send);
   readonly #closed: ClosedView;
   readonly #failed = new FailedView();
   readonly #idleTracker = new IdleTracker();
@@ -86,6 +92,7 @@ class Page {
     this.#closed.element.hidden = true;
     const { head, main, foot } = this.#beats;
     document.body.append(
+      this.#hiddenCluster.element,
       head,
       this.#stage.element,
       main,
@@ -121,11 +128,11 @@ class Page {
     });
   }
 
-  /** In a run that opens with Details anyway, the choice holds only for that run. */
+  /** In a run that does not follow the user's preference, the choice holds only for that run. */
   #toggleDetails(): void {
     const { picture, showsDetails } = this.#model;
     this.#model = { ...this.#model, showsDetails: !showsDetails };
-    if (picture !== null && !opensWithDetails(picture.source)) {
+    if (picture !== null && opensWithDetails(picture.source) === undefined) {
       this.#host.send({ kind: "preferDetails", isOn: !showsDetails });
     }
     this.#drawNext();
@@ -232,6 +239,7 @@ class Page {
     this.#drawnTimers = now;
     if (!isWholeDue && !showsDetails && !hasScene) return this.#stage.drawRing(model, time);
     this.#drawnWhole = now;
+    this.#hiddenCluster.draw(model);
     this.#beats.draw(model, time);
     const hasStage = phase === "open" && !this.#beats.hasPicture;
     this.#stage.element.hidden = !hasStage;

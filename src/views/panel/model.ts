@@ -97,7 +97,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
       const showsDetails =
         isSame && model.picture !== null
           ? model.showsDetails
-          : opensWithDetails(picture.source) || update.prefersDetails === true;
+          : (opensWithDetails(picture.source) ?? update.prefersDetails === true);
       const open = {
         phase: "open",
         closedBecause: null,

@@ -43,6 +43,8 @@ export interface PageLayoutOptions {
   readonly showsDetails: boolean;
   /** A scenario is played. Its ring stays beside its logs, however long the text above them is. */
   readonly isLesson?: boolean;
+  /** A lesson without Details has only a picture: the ring, and perhaps the logs. */
+  readonly lessonPicture?: "ring" | "ringAndLogs";
   /** Back and Next move the run, so a slide or a phone needs no timeline. */
   readonly hasBeats?: boolean;
   /** The user reads the prints and the variables of a program, so both must be in sight. */
@@ -104,6 +106,26 @@ function lowest(nodes: number): Saving {
 }
 
 export function computePageLayout(room: PageLayoutOptions): PageLayout {
+  return room.lessonPicture === undefined ? wholePanel(room) : pictureOfLesson(room);
+}
+
+/** The timeline and the events would give away how the lesson ends. */
+function pictureOfLesson(room: PageLayoutOptions): PageLayout {
+  const { nodes, width, height, lessonPicture } = room;
+  const bare = { hasTimeline: false, hasLanes: false, hasEvents: false };
+  const layout = { ...wholePanel({ ...room, timeline: { lanes: 0, run: 0 } }), ...bare };
+  if (room.hasSelection || nodes > maxFullHeightRows) return layout;
+  const picture = { ...bare, hasLegend: room.isSlide !== true, inspector: "none" } as const;
+  if (lessonPicture === "ring") return { ...picture, ring: "alone", isLow: false };
+  const spare = height - heightOfLogTable(room, false);
+  // A low ring of five is crowded, so it rather stands beside the logs.
+  const minRing = nodes >= 5 && width >= minForBoth ? ringHeight.full : ringHeight.low;
+  if (width < minForWide && spare >= minRing) return { ...picture, ring: "above", isLow: false };
+  if (width >= minForBoth) return { ...picture, ring: "beside", isLow: spare < 0 };
+  return { ...layout, belowHeight: 0 };
+}
+
+function wholePanel(room: PageLayoutOptions): PageLayout {
   const { width, nodes, hasSelection, focus } = room;
   if (focus !== null && !hasSelection) return spokenOf(focus, room);
   if (room.isSlide === true) return slide(room);

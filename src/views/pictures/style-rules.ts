@@ -396,4 +396,21 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   ],
   [".timeline-crossing", { fill: "var(--term)", stroke: "var(--bg2)", "stroke-width": "1.3" }],
   [".timeline-crossing.is-reply", { fill: "var(--bg2)", stroke: "var(--term)" }],
+  [".is-lesson > .toolbar", { display: "none" }],
+  [".is-lesson .headline:not(:has(.has-findings", { display: "none" }],
+  [".refusal))", { display: "none" }],
+  [".is-lesson .chip:not(.has-findings)", { display: "none" }],
+  [".status:has(.has-beats) ~ .toolbar .details", { display: "none" }],
+  [".is-slide .beat-buttons .details", { display: "none" }],
+  [".under-picture .tool.details", { "font-size": "inherit" }],
+  [".hides-messages .flights", { opacity: "0" }],
+  [
+    ".is-lesson svg text.caption",
+    {
+      "font-weight": "400",
+      "font-size": "11px",
+      "font-family": "var(--vscode-font-family, sans-serif)",
+    },
+  ],
+  [".hidden-cluster > .link-button", { "font-size": "inherit" }],
 ];

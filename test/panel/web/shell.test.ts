@@ -136,13 +136,13 @@ test("a phone shows the ring, scrolls to every part, and lets a finger drag the 
 test("a projector gets larger type, and a slide the picture alone in still larger type, with a way out", async (context) => {
   const open = await visitor(context, { ...calm, viewport: { width: 1920, height: 1080 } });
   const { page, panel } = await open(`${addressOf("disk")}#lesson=split-vote&at=24`);
-  const lineHeight = async () => (await panel.locator(".say-title").boundingBox())?.height;
-  assert(((await lineHeight()) ?? 0) > 26);
+  const lineHeight = async (line: string) => (await panel.locator(line).boundingBox())?.height ?? 0;
+  assert((await lineHeight(".scenario h2")) > 24);
   const showSlide = async (link: string) => {
     await page.goto(`${addressOf("disk")}#${link}&slide`);
     for (const part of [
       page.locator(".bar"),
-      panel.locator(".toolbar .more"),
+      panel.getByRole("button", { name: "Details" }),
       panel.locator(".inspector"),
     ]) {
       await part.waitFor({ state: "hidden" });
@@ -150,7 +150,7 @@ test("a projector gets larger type, and a slide the picture alone in still large
   };
   const hasLeftSlide = async () => {
     await page.locator(".bar").waitFor();
-    await panel.locator(".toolbar .more").waitFor();
+    await panel.getByRole("button", { name: "Details" }).waitFor();
     await page.waitForURL(({ hash }) => !hash.includes("slide"));
   };
 
@@ -167,7 +167,7 @@ test("a projector gets larger type, and a slide the picture alone in still large
   // This lesson has no beats.
   await showSlide("lesson=without-majority-commits&at=24");
   await panel.locator(".beat-foot").waitFor({ state: "hidden" });
-  assert(((await lineHeight()) ?? 0) > 50);
+  assert((await lineHeight(".say-title")) > 50);
   const button = panel.locator(".toolbar button:visible");
   assert.equal(await button.getAttribute("data-command"), "playOrPause");
   await page.getByRole("button", { name: "Leave the Slide" }).click();

@@ -59,7 +59,7 @@ suite("scenarios", () => {
     await screenshot("scenario-file");
     await click('.editor-actions [aria-label*="Play Lesson"]');
     assert.deepEqual(await texts(".scenario h2"), [title]);
-    assert.match((await texts(".scenario-without")).join(), /has stored it\. §5\.3/);
+    assert.match((await texts(".scenario-without")).join(), /has stored it\./);
     await said(
       /^The rule “quorum holds committed” is broken\. node1 committed entry 1 /,
       ".say-notes",
@@ -111,7 +111,7 @@ suite("scenarios", () => {
     await vscode.commands.executeCommand("raftLab.playScenario", file);
     await vscode.commands.executeCommand("raftLab.setSpeed", 0.25);
     await playTo(".beat-choices > .button");
-    await said(/^The run waits for your guess/);
+    await said(/What happens to node2/, ".beat-text");
     await screenshot("scenario-question");
     await click('.beat-choices > .button:has-text("replaces")');
     await texts(".beat-guess");
@@ -144,13 +144,14 @@ suite("scenarios", () => {
     assert(!done.some((kind) => kind === "paused" || kind === "crashed"));
     if (!hasWindow) return;
     assert.deepEqual(await texts(".scenario h2"), [title]);
-    await vscode.commands.executeCommand("raftLab.closeScenario");
+    await said(/Your cluster is still running/, ".hidden-cluster");
+    await click(".hidden-cluster button");
     await until("the cluster", async () =>
       (await texts(".toolbar .tool")).some((text) => /Submit/.test(text)) ? true : undefined,
     );
   });
 
-  test("a scenario that comes with the extension is found by its title, with its text beside it", async function () {
+  test("a scenario that comes with the extension is found by its title, and opens no source tab", async function () {
     if (!hasWindow) this.skip();
     this.timeout(60_000);
     const playing = vscode.commands.executeCommand<Played>("raftLab.playScenario");
@@ -165,7 +166,7 @@ suite("scenarios", () => {
     const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
     assert.deepEqual(
       tabs.map(({ label }) => label),
-      ["two-leaders-change-members.raft", "Raft Cluster"],
+      ["Raft Cluster"],
     );
   });
 

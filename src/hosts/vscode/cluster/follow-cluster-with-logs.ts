@@ -1,10 +1,11 @@
-import { window, type Disposable } from "vscode";
+import { Uri, window, type Disposable } from "vscode";
+import type { RunningCluster } from "../../../commands/index.ts";
 import { allTabs, isPanelTab, isTabOf, tabsSettled } from "../ui/tabs.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { fileStack } from "./file-stack.ts";
+import { fileStack, type FileLocation } from "./file-stack.ts";
 import { replaceOldLogs } from "./open-logs.ts";
 
-/** The two cases in which our tabs change without a click on Log Files: a new cluster, and a new panel. */
+/** The cases in which our tabs change without a click on Log Files: a new cluster, a new panel, and a lesson. */
 export function followClusterWithLogs({
   lab,
   panel,
@@ -23,7 +24,36 @@ export function followClusterWithLogs({
       if (panel.isOpen && !hadPanel) makeRoomForPanel().catch(onError);
       hadPanel = panel.isOpen;
     }),
+    hideLogsDuringLessons({ lab, panel }, onError),
   ];
+}
+
+/** A lesson or the tour gets the room of our tabs. The logs come back when the panel shows their cluster again. */
+function hideLogsDuringLessons(
+  { lab, panel }: Pick<WindowContext, "lab" | "panel">,
+  onError: (error: unknown) => void,
+): Disposable {
+  let lastLesson: object | undefined;
+  let hidden:
+    | { readonly cluster: RunningCluster | undefined; readonly logs: readonly FileLocation[] }
+    | undefined;
+  return panel.onDidChange(() => {
+    // The tour has several runs, and one guide.
+    const lesson = panel.showsLesson ? (panel.guide ?? panel.otherRun) : undefined;
+    const hasLessonBegun = lesson !== undefined && lesson !== lastLesson;
+    lastLesson = lesson;
+    if (hasLessonBegun && fileStack.ownFiles.length > 0) {
+      const logs = fileStack.logPaths.map((path) => ({ uri: Uri.file(path), line: null }));
+      hidden = { cluster: lab.latestStarted, logs };
+      fileStack.close().catch(onError);
+    }
+    if (hidden === undefined || panel.otherRun !== undefined || lab.front !== undefined) return;
+    const { cluster, logs } = hidden;
+    hidden = undefined;
+    // Files that the user has asked for meanwhile stay.
+    if (cluster === lab.latestStarted && panel.isVisible && fileStack.ownFiles.length === 0)
+      fileStack.replaceLogs(logs).catch(onError);
+  });
 }
 
 /** A panel that was closed opens again in the active group, which may be the small group of one of our files. */

@@ -56,9 +56,5 @@ async function documentOf(raw: unknown, context: WindowContext): Promise<TextDoc
   const editor = editors.find((each) => each?.document.languageId === scenarioLanguage);
   if (editor !== undefined) return editor.document;
   const chosen = await chooseScenario(context);
-  if (chosen === undefined) return undefined;
-  // The user then sees the text beside the panel.
-  const document = await workspace.openTextDocument(chosen);
-  await window.showTextDocument(document);
-  return document;
+  return chosen && (await workspace.openTextDocument(chosen));
 }

@@ -17,7 +17,10 @@ interface BracketLabel {
 }
 
 /** The terms, above their entries. */
-export function termBrackets({ columns }: LogTableModel, t: Translate): readonly Bracket[] {
+export function termBrackets(
+  { columns }: { readonly columns: readonly Pick<LogTableColumn, "term">[] },
+  t: Translate,
+): readonly Bracket[] {
   return joinEqual(
     columns.map(({ term }) =>
       term === null ? null : { kind: "term", term, texts: [t("term {0}", term), `t${term}`] },

@@ -1,4 +1,4 @@
-import type { LogIndex } from "../../../raft/index.ts";
+import type { LogIndex, Term } from "../../../raft/index.ts";
 import { noOpCommand } from "../protocol/protocol.ts";
 import {
   isEmptyCell,
@@ -15,6 +15,7 @@ export interface LogTableColumns {
   /** The left edge of each column, and then the right edge of the last one. */
   readonly lefts: readonly number[];
   readonly widths: readonly number[];
+  readonly termText: TermText;
 }
 
 export interface ColumnOptions {
@@ -25,14 +26,17 @@ export interface ColumnOptions {
   readonly measure: (text: string, font: string) => number;
   /** Nothing stands after the columns, so the room that is left shows one more column, cut to fit. */
   readonly fillsRoom?: boolean;
+  readonly termText?: TermText;
 }
 
-/** The approximate width of a character of the editor's font, as a part of the font size. */
-export const characterWidth = 0.62;
-export const commandSize = 12;
+/** How a cell writes its term. */
+export type TermText = (term: Term) => string;
+
+export const shortTermText: TermText = (term) => `t${term}`;
+
 /** As in the style sheet. */
 export const cellFonts = {
-  command: `700 ${commandSize}px mono`,
+  command: "700 12px mono",
   prefix: "10px mono",
   noOp: "10px",
 };
@@ -42,7 +46,7 @@ export const [cellPadding, prefixGap] = [9, 4];
 /** Stands for a no-op in a cell that is too narrow for the word. */
 export const noOpDot = "•";
 
-const minColumnWidth = 22;
+export const minCellWidth = 22;
 /** A cut column shows a few letters in this width. */
 const minCutWidth = 40;
 /** A cell with a command looks cramped without this much more room. */
@@ -58,12 +62,12 @@ const savings = [
 
 /** How many columns fit if all are narrow. The page asks the host for this many. */
 export function maxColumns(width: number): number {
-  return Math.max(1, Math.min(200, Math.floor(width / minColumnWidth)));
+  return Math.max(1, Math.min(200, Math.floor(width / minCellWidth)));
 }
 
 export function layOutColumns(model: LogTableModel, options: ColumnOptions): LogTableColumns {
-  const { left, right, first } = options;
-  const room = Math.max(minColumnWidth, right - left);
+  const { left, right, first, termText = shortTermText } = options;
+  const room = Math.max(minCellWidth, right - left);
   let wanted: readonly number[] = [];
   for (const saving of savings) {
     wanted = model.columns.map((column) =>
@@ -84,38 +88,56 @@ export function layOutColumns(model: LogTableModel, options: ColumnOptions): Log
   const widths = [...before, ...whole, ...after];
   const lefts = [left];
   for (const width of widths) lefts.push((lefts.at(-1) ?? left) + width);
-  return { model: sliceColumns(model, from - before.length, to + after.length), lefts, widths };
+  return {
+    model: sliceColumns(model, from - before.length, to + after.length),
+    lefts,
+    widths,
+    termText,
+  };
 }
 
 /** The text before a command. A cell gives its term if the term above it is another one, or if it has no command. */
-export function cellPrefix(cell: LogTableCell, column: LogTableColumn): string {
+export function cellPrefix(
+  cell: LogTableCell,
+  column: LogTableColumn,
+  termText = shortTermText,
+): string {
   if (isEmptyCell(cell) || (cell.term === column.term && cell.command !== "")) return "";
-  return `t${cell.term}`;
+  return termText(cell.term);
 }
 
 function columnWidth(
   column: LogTableColumn,
   { first, rows }: LogTableModel,
-  { namesNoOps, maxCommandWidth }: (typeof savings)[number],
-  { measure }: ColumnOptions,
+  saving: (typeof savings)[number],
+  { measure, termText = shortTermText }: ColumnOptions,
 ): number {
-  const commandWidth = (command: string) => {
-    if (command === "") return 0;
-    if (command === noOpCommand) {
-      return namesNoOps ? measure(command, cellFonts.noOp) + 6 : measure(noOpDot, cellFonts.noOp);
-    }
-    return Math.min(maxCommandWidth, measure(command, cellFonts.command)) + commandMargin;
-  };
   const widths = rows.map(({ cells }) => {
     const cell = cells[column.index - first];
     if (cell === undefined) return 0;
-    const prefix = cellPrefix(cell, column);
-    const gap = prefix === "" || cell.command === "" ? 0 : prefixGap;
-    return cellPadding + measure(prefix, cellFonts.prefix) + gap + commandWidth(cell.command);
+    return cellWidth(cellPrefix(cell, column, termText), cell.command, measure, saving);
   });
-  // The index and the short name of the term stand above the column.
-  const headLength = Math.max(String(column.index).length, `t${column.term ?? ""}`.length);
-  return Math.ceil(Math.max(minColumnWidth, headLength * 7 + 5, ...widths));
+  // The index and the term stand above the column.
+  const term = column.term === null ? "" : termText(column.term);
+  const headLength = Math.max(String(column.index).length, term.length);
+  return Math.ceil(Math.max(minCellWidth, headLength * 7 + 5, ...widths));
+}
+
+/** The width that a cell needs for its two texts. */
+export function cellWidth(
+  prefix: string,
+  command: string,
+  measure: ColumnOptions["measure"],
+  { namesNoOps, maxCommandWidth }: (typeof savings)[number] = savings[0],
+): number {
+  const width = cellPadding + measure(prefix, cellFonts.prefix);
+  if (command === "") return width;
+  const indent = width + (prefix === "" ? 0 : prefixGap);
+  if (command !== noOpCommand)
+    return indent + Math.min(maxCommandWidth, measure(command, cellFonts.command)) + commandMargin;
+  return (
+    indent + (namesNoOps ? measure(command, cellFonts.noOp) + 6 : measure(noOpDot, cellFonts.noOp))
+  );
 }
 
 function countThatFit(widths: readonly number[], room: number): number {

@@ -1,4 +1,4 @@
-import type { Millis, NodeId, Term } from "../../../raft/index.ts";
+import type { Message, Millis, NodeId, Term } from "../../../raft/index.ts";
 import type { JourneyEnd } from "../../../run/history/index.ts";
 
 /** What a lesson, the tour or the web host's landing page says at the moment shown. */
@@ -17,6 +17,8 @@ export interface BeatPicture {
   readonly section: string;
   /** The only part of the panel that is shown; null shows all. */
   readonly focus: "ring" | "logTable" | "timeline" | null;
+  /** What a lesson shows besides the nodes. Missing if its author has not chosen. */
+  readonly details?: readonly ShownDetail[];
   /** Empty unless the text is a question. A click on the `node` of a choice makes that choice too. */
   readonly choices: readonly { readonly text: string; readonly node: NodeId | null }[];
   /** From the reader's guess up to the answer. */
@@ -27,6 +29,16 @@ export interface BeatPicture {
   /** The last page of the tour, which takes the place of any picture. */
   readonly end: TourEndPicture | null;
 }
+
+export type ShownDetail =
+  | "none"
+  | "timers"
+  | "votes"
+  | "messages"
+  | "logs"
+  | "commit"
+  | "values"
+  | "snapshots";
 
 export interface ReaderGuess {
   readonly question: string;
@@ -84,6 +96,8 @@ export interface SceneMessage {
   readonly to: string;
   /** 0 between a client and a node. */
   readonly term: Term;
+  /** Missing between a client and a node. */
+  readonly kind?: Message["kind"];
   /** Empty for a heartbeat. */
   readonly text: string;
   readonly sent: Millis;

@@ -225,6 +225,8 @@ export interface NodePicture {
   readonly votedFor: NodeId | null;
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
+  /** Its snapshot has replaced the entries up to this index. Missing if it has all of its entries. */
+  readonly replacedUpTo?: LogIndex;
   readonly savedIndex: LogIndex;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;

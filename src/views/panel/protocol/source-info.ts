@@ -22,6 +22,8 @@ export interface SourceInfo extends HostLimits {
   readonly advice?: string;
   readonly file?: FilePicture;
   readonly lesson?: LessonPicture;
+  /** The user's own cluster, if it still runs behind this lesson or the tour. `id` is that of its run. */
+  readonly hiddenCluster?: { readonly id: number; readonly isPaused: boolean };
   readonly verdict?: VerdictPicture;
   /** In a recording of a sharded lab, the group that is shown. */
   readonly group?: string;
@@ -117,16 +119,17 @@ export function isWatchOnly({ hasControl, isGuided }: SourceInfo): boolean {
 }
 
 /**
- * Whether the run opens with Details. A lesson speaks of messages and indexes, and the user needs them to
- * debug another program.
+ * Whether the run opens with Details; undefined if the user's preference decides. The tour in the paper's words
+ * explains the details, and the user needs them to debug another program.
  */
 export function opensWithDetails({
   lesson,
   isGuided,
   hasControl,
   isObserved,
-}: SourceInfo): boolean {
-  return lesson !== undefined || (isGuided && !hasControl) || isObserved;
+}: SourceInfo): boolean | undefined {
+  if ((isGuided && !hasControl) || isObserved) return true;
+  return lesson === undefined ? undefined : false;
 }
 
 /** Whether a script decides what happens next. The timers of the nodes mean nothing then. */

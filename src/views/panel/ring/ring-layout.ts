@@ -178,6 +178,7 @@ export function findFreeLabelPosition(
     { left: at.x - away.x - width, top: at.y - height / 2 },
     { left: at.x - width / 2, top: at.y - away.y - height },
     { left: at.x - width / 2, top: at.y + away.y },
+    { left: at.x + away.x, top: at.y - away.y - height },
   ];
   for (let turn = 0; turn < positions.length; turn++) {
     const side = (preferred + turn) % positions.length;

@@ -2,7 +2,8 @@
 // file is loaded.
 export { momentTime } from "../cluster/moment-time.ts";
 export { createTranslator, timeText, type Translate } from "../../wording/index.ts";
-export { characterWidth, commandSize } from "../log-table/columns.ts";
+export { termBrackets } from "../log-table/brackets.ts";
+export { cellWidth, minCellWidth, shortTermText, type TermText } from "../log-table/columns.ts";
 export { applyPanelUpdate, loadingPanelModel, type PanelModel } from "../model.ts";
 export { isLogPlayback, messageWindow } from "../protocol/protocol.ts";
 export { downLegendText, nodeLabel } from "../cluster/node-status.ts";
@@ -20,7 +21,8 @@ export {
   type TimeSpan,
 } from "../timeline/model.ts";
 export { hatchPatterns } from "../drawing/view/hatch.ts";
-export { LogCellView } from "../log-table/view/cell.ts";
+export type { CellLook } from "../log-table/view/cell.ts";
+export { entryFigure } from "../log-table/view/entry-figure.ts";
 export { LogTableView } from "../log-table/view/log-table-view.ts";
 export { LegendView } from "../ring/view/legend-view.ts";
 export { isMotionReduced } from "../drawing/view/motion.ts";
@@ -40,5 +42,5 @@ export { timelineHatch, TimelineLanes } from "../timeline/view/lanes.ts";
 export type { TimelineLanesContext } from "../timeline/view/context.ts";
 export { laneY, type TimelineDimensions } from "../timeline/view/dimensions.ts";
 export { MessageLayer, timelineMessagesOf } from "../timeline/view/message-layer.ts";
-export { cutToFit, textWidth } from "../drawing/view/text-size.ts";
+export { cutToFit, firstThatFits, textWidth } from "../drawing/view/text-size.ts";
 export type { ViewContext } from "../drawing/view/view.ts";

@@ -1,6 +1,12 @@
+import { lessonParts } from "../lesson-parts.ts";
 import type { PanelModel } from "../model.ts";
 import { isDebuggingLayout, isLogPlayback } from "../protocol/protocol.ts";
-import { computePageLayout, narrowBreakpoint, type PageLayout } from "../page-layout.ts";
+import {
+  computePageLayout,
+  narrowBreakpoint,
+  type PageLayout,
+  type PageLayoutOptions,
+} from "../page-layout.ts";
 import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
 import { html } from "../drawing/view/html.ts";
@@ -115,6 +121,9 @@ export class StageView implements View {
         region.classList.toggle("is-pointed-at", name === focus);
       }
       this.element.classList.toggle("is-guided", focus !== null);
+      const lesson = lessonParts(model);
+      this.element.classList.toggle("is-lesson", lesson !== undefined);
+      this.element.classList.toggle("hides-messages", lesson?.hasMessages === false);
       this.element.classList.toggle("has-details", model.showsDetails);
       this.element.classList.toggle("is-past", picture.clock.position === "past");
       // A new layout need not change the size of any region, so the observer may miss it.
@@ -149,13 +158,15 @@ export class StageView implements View {
     const { width, height: taken } = this.#headerSize;
     const nodes = picture.members.length;
     const contentSize = timelineContentSize(picture);
-    const room = {
+    const lesson = this.#model && lessonParts(this.#model);
+    const room: PageLayoutOptions = {
       width,
       height: this.#height - taken,
       nodes,
       hasSelection: this.#model?.selection != null,
       showsDetails: this.#model?.showsDetails === true,
       isLesson: picture.source.lesson !== undefined,
+      ...(lesson && { lessonPicture: lesson.hasLogs ? "ringAndLogs" : "ring" }),
       hasBeats: picture.beat !== null,
       isDebuggingLayout: isDebuggingLayout(picture.source),
       isLog: isLogPlayback(picture.source),

@@ -36,7 +36,12 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureContent 
   const { picture, strings } = opened;
   // Time stands still in a picture, even if the cluster runs.
   const still = { ...picture, clock: { ...picture.clock, runs: false } };
-  const model = applyPanelUpdate(loadingPanelModel, { ...opened, picture: still });
+  const panel = applyPanelUpdate(loadingPanelModel, { ...opened, picture: still });
+  // A file has no sentence below it, so the picture of a lesson leaves nothing out.
+  const model = {
+    ...panel,
+    showsDetails: panel.showsDetails || picture.source.lesson !== undefined,
+  };
   switch (kind) {
     case "cluster":
       return picture.members.length > maxNodesInRing

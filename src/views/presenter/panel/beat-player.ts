@@ -123,7 +123,7 @@ export class BeatPlayer {
     const beat = this.#beats[at];
     const shown = isThere ? beat : (this.#beats[at + 1] ?? beat);
     if (shown === undefined) return null;
-    const { commentary, question } = shown;
+    const { commentary, question, details } = shown;
     const text = isThere ? shown.text : (commentary?.watch ?? beat?.text ?? "");
     return {
       of: "lesson",
@@ -134,6 +134,7 @@ export class BeatPlayer {
       paragraphs: isThere ? (commentary?.paragraphs ?? []) : [],
       section: commentary?.section ?? "",
       focus: commentary?.focus ?? null,
+      ...(details && { details }),
       choices: (isThere ? (question?.choices ?? []) : []).map(({ text: choice, node }) => {
         return { text: replaceIdsWithNames(choice, this.#format), node };
       }),

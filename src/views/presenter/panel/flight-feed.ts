@@ -1,9 +1,9 @@
-import { shortened } from "../../../cluster/index.ts";
+import { isStartEntry, shortened } from "../../../cluster/index.ts";
 import type { History, MessageJourney, Moment } from "../../../run/history/index.ts";
 import { messageWindow, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
-import { entryText, messageLabel, type FormatContext } from "../../wording/sentences/index.ts";
+import { messageLabel, shortEntryText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /**
  * Of the messages that were sent since the last update, at most this many are reported, the newest
@@ -129,8 +129,10 @@ function entryIn(message: Message, format: FormatContext): Pick<FlightPicture, "
   const { entries, prevLogIndex, leaderCommit } = message;
   const entry = entries.findLast(({ kind }) => kind === "command") ?? entries.at(-1);
   if (entry === undefined) return {};
-  const text = entry.kind === "noOp" ? format.t("no-op") : entryText(entry, format);
-  const isCommitted = prevLogIndex + 1 + entries.lastIndexOf(entry) <= leaderCommit;
+  const index = prevLogIndex + 1 + entries.lastIndexOf(entry);
+  const content = entry.kind === "noOp" ? format.t("no-op") : shortEntryText(entry, format);
+  const text = isStartEntry(entry, index) ? format.t("term {0}", entry.term) : content;
+  const isCommitted = index <= leaderCommit;
   return { entry: { text: shortened(text, maxEntryLength), term: entry.term, isCommitted } };
 }
 

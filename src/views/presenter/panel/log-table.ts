@@ -3,7 +3,7 @@ import { authoritativeEntryLookup, entryHeldBy, type Moment } from "../../../run
 import { noOpCommand, type DivergentCommand, type LogTablePicture } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
 import { isObserved } from "../../../trace/index.ts";
-import { entryText, type FormatContext } from "../../wording/sentences/index.ts";
+import { entryText, shortEntryText, type FormatContext } from "../../wording/sentences/index.ts";
 import { recentValues } from "./recent-values.ts";
 
 /** The part of the logs that a panel can show. */
@@ -29,7 +29,7 @@ export function logTablePicture(
   const first = Math.max(1, wanted === null ? last - columns + 1 : Math.min(wanted, last));
   const to = Math.min(last, first + columns - 1);
   const textOf = (entry: Entry) =>
-    entry.kind === "noOp" ? noOpCommand : shortened(entryText(entry, format), commandLength);
+    entry.kind === "noOp" ? noOpCommand : shortened(shortEntryText(entry, format), commandLength);
   const commandOf = (entry: Entry | undefined, index: LogIndex) =>
     entry === undefined || isStartEntry(entry, index) ? "" : textOf(entry);
   /**
@@ -40,7 +40,7 @@ export function logTablePicture(
     if (one === other) return true;
     if (one.term !== other?.term || one.kind !== other.kind) return false;
     if (one.kind === "command") return other.kind === "command" && one.command === other.command;
-    return textOf(one) === textOf(other);
+    return entryText(one, format) === entryText(other, format);
   };
   const entryOf = authoritativeEntryLookup(moment);
   const authoritativeEntries = Array.from({ length: Math.max(0, to - first + 1) }, (_, at) =>

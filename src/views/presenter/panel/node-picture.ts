@@ -45,6 +45,7 @@ export function nodePicture(
     votedFor,
     lastLogIndex: lastIndex(log),
     lastLogTerm: lastTerm(log),
+    ...(nodeView.logStart > 0 && { replacedUpTo: nodeView.logStart }),
     savedIndex: nodeView.savedIndex,
     commitIndex: nodeView.commitIndex,
     lastApplied: nodeView.lastApplied,

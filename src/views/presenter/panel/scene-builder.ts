@@ -245,7 +245,7 @@ export function sceneMessages(
   const journeys = history.messages({ from: since, time, to: time, limit: maxMessages });
   return journeys.flatMap((journey): readonly SceneMessage[] => {
     const { id, message, sent, sentSeq, arrival, end } = journey;
-    const { from, to, term } = message;
+    const { kind, from, to, term } = message;
     const text = textOf(journey);
     const isOver = end !== null && end.time <= since && end.seq <= seq;
     if (
@@ -259,6 +259,7 @@ export function sceneMessages(
     return [
       {
         key: String(id),
+        kind,
         from,
         to,
         term,

@@ -29,6 +29,17 @@ export function entryText(entry: Entry, format: FormatContext): string {
   return text;
 }
 
+/** The same for a cell or a message on the panel, which has no room for the names of a configuration. */
+export function shortEntryText(entry: Entry, format: FormatContext): string {
+  if (entry.kind !== "configuration") return entryText(entry, format);
+  const { t } = format;
+  const { voters, outgoing, learners } = entry.configuration;
+  if (outgoing.length > 0) return t("{0}→{1} voters", outgoing.length, voters.length);
+  if (learners.length > 0)
+    return learners.length === 1 ? t("1 learner") : t("{0} learners", learners.length);
+  return voters.length === 1 ? t("1 voter") : t("{0} voters", voters.length);
+}
+
 /** A command as a user types it. A long command is cut to `maxChars` characters. */
 export function commandText(command: string, maxChars = entryTextLength): string {
   return typedCommand(command, maxChars);

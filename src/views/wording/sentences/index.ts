@@ -1,5 +1,5 @@
 export { clientResponseText, membershipText, transferText } from "./response-text.ts";
-export { commandText, configurationText, entryText } from "./entry-text.ts";
+export { commandText, configurationText, entryText, shortEntryText } from "./entry-text.ts";
 export { eventLevelOf, eventText, isSuccessResponse, type EventLevel } from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { dropText, messageFields, messageLabel } from "./message-text.ts";

@@ -37,6 +37,9 @@ const large = { width: 1090, height: 810 };
 /** In a window of 1024×700. */
 const laptop = { width: 668, height: 598 };
 
+/** In a window of 1366×768, between the side bar and Chat. */
+const besideChat = { width: 710, height: 666 };
+
 /** Below the two bars of the web page, on a phone of 390×844 and on its side. */
 const phones = [
   { width: 390, height: 754 },
@@ -89,6 +92,13 @@ const focused = () =>
   preview.page.evaluate(() => document.activeElement?.getAttribute("data-name"));
 const textOf = async (selector: string) =>
   (await preview.page.locator(selector).allTextContents()).join(" ").replaceAll(/\s+/g, " ").trim();
+/** Messages are numbered in the order in which they were sent. */
+const rowNumbers = (selector: string) =>
+  preview.page
+    .locator(selector)
+    .evaluateAll((rows) =>
+      rows.map((row) => row.dataset["name"]?.replace("letter ", "")).join(" "),
+    );
 const move = (line: string) => ({ kind: "move", line, turn: 7 });
 
 /** Runs in the page: whatever is cut off, needs scrolling, or lies on something else. */
@@ -106,7 +116,7 @@ function flawsOfLayout(mayScroll: boolean): readonly string[] {
     ),
   ];
   const boxes = all(
-    "button:not(.letter *, .slot *), h1, .task, .node-name, .node-term, .number-text, .term-text, .beside p, .log-head .slot",
+    "button:not(.letter *, .slot *), h1, .task, .node-name, .node-term, .token > :last-child, .term-row span, .beside p, .log-head .slot",
   ).map((element) => ({ element, box: element.getBoundingClientRect() }));
   const isOnTop = (one: DOMRect, other: DOMRect) =>
     Math.min(one.right, other.right) - Math.max(one.left, other.left) > one.width / 3 &&
@@ -156,7 +166,7 @@ function flawsOfBoard(): readonly string[] {
     boxesOf(
       ".beside :is(.move, p), .ring-room .node-outline, .logs, .log-key, .side, .brief, .ending",
     ),
-    boxesOf(".ring-room :is(.node-name, .number-text), .beside :is(.move, p)"),
+    boxesOf(".ring-room :is(.node-name, .token > :last-child), .beside :is(.move, p)"),
   ].flatMap((all) =>
     all.filter((one) => all.some((other) => one !== other && meet(one.box, other.box))),
   );
@@ -227,7 +237,7 @@ test("each puzzle fits a laptop, a large window and a narrow one at every move o
   const setTouch = (enabled: boolean) =>
     device.send("Emulation.setTouchEmulationEnabled", { enabled });
   context.after(() => setTouch(false));
-  const sizes = [laptop, large, { width: 400, height: 680 }, ...phones];
+  const sizes = [laptop, besideChat, large, { width: 400, height: 680 }, ...phones];
   for (const size of runsFewerCases ? [laptop, ...phones.slice(0, 1)] : sizes) {
     const isPhone = phones.includes(size);
     await setTouch(isPhone);
@@ -327,14 +337,27 @@ test("the list shows what the last move has sent, counts its hidden rows, and ha
   assert.match(await textOf(".more"), /^\d+ more below$/);
   await preview.page.locator(".letter .move").first().hover();
   await show(sampleScreen(samplePuzzle({ ...board, messages }, { made: ["one", "two"] })));
-  assert.equal(await textOf(".letter .number"), "3 4 5 6 7 8 9 10 11 12 13 14 1 2");
+  assert.equal(await rowNumbers(".letter"), "3 4 5 6 7 8 9 10 11 12 13 14 1 2");
   assert.match(await textOf(".more"), /^\d+ more 2 more below$/);
   const isInSight = await preview.page.locator(".letter.is-new").evaluate((row) => {
     const { left, top, bottom } = row.getBoundingClientRect();
     return [top + 3, bottom - 3].every((y) => row.contains(document.elementFromPoint(left + 9, y)));
   });
   assert(isInSight);
-  assert.equal(await textOf(".term-text"), "+1 +1 +1 +1 +2 +2");
+  assert.equal(
+    (await textOf(".token:has(.pile) title")).match(/\d(?= more)/g)?.join(" "),
+    "1 1 1 1 2 2",
+  );
+});
+
+test("a term stands in its node and above its entries, and inside an entry only where the logs differ", async () => {
+  await begin(sampleScreen(screensOfSolution("wrong-history")[0] ?? assert.fail()));
+  assert.equal(await textOf(".node-term"), "term 2 term 2 term 2");
+  assert.equal(await textOf(".term-row"), "term 1");
+  assert.equal(
+    await textOf(".logs .cell text"),
+    "no-op term 1 alice=100 no-op term 2 no-op no-op term 2 no-op",
+  );
 });
 
 test("a dead end is shown and spoken, with Undo beside it", async () => {
@@ -377,15 +400,15 @@ test("each of 20 messages is delivered by one click in the picture, and a double
   const board = sampleBoard(5, 20);
   await begin(sampleScreen(samplePuzzle(board)), large);
   const boxes = await preview.page
-    .locator(".number-text")
-    .evaluateAll((texts) => texts.map((text) => text.getBoundingClientRect()));
+    .locator(".token .halo")
+    .evaluateAll((halos) => halos.map((halo) => halo.getBoundingClientRect()));
   for (const { x, y, width, height } of boxes)
     await preview.page.mouse.click(x + width / 2, y + height / 2);
   assert.deepEqual(
     await actions(),
     board.messages.map(({ key }) => move(`deliver ${key}`)),
   );
-  assert.equal(await textOf(".letter[data-pointed] .number"), "20");
+  assert.equal(await rowNumbers(".letter[data-pointed]"), "20");
   await preview.page.locator(".letter[data-pointed] .is-lose").dblclick();
   assert.deepEqual(await actions(), [move("lose m19")]);
 });

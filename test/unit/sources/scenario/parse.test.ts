@@ -265,7 +265,7 @@ const end = "but the line ends";
 const wrong: readonly [string, string][] = [
   [
     "jump n1",
-    '4:1 run, let, submit, agree, crash, restart, isolate, rejoin, partition, transfer, add, remove, snapshot, cut, heal, weather, slow, count, expect, repeat, when, read, wake, sync, deliver, lose, talk, elect, caption, invite, chapter, draw, mark, ask or answer is expected here, but there is "jump"',
+    '4:1 run, let, submit, agree, crash, restart, isolate, rejoin, partition, transfer, add, remove, snapshot, cut, heal, weather, slow, count, expect, repeat, when, read, wake, sync, deliver, lose, talk, elect, caption, invite, chapter, draw, detail, mark, ask or answer is expected here, but there is "jump"',
   ],
   [
     "  run",
@@ -402,7 +402,7 @@ const wrong: readonly [string, string][] = [
   ["  wake n1", "4:3 wake is for scenarios with the heading: by hand"],
   [
     '"run" 5 ms',
-    '4:1 run, let, submit, agree, crash, restart, isolate, rejoin, partition, transfer, add, remove, snapshot, cut, heal, weather, slow, count, expect, repeat, when, read, wake, sync, deliver, lose, talk, elect, caption, invite, chapter, draw, mark, ask or answer is expected here, but there is the text "run"',
+    '4:1 run, let, submit, agree, crash, restart, isolate, rejoin, partition, transfer, add, remove, snapshot, cut, heal, weather, slow, count, expect, repeat, when, read, wake, sync, deliver, lose, talk, elect, caption, invite, chapter, draw, detail, mark, ask or answer is expected here, but there is the text "run"',
   ],
 ];
 
@@ -473,7 +473,7 @@ const wrongTexts: readonly [string, readonly string[]][] = [
   [
     "title a\nshows b\nnodes 2\nheal\nseed 5",
     [
-      '5:1 run, let, submit, agree, crash, restart, isolate, rejoin, partition, transfer, add, remove, snapshot, cut, heal, weather, slow, count, expect, repeat, when, read, wake, sync, deliver, lose, talk, elect, caption, invite, chapter, draw, mark, ask or answer is expected here, but there is "seed"',
+      '5:1 run, let, submit, agree, crash, restart, isolate, rejoin, partition, transfer, add, remove, snapshot, cut, heal, weather, slow, count, expect, repeat, when, read, wake, sync, deliver, lose, talk, elect, caption, invite, chapter, draw, detail, mark, ask or answer is expected here, but there is "seed"',
     ],
   ],
 ];

@@ -7,7 +7,7 @@ const ask = 'ask "Who?" n1 n2 "Nobody"';
 const expect = "expect no leader";
 const answer = 'answer "Nobody" because "No time has passed."';
 
-test("a question, a caption, an invitation, a chapter, a drawing or a mark changes nothing in the run", () => {
+test("a question, a caption, an invitation, a chapter, a drawing, a detail or a mark changes nothing in the run", () => {
   const runOf = (...steps: readonly string[]) => {
     const events: TraceEvent[] = [];
     return [outcomeOf(steps.join("\n"), (event) => events.push(event)), events];
@@ -16,6 +16,7 @@ test("a question, a caption, an invitation, a chapter, a drawing or a mark chang
     runOf(
       'chapter "One"',
       "draw roles logs",
+      "detail votes",
       "mark n1 n2",
       'caption "Look."',
       'invite "Click."',

@@ -239,3 +239,20 @@ test("in half an editor the ring stays: alone, above what is selected, and in a 
     }
   }
 });
+
+test("a lesson without Details has neither a timeline nor events, at any size and with any selection", () => {
+  for (const nodes of [3, 5, 12]) {
+    for (const width of [390, 710, 1400]) {
+      for (const hasSelection of [false, true]) {
+        const lesson = { lessonPicture: "ringAndLogs", showsDetails: false, hasSelection } as const;
+        const { hasTimeline, hasEvents, inspector } = computePageLayout(
+          room(nodes, width, 430, lesson),
+        );
+        assert.deepEqual(
+          [hasTimeline, hasEvents, inspector !== "none"],
+          [false, false, hasSelection],
+        );
+      }
+    }
+  }
+});

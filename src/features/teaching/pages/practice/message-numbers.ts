@@ -1,6 +1,6 @@
 import type { BoardMessage } from "./board.ts";
 
-/** The number by which the picture and the list name each message of a game. The key is the message's. */
+/** The position of each message of a game in the list. The key is the message's. */
 export type MessageNumbers = ReadonlyMap<string, MessageNumber>;
 
 interface MessageNumber {

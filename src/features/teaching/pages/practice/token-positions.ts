@@ -14,19 +14,14 @@ export interface MessageArrow {
   readonly degrees: number;
 }
 
-/** A waiting message in the picture: its number, and beside the number its term or the count of others. */
+/** A waiting message in the picture. */
 export interface MessageToken {
   readonly at: Xy;
   /** How many other messages of its link it stands for. */
   readonly others: number;
-  /** False if it has room only for the number, because the ring is so full. */
-  readonly isLong: boolean;
 }
 
-/** The radius of a token's round ends. */
 export const tokenRadius = 10;
-/** The distance between the middles of a number and of its term. */
-export const tokenLength = 19;
 /** How far the token behind it looks out, up and to the right, if a token stands for others. */
 export const tokenStackOffset = 3;
 
@@ -60,8 +55,7 @@ interface WantedToken extends Omit<MessageToken, "at"> {
 
 /**
  * The tokens for the last messages of each link, by their keys. A token lies on its own arrow and on nothing
- * else. Where that needs it, the tokens lose their terms, and then their counts too. A message that still has
- * no place gets no token; the last links are served first.
+ * else. A message that has no such place gets no token; the last links are served first.
  */
 export function placeMessageTokens(
   links: readonly Link[],
@@ -73,19 +67,14 @@ export function placeMessageTokens(
       return { key, arrow, others: index === 0 ? Math.max(0, keys.length - perLink) : 0 };
     }),
   );
-  const withLength = (isLong: (others: number) => boolean) =>
-    wanted.map((token) => ({ ...token, isLong: isLong(token.others) }));
-  const short = withLength(() => false);
-  for (const tokens of [withLength(() => true), withLength((others) => others > 0), short]) {
-    const placed = placedInOrder(tokens, environment, false);
-    if (placed.size === wanted.length) return placed;
-    // The tokens that have found no place choose first.
-    const hasPosition = ({ key }: WantedToken) => Number(placed.has(key));
-    const order = tokens.toSorted((one, other) => hasPosition(one) - hasPosition(other));
-    const again = placedInOrder(order, environment, false);
-    if (again.size === wanted.length) return again;
-  }
-  return placedInOrder(short, environment, environment.mayCoverLines);
+  const placed = placedInOrder(wanted, environment, false);
+  if (placed.size === wanted.length) return placed;
+  // The tokens that have found no place choose first.
+  const hasPosition = ({ key }: WantedToken) => Number(placed.has(key));
+  const order = wanted.toSorted((one, other) => hasPosition(one) - hasPosition(other));
+  const again = placedInOrder(order, environment, false);
+  if (again.size === wanted.length) return again;
+  return placedInOrder(wanted, environment, environment.mayCoverLines);
 }
 
 function placedInOrder(
@@ -97,17 +86,17 @@ function placedInOrder(
   const taken = [...environment.nodes, ...arrows.map(headOf)];
   const tokens = new Map<string, MessageToken>();
   for (const token of wanted) {
-    const { key, arrow, others, isLong } = token;
+    const { key, arrow, others } = token;
     const placeBeside = (lines: readonly MessageArrow[]) =>
       positionsOn(arrow).find((at) =>
-        discsOf(at, token, environment).every((disc) => isFree(disc, taken, lines, environment)),
+        isFree(discOf(at, token, environment), taken, lines, environment),
       );
     const at =
       placeBeside(arrows.filter((each) => each !== arrow)) ??
       (mayCoverLines ? placeBeside([]) : undefined);
     if (at === undefined) continue;
-    taken.push(...discsOf(at, token, environment));
-    tokens.set(key, { at, others, isLong });
+    taken.push(discOf(at, token, environment));
+    tokens.set(key, { at, others });
   }
   return tokens;
 }
@@ -148,15 +137,10 @@ function isFree(
   );
 }
 
-function discsOf(
-  { x, y }: Xy,
-  { isLong, others }: WantedToken,
-  { scale }: Environment,
-): readonly Disc[] {
-  const middles = isLong ? [-tokenLength / 2, 0, tokenLength / 2] : [0];
+function discOf({ x, y }: Xy, { others }: WantedToken, { scale }: Environment): Disc {
   const shift = others > 0 ? tokenStackOffset / 2 : 0;
-  return middles.map((dx) => ({
-    at: { x: x + (dx + shift) * scale, y: y - shift * scale },
+  return {
+    at: { x: x + shift * scale, y: y - shift * scale },
     radius: (tokenRadius + shift * Math.SQRT2) * scale,
-  }));
+  };
 }

@@ -6,6 +6,7 @@ import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabin
 import type { Send } from "../../drawing/view/view.ts";
 import type { PanelModel } from "../../model.ts";
 import type { BeatPicture, PanelCommand, PanelPicture } from "../../protocol/protocol.ts";
+import { lessonParts } from "../../lesson-parts.ts";
 import { sceneScreenReaderLines } from "../scene-labels.ts";
 import { guessText, renderBeatCaption } from "./beat-caption.ts";
 import { endPage } from "./end-page.ts";
@@ -13,7 +14,7 @@ import { SceneView } from "./scene-view.ts";
 
 /**
  * The player of the tour and of lessons: the chapters, the large sentence, and the buttons. The picture between
- * them is its own simple one, or the whole panel. It stays on the page from run to run, and so does the focus.
+ * them is its own simple one, or the panel. It stays on the page from run to run, and so does the focus.
  */
 export class BeatView {
   readonly head = element("header", "beat-head");
@@ -26,10 +27,12 @@ export class BeatView {
   readonly #shown = element("div", "beat-shown");
   readonly #spoken = element("div", "visually-hidden");
   readonly #send: Send;
+  readonly #toggleDetails: () => void;
   #drawn = "";
   #lines: readonly string[] = [];
 
-  constructor(send: Send, changed: () => void) {
+  constructor(send: Send, changed: () => void, toggleDetails: () => void) {
+    this.#toggleDetails = toggleDetails;
     this.#send = send;
     this.#scene = new SceneView(send, changed);
     this.#spoken.role = "status";
@@ -47,7 +50,7 @@ export class BeatView {
   }
 
   draw(model: PanelModel, time: number): void {
-    const { picture, strings } = model;
+    const { picture, strings, showsDetails } = model;
     const beat = picture?.beat ?? null;
     const { scene = null, end = null } = beat ?? {};
     const hadFocus = [this.main, this.foot].some((part) => part.contains(document.activeElement));
@@ -58,7 +61,7 @@ export class BeatView {
     setHidden(this.head, beat === null || !hasHead(beat));
     if (picture === null || beat === null) return;
     if (end === null) this.#scene.draw(model, time);
-    this.#drawCaption(beat, picture, createTranslator(strings));
+    this.#drawCaption(beat, picture, showsDetails, createTranslator(strings));
     // A choice or a part of the picture has gone with its beat. The keys must still reach the page.
     if (hadFocus && document.activeElement === document.body)
       this.foot.focus({ preventScroll: true });
@@ -68,20 +71,29 @@ export class BeatView {
     this.#scene.drawMessages(model, time);
   }
 
-  #drawCaption(beat: BeatPicture, picture: PanelPicture, t: Translate): void {
-    const key = JSON.stringify({ ...beat, scene: beat.scene !== null });
+  #drawCaption(
+    beat: BeatPicture,
+    picture: PanelPicture,
+    showsDetails: boolean,
+    t: Translate,
+  ): void {
+    const key = JSON.stringify({ ...beat, scene: beat.scene !== null, showsDetails });
     if (key === this.#drawn) return;
     this.#drawn = key;
     const { about } = picture.source;
     const title = about?.kind === "scenario" ? about.name : t("The same in the paper's words");
     this.#heading.textContent = beat.of === "door" ? t("Raft cluster") : title;
     this.foot.ariaLabel = beat.of === "tour" ? t("Guided tour") : t("Explanation");
-    this.foot.className = `beat-foot of-${beat.of}${this.hasPicture ? " under-picture" : ""}`;
+    const isUnderPicture = this.hasPicture || lessonParts({ picture, showsDetails }) !== undefined;
+    this.foot.className = `beat-foot of-${beat.of}${isUnderPicture ? " under-picture" : ""}`;
     const send = this.#send;
     render(this.#chapters(beat, title, t), this.head);
     render(beat.end && endPage(beat.text, beat.end, picture.source, t, send), this.#end);
     render(
-      [renderBeatCaption(beat, t, send), beat.of === "door" ? nothing : this.#buttons(beat, t)],
+      [
+        renderBeatCaption(beat, t, send),
+        beat.of === "door" ? nothing : this.#buttons(beat, showsDetails, t),
+      ],
       this.#shown,
     );
     if (beat.isThere) this.#speak(beat, picture, t);
@@ -131,7 +143,8 @@ export class BeatView {
     this.foot.focus({ preventScroll: true });
   }
 
-  #buttons({ at, count, isThere, end, choices }: BeatPicture, t: Translate): TemplateResult {
+  #buttons(beat: BeatPicture, showsDetails: boolean, t: Translate): TemplateResult {
+    const { at, count, isThere, choices } = beat;
     // After a click on Next or Back, the space bar must still go on or pause.
     const space = (event: KeyboardEvent) => {
       if (event.key !== " ") return;
@@ -140,19 +153,7 @@ export class BeatView {
     };
     const isLast = at === count - 1;
     return html`<div class="beat-buttons">
-      <div>
-        ${
-          this.hasPicture && end === null
-            ? html`<button
-                class="link-button beat-try"
-                title=${t("Opens this moment on the whole panel (H)")}
-                @click=${this.#run("goOnFromHere")}
-              >
-                ${t("Try it yourself")}
-              </button>`
-            : nothing
-        }
-      </div>
+      <div>${this.#wayToPanel(beat, showsDetails, t)}</div>
       <div @keydown=${space} @keyup=${space}>
         <button
           class="button beat-back"
@@ -173,6 +174,29 @@ export class BeatView {
         <span class="beat-count">${at < 0 ? "" : t("{0} of {1}", at + 1, count)}</span>
       </div>
     </div>`;
+  }
+
+  /** The button that leads from a picture to the whole panel. */
+  #wayToPanel({ of, scene, end }: BeatPicture, showsDetails: boolean, t: Translate) {
+    if (end !== null) return nothing;
+    if (scene !== null) {
+      return html`<button
+        class="link-button beat-try"
+        title=${t("Opens this moment on the whole panel (H)")}
+        @click=${this.#run("goOnFromHere")}
+      >
+        ${t("Try it yourself")}
+      </button>`;
+    }
+    if (of !== "lesson") return nothing;
+    return html`<button
+      class="tool wordy details"
+      aria-pressed=${showsDetails}
+      title=${t("Show the controls, the events and the timeline")}
+      @click=${this.#toggleDetails}
+    >
+      ${t("Details")}
+    </button>`;
   }
 
   #run(command: PanelCommand): () => void {

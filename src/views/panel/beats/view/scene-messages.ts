@@ -6,6 +6,7 @@ import type { SceneMessage } from "../../protocol/protocol.ts";
 import { messagePosition } from "../../ring/message-position.ts";
 import type { Point } from "../../ring/ring-layout.ts";
 import { sceneSizes, type partitionLineBetween } from "../scene-layout.ts";
+import { sceneEntryView, sceneEntryWidth } from "./scene-entry.ts";
 
 export interface SceneMessageContext {
   readonly positions: ReadonlyMap<string, Point>;
@@ -18,7 +19,7 @@ const font = "19px";
 /** A lost heartbeat fades within this time of the cluster. A lost message with a text stays until the next beat. */
 const fadeMillis = 4;
 
-/** The messages of the simple picture: a dot for a heartbeat, and a pill with its text for any other. */
+/** The messages of the simple picture: a heartbeat and an entry as on the panel, and any other as a pill with its text. */
 export function sceneMessagesView(
   messages: readonly SceneMessage[],
   time: number,
@@ -50,18 +51,30 @@ export function sceneMessagesView(
       const colour = message.term === 0 ? "var(--fg)" : termColour(scene.colourOf(message.term));
       return svg`<g class="scene-message ${isLost ? "is-lost" : ""}" .style=${`--term: ${colour}`}
         transform=${`translate(${x.toFixed(1)} ${y.toFixed(1)})`} opacity=${strength.toFixed(1)}>
-        ${message.text === "" ? svg`<circle r="8" />` : pill(route, isLost)}
+        ${bodyView(message, route, scene)} ${message.text === "" ? nothing : tipView(route, isLost)}
       </g>`;
     });
 }
 
-function pill({ text, half, reach, along }: Route, isLost: boolean): TemplateResult {
+function bodyView(
+  { kind, term }: SceneMessage,
+  { text, half }: Route,
+  { colourOf }: SceneMessageContext,
+): TemplateResult {
+  if (text === "") return svg`<circle class="flight-shape" r="7" />`;
+  if (kind === "AppendEntries")
+    return sceneEntryView({ kind: "uncommitted", term: colourOf(term), command: text }, 2 * half);
+  return svg`<rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" />
+    <text y="6.5">${text}</text>`;
+}
+
+/** An arrowhead ahead of a message, or the bar that has stopped it. */
+function tipView({ reach, along }: Route, isLost: boolean): TemplateResult {
   const degrees = Math.round((Math.atan2(along.y, along.x) * 180) / Math.PI);
   const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)}) rotate(${degrees})`;
-  return svg`<rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" />
-    <text y="6.5">${text}</text>
-    ${isLost ? svg`<path class="scene-loss" d=${lostMessageBar(14)} transform=${ahead} />` : nothing}
-    ${isLost ? nothing : svg`<path d="M-5 -7l11 7l-11 7z" transform=${ahead} />`}`;
+  return isLost
+    ? svg`<path class="scene-loss" d=${lostMessageBar(14)} transform=${ahead} />`
+    : svg`<path d="M-5 -7l11 7l-11 7z" transform=${ahead} />`;
 }
 
 type Route = NonNullable<ReturnType<typeof routeOf>>;
@@ -71,7 +84,9 @@ function routeOf(message: SceneMessage, { positions, wall }: SceneMessageContext
   const [from, to] = [positions.get(message.from), positions.get(message.to)];
   if (from === undefined || to === undefined) return undefined;
   const text = cutToFit(message.text, 100, font);
-  const half = text === "" ? 8 : Math.max(24, textWidth(text, font) / 2 + 13);
+  const width =
+    message.kind === "AppendEntries" ? sceneEntryWidth(text) : textWidth(text, font) + 26;
+  const half = text === "" ? 8 : Math.max(24, width / 2);
   const distance = Math.hypot(to.x - from.x, to.y - from.y);
   const along = { x: (to.x - from.x) / distance, y: (to.y - from.y) / distance };
   const reach =

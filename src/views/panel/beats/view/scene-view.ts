@@ -26,6 +26,7 @@ import {
   type ScenePosition,
 } from "../scene-layout.ts";
 import { formatClientState, formatSceneNode } from "../scene-labels.ts";
+import { sceneEntryView } from "./scene-entry.ts";
 import { sceneMessagesView, type SceneMessageContext } from "./scene-messages.ts";
 
 interface Drawing extends SceneMessageContext {
@@ -250,17 +251,14 @@ function logView(
   const all = scene.logs[id];
   if (all === undefined) return nothing;
   const entries = all.slice(-layout.cells);
-  const { width, height } = sceneSizes.cell;
+  const { width } = sceneSizes.cell;
   return Array.from({ length: layout.cells }, (_, at) => {
     const { text = "", term = 0, isCommitted } = entries[at] ?? {};
     const x = (at - (layout.cells - 1) / 2) * width;
-    const shown =
-      at === 0 && all.length > entries.length ? "…" : cutToFit(text, width - 10, "600 17px");
-    const look = isCommitted === undefined ? "is-free" : isCommitted ? "is-committed" : "";
-    return svg`<g class="scene-entry ${look}" aria-hidden="true"
-      .style=${`--term: ${termColour(colourOf(term))}`} transform=${`translate(${x} ${side * sceneSizes.log})`}>
-      <rect x=${2 - width / 2} y=${-height / 2} width=${width - 4} height=${height} />
-      <text y="6">${shown}</text>
+    const command = at === 0 && all.length > entries.length ? "…" : text;
+    const kind = isCommitted === undefined ? "missing" : isCommitted ? "committed" : "uncommitted";
+    return svg`<g class="scene-entry" aria-hidden="true" transform=${`translate(${x} ${side * sceneSizes.log})`}>
+      ${sceneEntryView({ kind, term: colourOf(term), command })}
     </g>`;
   });
 }

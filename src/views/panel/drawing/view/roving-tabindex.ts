@@ -57,8 +57,8 @@ function stepFrom(key: string): 1 | -1 | "first" | "last" | null {
   }
 }
 
-function isShown({ style }: SVGElement | HTMLElement): boolean {
-  return style.display !== "none";
+function isShown(element: SVGElement | HTMLElement): boolean {
+  return element.style.display !== "none" && getComputedStyle(element).visibility !== "hidden";
 }
 
 function isFocusable(element: Element): element is SVGElement | HTMLElement {

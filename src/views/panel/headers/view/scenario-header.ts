@@ -19,6 +19,7 @@ export function scenarioHeader(
   const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
   return html`<section
     class="scenario ${beat === null ? "" : "has-beats"}"
+    .style=${beat?.chapters.length === 0 ? `--done: ${(100 * (beat.at + 1)) / beat.count}%` : ""}
     aria-label=${t("Lesson")}
   >
     <div class="scenario-words">

@@ -1,4 +1,5 @@
 import type { Translate } from "../../../wording/index.ts";
+import type { LessonParts } from "../../lesson-parts.ts";
 import type { NodeEntry, PanelPicture, Selection } from "../../protocol/protocol.ts";
 import type { LogTableColumns } from "../columns.ts";
 import type { LogTableDimensions, LogTableSpace } from "../dimensions.ts";
@@ -15,6 +16,7 @@ export interface LogTableContext extends LogTableColumns {
   readonly right: number;
   /** The values of the state machines stand after the columns. */
   readonly hasValues: boolean;
+  readonly lesson: LessonParts | undefined;
   readonly t: Translate;
 }
 

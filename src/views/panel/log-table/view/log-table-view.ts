@@ -1,3 +1,4 @@
+import { lessonParts } from "../../lesson-parts.ts";
 import { layOutColumns } from "../columns.ts";
 import { logTableModel } from "../model.ts";
 import { gridHeight, logTableDimensions, type LogTableSpace } from "../dimensions.ts";
@@ -75,8 +76,16 @@ export class LogTableView implements View {
     if (panel === this.#panel && this.#inputs.length > 0) return;
     const hasCursorMoved = cursor !== (this.#panel?.cursor ?? null);
     this.#panel = panel;
-    const { logTable, source } = picture;
-    const inputs = [logTable, source, nodesKey(picture), selection, cursor, showsDetails];
+    const { logTable, source, beat } = picture;
+    const inputs = [
+      logTable,
+      source,
+      beat?.details,
+      nodesKey(picture),
+      selection,
+      cursor,
+      showsDetails,
+    ];
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
     this.#inputs = inputs;
     this.#drawAll();
@@ -95,8 +104,14 @@ export class LogTableView implements View {
     const isScrolledPaper =
       room.isPaper === true && model.first + model.columns.length <= model.last;
     const first = isScrolledPaper ? model.first : this.#scroll.first;
-    const columnsBefore = (tail: number, fillsRoom = false) =>
-      layOutColumns(model, { left, right: right - tail, first, measure: textWidth, fillsRoom });
+    const lesson = lessonParts({ picture, showsDetails });
+    const columnsBefore = (tail: number, fillsRoom = false) => {
+      const options = { left, right: right - tail, first, measure: textWidth, fillsRoom };
+      // A lesson's sentences say "term 2", and so do its cells if they all fit.
+      const inWords =
+        lesson && layOutColumns(model, { ...options, termText: (term) => t("term {0}", term) });
+      return inWords?.widths.length === model.last ? inWords : layOutColumns(model, options);
+    };
     // The entries come before the values, which get shorter, and then go.
     let columns = columnsBefore(tailWidth(model, this.#width, "longest", t));
     if (columns.widths.length < model.last && room.isPaper !== true)
@@ -105,9 +120,24 @@ export class LogTableView implements View {
       !model.isLogged && columns.widths.length < Math.min(model.last, minColumnsBesideValues);
     if (isCramped) columns = columnsBefore(notesWidth(model), true);
     const hasValues =
-      !isCramped && model.last > 0 && model.rows.some(({ values }) => values !== null);
+      lesson?.hasValues !== false &&
+      !isCramped &&
+      model.last > 0 &&
+      model.rows.some(({ values }) => values !== null);
     const shape = logTableDimensions(picture.members.length, room);
-    return { ...columns, picture, selection, cursor, room, shape, left, right, hasValues, t };
+    return {
+      ...columns,
+      picture,
+      selection,
+      cursor,
+      room,
+      shape,
+      left,
+      right,
+      hasValues,
+      lesson,
+      t,
+    };
   }
 
   #drawAll(): void {

@@ -1,5 +1,5 @@
 import { cellPrefix } from "../columns.ts";
-import type { LogTableModel, LogTableRow } from "../model.ts";
+import type { LogTableCell, LogTableModel, LogTableRow } from "../model.ts";
 import { rowNotes, stateMachineValueTexts } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { ElementPool, move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
@@ -54,18 +54,22 @@ export class LogRowView {
     this.#drawProgress(row, context);
   }
 
-  #drawCells({ cells }: LogTableRow, { model, shape, room, lefts, widths }: LogTableContext): void {
+  #drawCells({ cells, node }: LogTableRow, context: LogTableContext): void {
+    const { model, shape, room, lefts, widths, termText, lesson } = context;
+    const replacedUpTo = lesson?.hasSnapshots === true ? (node.replacedUpTo ?? 0) : 0;
     this.cells.draw(model.columns.entries(), (mark, column) => {
       const at = column.index - model.first;
-      const cell = cells[at];
-      if (cell === undefined) return;
+      const held = cells[at];
+      if (held === undefined) return;
+      const cell: LogTableCell =
+        column.index > replacedUpTo ? held : { ...held, kind: "replaced", command: "" };
       const { kind, term, command, isSaved, isBroken } = cell;
       mark.draw({
         kind,
         term,
         command,
         isBroken,
-        prefix: cellPrefix(cell, column),
+        prefix: cellPrefix(cell, column, termText),
         isStruck: kind === "conflicting" && column.isCommitted && !column.isBroken,
         isUnsaved: room.showsDetails === true && !isSaved,
         width: widths[at] ?? 0,
@@ -81,7 +85,7 @@ export class LogRowView {
     const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
     const [x, y] = [(lefts[held] ?? 0) + gap / 2, shape.cell / 2 + 4];
     const texts = row.values === null || !hasValues ? [] : stateMachineValueTexts(row.values, t);
-    const notes = rowNotes(row, t);
+    const notes = lessonNotes(row, context) ?? rowNotes(row, t);
     const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", valuesFont);
     const note =
       firstThatFits(notes, besideValues, captionFont) ??
@@ -127,6 +131,18 @@ export class LogRowView {
     const next = shape.hasLane || isLagging ? middleOf(nextIndex) : null;
     setAttributes(this.#next, { d: next === null ? "" : `M${next} ${y - 3.5}l4 7h-8z` });
   }
+}
+
+/** The note about what a lesson speaks of, longest form first. It takes the place of the row's own note. */
+function lessonNotes(
+  { node, commitIndex }: LogTableRow,
+  { lesson, t }: LogTableContext,
+): readonly string[] | undefined {
+  if (lesson === undefined || node.life !== "running") return undefined;
+  if (lesson.hasCommitIndexes)
+    return [t("commit index {0}", commitIndex), t("commit {0}", commitIndex)];
+  if (!lesson.hasSnapshots || node.replacedUpTo === undefined) return undefined;
+  return [t("snapshot up to {0}", node.replacedUpTo), t("snapshot")];
 }
 
 /** The width that stays free after the last column, for the notes and the values. */

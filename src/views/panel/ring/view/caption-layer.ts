@@ -1,4 +1,5 @@
-import { flightCaption } from "../message-position.ts";
+import type { Translate } from "../../../wording/index.ts";
+import { flightCaption, isLostFlight } from "../message-position.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
 import { findFreeLabelPosition, type Box } from "../ring-layout.ts";
 import { ElementPool, move, setText, svg } from "../../drawing/view/svg.ts";
@@ -7,7 +8,7 @@ import { textWidth } from "../../drawing/view/text-size.ts";
 /** While time runs, nobody could read the texts of more messages than this. */
 const maxInMotion = 3;
 
-/** The short texts beside the messages, where there is room for them. */
+/** The short texts beside the messages, where there is room for them. A lost message gets none. */
 export class CaptionLayer {
   readonly element = svg("g", { class: "captions" });
   readonly #captions: ElementPool<number, Caption>;
@@ -18,16 +19,19 @@ export class CaptionLayer {
 
   draw(
     messages: ReadonlyMap<FlightPicture, Box>,
+    textOf: (flight: FlightPicture) => string,
     isStill: boolean,
     space: { readonly width: number; readonly height: number },
     covered: () => readonly Box[],
   ): void {
-    const captioned = [...messages].filter(([flight]) => needsCaption(flight, isStill));
+    const captioned = [...messages].filter(
+      ([flight]) => !isLostFlight(flight) && textOf(flight) !== "",
+    );
     if (captioned.length === 0 || (!isStill && captioned.length > maxInMotion)) return this.clear();
     const taken = [...covered(), ...messages.values()];
     const placed = captioned.flatMap(([flight, { left, top, width, height }]) => {
       const at = { x: left + width / 2, y: top + height / 2 };
-      const text = flightCaption(flight);
+      const text = textOf(flight);
       const size = { width: textWidth(text, "10.5px mono") + 4, height: 14 };
       const side = this.#captions.get(flight.id)?.side ?? 0;
       const free = findFreeLabelPosition(at, size, taken, space, side);
@@ -53,12 +57,21 @@ class Caption {
   side = 0;
 }
 
-/**
- * Lost messages and heartbeats get no text. While time runs, routine replies get none either,
- * because they only repeat.
- */
-function needsCaption({ kind, entries, success, end }: FlightPicture, isStill: boolean): boolean {
-  if (end !== null && end.how !== "received") return false;
-  if (kind === "AppendEntries" && entries === 0) return false;
-  return isStill || kind !== "AppendEntriesReply" || success === false;
+/** Empty for a heartbeat. While time runs, it is empty for a routine reply too, because these only repeat. */
+export function detailedCaption(flight: FlightPicture, isStill: boolean): string {
+  const { kind, entries, success } = flight;
+  const isHeartbeat = kind === "AppendEntries" && entries === 0;
+  const isRoutineReply = kind === "AppendEntriesReply" && success !== false;
+  return isHeartbeat || (isRoutineReply && !isStill) ? "" : flightCaption(flight);
+}
+
+/** What a lesson calls a message. Empty for entries, which speak for themselves, and for a reply that agrees. */
+export function lessonCaption(
+  { kind, term, entries, success }: FlightPicture,
+  t: Translate,
+): string {
+  if (entries > 0 || success === true) return "";
+  if (success === false) return t("refused, term {0}", term);
+  if (kind === "AppendEntries") return t("heartbeat, term {0}", term);
+  return kind === "RequestVote" ? t("vote request, term {0}", term) : kind;
 }

@@ -1,10 +1,11 @@
-import { unreachable, type Millis } from "../../../../raft/index.ts";
+import type { Millis } from "../../../../raft/index.ts";
 import { isLostFlight, messagePosition, steppedProgress } from "../message-position.ts";
 import { nodeNameLookup } from "../../cluster/node-status.ts";
 import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
 import { pointOnLane, type Box, type LinkLane } from "../ring-layout.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { checkMarkPath, circle, cross, square } from "../../drawing/view/shapes.ts";
+import { flightShape, messageRadius, replySign } from "../../drawing/view/message-shape.ts";
+import { circle } from "../../drawing/view/shapes.ts";
 import { move, setAttributes, setVisible, svg } from "../../drawing/view/svg.ts";
 import { termColour } from "../../../frame/view/index.ts";
 import { entryChip, type EntryChip } from "./entry-chip.ts";
@@ -112,7 +113,7 @@ export class FlightMark {
     const isHeartbeat = flight.kind === "AppendEntries" && flight.entries === 0;
     const isRoutineReply = flight.kind === "AppendEntriesReply" && flight.success === true;
     const isDot = isSmall || isHeartbeat || (isRoutineReply && !showsDetails);
-    const size = isDot ? 4 : 7.2;
+    const size = isDot ? messageRadius.dot : messageRadius.full;
     const chip = (this.#chip = hasChip ? entryChip(flight) : null);
     const reach =
       chip === null ? size : (Math.abs(along.x) * chip.width + Math.abs(along.y) * chip.height) / 2;
@@ -156,33 +157,4 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
     look.isSelected === other.isSelected &&
     look.t === other.t
   );
-}
-
-/** The shape of a message that travels to the right. */
-function flightShape({ kind, entries }: FlightPicture, size: number): string {
-  switch (kind) {
-    case "RequestVote":
-    case "PreVote":
-    case "TimeoutNow":
-    case "ReadIndex":
-      return `M${size * 1.15} 0L${-size * 0.8} ${size}L${-size * 0.8} ${-size}Z`;
-    case "RequestVoteReply":
-    case "PreVoteReply":
-    case "ReadIndexReply":
-      return `M${size * 1.35} 0L${-size * 0.85} ${size * 1.15}L${-size * 0.85} ${-size * 1.15}Z`;
-    case "AppendEntries":
-      return entries === 0 ? circle(size) : square(size * 0.8, 2);
-    case "AppendEntriesReply":
-    case "InstallSnapshot":
-    case "InstallSnapshotReply":
-      return circle(size);
-    default:
-      return unreachable(kind);
-  }
-}
-
-/** A tick or a cross. There is less room for it in the triangle of a vote. */
-function replySign({ kind, success }: FlightPicture): string {
-  if (kind === "AppendEntriesReply") return success === true ? checkMarkPath : cross(2.5);
-  return success === true ? "M-2.4 0.2l1.6 1.7l2.7-3.2" : cross(1.7);
 }

@@ -1,7 +1,8 @@
+import { lessonParts } from "../../lesson-parts.ts";
 import { downLegendText } from "../../cluster/node-status.ts";
 import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
-import { isLogPlayback } from "../../protocol/source-info.ts";
+import { isLogPlayback, lostMessageFadeMillis } from "../../protocol/source-info.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { isLostFlight, messagePosition } from "../message-position.ts";
 import { FlightMark } from "./flight-mark.ts";
@@ -24,10 +25,11 @@ export class LegendView implements View {
     if (picture === null) return;
     const t = createTranslator(strings);
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
+    const { hasMessages = true, hasTimers = true } = lessonParts({ picture, showsDetails }) ?? {};
     const signs = [
-      ...messages(picture, term, showsDetails, t),
+      ...(hasMessages ? messages(picture, term, showsDetails, t) : []),
       ...ballots(picture, t),
-      ...timer(picture, t),
+      ...(hasTimers ? timer(picture, t) : []),
     ];
     // The roles are written beside the nodes, so they need no legend by default.
     const rows = showsDetails ? [signs, nodes(picture, term, t)] : [signs];
@@ -46,12 +48,13 @@ function messages(
   showsDetails: boolean,
   t: Translate,
 ): readonly LegendItem[] {
-  const { clock, timing } = picture;
+  const { clock, timing, source } = picture;
+  const fadeMillis = lostMessageFadeMillis(source, timing);
   // While time goes on, a kind stays for a few heartbeats. Otherwise the legend would flicker.
   const since = clock.runs ? clock.time - 4 * timing.heartbeatMillis : Infinity;
   const recent = picture.messages.filter(({ sent }) => sent >= since && sent <= clock.time);
   const flights = [
-    ...picture.flights.filter((each) => messagePosition(each, clock.time) !== null),
+    ...picture.flights.filter((each) => messagePosition(each, clock.time, fadeMillis) !== null),
     ...recent,
   ];
   const seen = new Set(flights.map(signOf));

@@ -13,6 +13,7 @@ import {
   shownRoleText,
   timerText,
 } from "../../cluster/node-status.ts";
+import type { LessonParts } from "../../lesson-parts.ts";
 import { blameCertaintyOf, type BlameCertainty } from "../../cluster/shown-diagnosis.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import type { NodePicture, PanelPicture } from "../../protocol/protocol.ts";
@@ -47,11 +48,12 @@ export interface NodeDrawContext {
   readonly isSelected: boolean;
   readonly isFocusable: boolean;
   readonly showsDetails: boolean;
+  readonly lesson: LessonParts | undefined;
   readonly t: Translate;
 }
 
 /** All that the look of a node depends on. */
-interface Drawn extends Omit<NodeDrawContext, "picture"> {
+interface Drawn extends Omit<NodeDrawContext, "picture" | "lesson"> {
   readonly node: NodePicture;
   readonly isStale: boolean;
   readonly blame: BlameCertainty | undefined;
@@ -123,7 +125,7 @@ export class NodeMark {
   draw(node: NodePicture, at: Point, context: NodeDrawContext): void {
     const { picture, layout, isSelected, isFocusable, showsDetails, t } = context;
     const isStale = isStaleLeader(node, picture);
-    const role = shownRoleText(node, picture, t);
+    const role = voteText(node, context) ?? shownRoleText(node, picture, t);
     const blame = blameCertaintyOf(node.id, picture);
     const drawn = {
       node,
@@ -185,9 +187,9 @@ export class NodeMark {
 
   /** Draws what depends only on the time. */
   tick(node: NodePicture, context: NodeDrawContext, time: number): void {
-    const { picture, layout, showsDetails, t } = context;
-    const timer =
-      showsDetails || node.role !== "leader" ? remainingTimer(node, picture, time) : null;
+    const { picture, layout, showsDetails, lesson, t } = context;
+    const hasTimer = showsDetails || (node.role !== "leader" && lesson?.hasTimers !== false);
+    const timer = hasTimer ? remainingTimer(node, picture, time) : null;
     // While time goes on, the time left would be wrong before a screen reader has read it. So the
     // label leaves it out.
     const isStill = !picture.clock.runs && timer !== null;
@@ -316,7 +318,8 @@ function fitFontSize(room: number, names: readonly string[], wanted: number): nu
 export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): NodeLabelSize {
   const { picture, layout, showsDetails, t } = context;
   const isRunning = node.life === "running";
-  const role = shownRoleText(node, picture, t);
+  const vote = voteText(node, context);
+  const role = vote ?? shownRoleText(node, picture, t);
   const title = textWidth(role, "600 12px");
   // This is the width of the longest text that may come while time goes on. Otherwise the texts
   // would jump about.
@@ -335,9 +338,21 @@ export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): N
     ...(isAsking && { shortWidth: textWidth(shortRoleText(node, picture, t), "600 12px") }),
     // The inside is for messages and ballots, unless the text is important.
     isOutsideOnly: isPlain || isAsking,
-    weight: isPlain ? 0 : isRunning ? 2 : 1,
+    weight: isPlain && vote === undefined ? 0 : isRunning ? 2 : 1,
     away: isAsking ? layout.radius * 1.16 + 9 : layout.radius + 12,
   };
+}
+
+/** While a lesson speaks of votes, a follower's vote takes the place of its role. */
+function voteText(
+  { id, life, role, votedFor }: NodePicture,
+  { picture, lesson, t }: NodeDrawContext,
+): string | undefined {
+  const isVoter = life === "running" && role === "follower" && votedFor !== null;
+  if (lesson?.hasVotes !== true || !isVoter) return undefined;
+  return votedFor === id
+    ? t("voted for itself")
+    : t("voted for {0}", nodeNameLookup(picture)(votedFor));
 }
 
 /** The role without its votes, which the ballots show too. */

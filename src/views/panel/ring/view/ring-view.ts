@@ -1,4 +1,5 @@
 import type { NodeId } from "../../../../raft/index.ts";
+import { lessonParts } from "../../lesson-parts.ts";
 import { canBePartitioned } from "../group-selection.ts";
 import { linkConditionsOf, type LinkEnds } from "../../cluster/link-status.ts";
 import type { PanelModel } from "../../model.ts";
@@ -19,7 +20,7 @@ import {
 import { placeNodeLabels, type NodeLabelPosition } from "../label-positions.ts";
 import { cutFractionOnLane, partitionLayout } from "../partition-layout.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
-import { CaptionLayer } from "./caption-layer.ts";
+import { CaptionLayer, detailedCaption, lessonCaption } from "./caption-layer.ts";
 import { messagePosition } from "../message-position.ts";
 import { FlightMark, type FlightLook } from "./flight-mark.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -98,9 +99,19 @@ export class RingView implements View {
       before.picture.cutLinks === picture.cutLinks &&
       before.picture.disturbances === picture.disturbances &&
       before.picture.source === picture.source &&
+      before.picture.beat === picture.beat &&
       before.selection === selection;
     const t = isSame ? before.t : createTranslator(strings);
-    const context = { picture, layout, showsDetails, t, isSelected: false, isFocusable: false };
+    const lesson = lessonParts(model);
+    const context = {
+      picture,
+      layout,
+      showsDetails,
+      lesson,
+      t,
+      isSelected: false,
+      isFocusable: false,
+    };
     if (!isSame) this.#drawStaticParts(context, selection);
     for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, context, time);
     this.#drawFlights(model, layout, time, t);
@@ -209,8 +220,15 @@ export class RingView implements View {
     if (focused?.isConnected === false) {
       this.#nodes.get(focused.dataset["to"] ?? "")?.focus();
     }
-    if (isSmall || !showsDetails) return this.#captions.clear();
-    this.#captions.draw(boxes, isStill, this.#size, () => [...nodeBoxes(layout), ...texts]);
+    const { hasMessageNames: hasNames = false, hasTimers = true } =
+      lessonParts({ picture, showsDetails }) ?? {};
+    if (isSmall || !(showsDetails || hasNames)) return this.#captions.clear();
+    const textOf = (flight: FlightPicture) =>
+      hasNames ? lessonCaption(flight, t) : detailedCaption(flight, isStill);
+    this.#captions.draw(boxes, textOf, isStill, this.#size, () => [
+      ...nodeBoxes(layout, hasTimers),
+      ...texts,
+    ]);
   }
 
   /** The way of a message. It stays the same until the layout or the cuts change. */
@@ -267,8 +285,8 @@ function focusedFlight(): SVGElement | null {
 }
 
 /** The space that the nodes and their timers cover. */
-function nodeBoxes({ positions, radius }: RingLayout): readonly Box[] {
-  const reach = radius + 12;
+function nodeBoxes({ positions, radius }: RingLayout, hasTimers: boolean): readonly Box[] {
+  const reach = hasTimers ? radius + 12 : radius;
   return [...positions.values()].map(({ x, y }) => {
     return { left: x - reach, top: y - reach, width: 2 * reach, height: 2 * reach };
   });

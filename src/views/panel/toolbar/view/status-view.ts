@@ -135,7 +135,7 @@ export class StatusView implements View {
     const why = reason?.why.map(({ text }) => text) ?? [];
     const faults = formatNetworkFaults(picture, t);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
-    const seen = [headline, ...parts, clock.seq === clock.count];
+    const seen = [headline, ...parts, clock.seq === clock.count, beat?.at];
     const key = JSON.stringify(seen);
     if (key === this.#drawn) return;
     this.#drawn = key;

@@ -65,7 +65,7 @@ function look(body: Element): BeatLook {
     (words) => words.scrollHeight > words.clientHeight + 1,
   );
   const parts = all(
-    ".scene :is(.node-outline, .scene-label, .scene-entry > rect, .scene-client rect, .scene-message > rect)",
+    ".scene :is(.node-outline, .scene-label, .cell-box, .scene-client rect, .scene-message > rect)",
   ).filter((part) => boxOf(part).width > 0);
   return {
     buttons: JSON.stringify([frame, ...buttons].map(boxOf)),

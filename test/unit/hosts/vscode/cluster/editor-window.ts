@@ -160,6 +160,10 @@ export function editorWindow(vscode: typeof Vscode, width: number) {
   };
   return {
     panel,
+    showLesson(showsLesson: boolean) {
+      Object.assign(panel, { showsLesson, otherRun: showsLesson ? {} : undefined });
+      panelChanges.fire();
+    },
     activated,
     tab,
     openFile,

@@ -321,3 +321,23 @@ test("the panel takes the focus once, and no log becomes the active editor", asy
   await openLogs(button);
   assert.deepEqual(activated, ["panel", "notes.md", "panel"]);
 });
+
+test("our logs make room for a lesson and come back after it, and a pinned one stays", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.pin("8000.log", true);
+  window.showLesson(true);
+  assert.equal(await window.screen(), "panel | 8000.log");
+  window.showLesson(false);
+  assert.equal(await window.screen(), `panel | ${threeLogs}`);
+});
+
+test("the logs of an old cluster do not come back after a lesson", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openLogs(button);
+  window.showLesson(true);
+  await window.screen();
+  await window.startOver([3, 4]);
+  window.showLesson(false);
+  assert.equal(await window.screen(), "panel");
+});

@@ -247,7 +247,7 @@ test("the row of several nodes promises no more than the one that is furthest be
   assert.equal(group?.commitIndex, 1);
 });
 
-function brackets(of: typeof termBrackets, model: LogTableModel): readonly string[] {
+function brackets(of: typeof commitBrackets, model: LogTableModel): readonly string[] {
   return of(model, inEnglish).map(({ from, to, texts }) => `${from + 1}-${to} ${texts[0]}`);
 }
 

@@ -120,6 +120,18 @@ draw terms`);
   );
 });
 
+test("a detail is shown from the way to its beat until the next detail", async () => {
+  const { picture, after } = await begun(
+    three.replace('caption "B"', 'detail votes logs\ncaption "B"'),
+  );
+  assert.equal(picture().details, undefined);
+  assert.deepEqual([after("next", "tick"), picture().details], ["A…", ["votes", "logs"]]);
+  assert.deepEqual(
+    [after("arrive", "next", "arrive"), picture().details],
+    ["C", ["votes", "logs"]],
+  );
+});
+
 const twoQuestions = `by hand
 caption "A"
 wake n1

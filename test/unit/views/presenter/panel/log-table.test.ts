@@ -57,3 +57,16 @@ test("an entry that only snapshots hold has its place, and no term", () => {
   ]);
   assert.deepEqual(commands, ["", "", "x=4", "x=5"]);
 });
+
+test("the cell of a configuration counts its nodes", () => {
+  const changes = [
+    { voters: ["n1"], outgoing: [], learners: ["n2"] },
+    { voters: ["n1", "n2"], outgoing: ["n1"], learners: [] },
+    { voters: ["n1", "n2"], outgoing: [], learners: [] },
+  ].map((configuration): Entry => ({ kind: "configuration", term: 3, configuration }));
+  assert.deepEqual(rowsOf([append(whole, changes)], 6).commands, [
+    "1 learner",
+    "1→2 voters",
+    "2 voters",
+  ]);
+});

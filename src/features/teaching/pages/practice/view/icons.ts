@@ -1,13 +1,15 @@
 import { html, type TemplateResult } from "lit";
+import { messageFigure } from "../../../../../views/panel/drawing/view/index.ts";
 import {
-  LogCellView,
+  entryFigure,
   NodeIcon,
   termColour,
+  type CellLook,
   type NodeLook,
 } from "../../../../../views/panel/view/index.ts";
-import type { BoardEntry, BoardNode } from "../board.ts";
+import type { BoardMessage, BoardNode } from "../board.ts";
 
-// The signs of the cluster panel for nodes and entries, in larger sizes.
+// The signs of the cluster panel for nodes, messages and entries, in larger sizes.
 
 /** A leader keeps its crown until it steps down, because two leaders at once are what puzzles are about. */
 export function lookOfNode({ role, isUp, currentTerm }: BoardNode): NodeLook {
@@ -22,29 +24,30 @@ export function nodeIconView(node: BoardNode): TemplateResult {
   </svg>`;
 }
 
-interface EntrySize {
-  readonly width: number;
-  readonly height: number;
-  /** The entry is wide enough to show its command. */
-  readonly hasCommand: boolean;
+export function messageIconView(message: BoardMessage): TemplateResult {
+  return html`<svg
+    class="message-sign"
+    viewBox="-10 -10 21 20"
+    .style=${termStyle(message.term)}
+    aria-hidden="true"
+  >
+    ${messageFigure(message)}
+  </svg>`;
 }
 
 /** An entry is filled if it is committed, dashed if it is not, and tinted if the board does not tell. */
 export function entryIconView(
-  { term, text }: BoardEntry,
+  look: Omit<CellLook, "kind">,
   isCommitted: boolean | null,
-  { width, height, hasCommand }: EntrySize,
   tip = "",
 ): TemplateResult {
-  const mark = new LogCellView();
   const kind = isCommitted === null ? "onDisk" : isCommitted ? "committed" : "uncommitted";
-  // Puzzles are about terms, so a term without a command gets the large letters.
-  const [prefix, command] = hasCommand && text !== "" ? [`t${term}`, text] : ["", String(term)];
-  mark.draw({ kind, term, prefix, command, width, height });
-  mark.label(tip);
-  for (const name of ["role", "tabindex"]) mark.element.removeAttribute(name);
-  return html`<svg class="entry-sign" viewBox=${`0 0 ${width} ${height}`} aria-hidden="true">
-    ${mark.element}
+  return html`<svg
+    class="entry-sign"
+    viewBox=${`0 0 ${look.width} ${look.height}`}
+    aria-hidden="true"
+  >
+    ${entryFigure({ ...look, kind }, tip)}
   </svg>`;
 }
 

@@ -1,10 +1,18 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { characterWidth, commandSize } from "../../../../../views/panel/view/index.ts";
+import {
+  cellWidth,
+  firstThatFits,
+  minCellWidth,
+  shortTermText,
+  termBrackets,
+  textWidth,
+  type TermText,
+} from "../../../../../views/panel/view/index.ts";
 import type { Translate } from "../../../../../views/wording/index.ts";
-import type { Board, BoardFrame, BoardNode, BoardSpot } from "../board.ts";
+import type { Board, BoardEntry, BoardFrame, BoardNode, BoardSpot } from "../board.ts";
 import { formatBoardRole, formatTermAfterRole, formatVoters, formatVotes } from "../node-labels.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { entryIconView, nodeIconView } from "./icons.ts";
+import { entryIconView, nodeIconView, termStyle } from "./icons.ts";
 
 export interface LogTableOptions {
   readonly board: Board;
@@ -16,6 +24,8 @@ export interface LogTableOptions {
   readonly indexes: readonly number[];
   /** A row also tells the role, the term and the vote of its node. */
   readonly showsState: boolean;
+  /** A term that all entries of a column share stands above them, as on the panel. */
+  readonly hasTermRow: boolean;
   /** The buttons at the end of a node's row. */
   readonly moves?: (node: BoardNode) => TemplateResult;
   /** Makes a spot something to click. */
@@ -28,7 +38,7 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
   const last = Math.max(1, ...table.indexes, ...board.nodes.map(({ log }) => log.length));
   const first = Math.min(1, ...table.indexes);
   const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-  const { widthAt, scale } = columnsOf(table, indexes);
+  const { columns, scale } = columnsOf(table, indexes, t);
   const mark = (spot: BoardSpot) => (hasSpot(marked, spot) ? " is-marked" : "");
   const head = (index: number) => {
     const spot: BoardSpot = { kind: "index", index };
@@ -36,12 +46,11 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
       ${wrap(spot, html`<span class="visually-hidden">${t("index")} </span>${index}`)}
     </div>`;
   };
-  const cell = (node: BoardNode, index: number) => {
+  const cell = (node: BoardNode, column: Column) => {
+    const { index } = column;
     const spot: BoardSpot = { kind: "entry", node: node.id, index };
-    const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}${node.isUp && node.commitIndex === index ? " is-commit" : ""}`;
-    return html`<div class=${classes} role="cell">
-      ${wrap(spot, entryView(node, index, widthAt(index), t))}
-    </div>`;
+    const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}`;
+    return html`<div class=${classes} role="cell">${wrap(spot, entryView(node, column, t))}</div>`;
   };
   const row = (node: BoardNode) => {
     const spot: BoardSpot = { kind: "node", node: node.id };
@@ -56,14 +65,14 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
       <div class=${`owner${mark(spot)}`} role="rowheader">
         ${wrap(spot, ownerView(node, table, t))}
       </div>
-      ${indexes.map((index) => cell(node, index))}
+      ${columns.map((column) => cell(node, column))}
       <div class="rest" role="cell">
         ${node.note === "" ? nothing : html`<span class="note">${node.note}</span>`}
       </div>
       ${moves === undefined ? nothing : html`<div role="cell">${moves(node)}</div>`}
     </div>`;
   };
-  const style = `--columns: ${indexes.map((index) => `${widthAt(index) * scale}px`).join(" ")}; --high: ${designed * scale}px`;
+  const style = `--columns: ${columns.map(({ width }) => `${width * scale}px`).join(" ")}; --high: ${designed * scale}px`;
   return html`<div
     class=${`logs${moves === undefined ? "" : " has-moves"}`}
     .style=${style}
@@ -73,8 +82,9 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
     tabindex="-1"
     aria-label=${t("Nodes and their logs")}
   >
+    ${table.hasTermRow ? termRow(columns, scale, t) : nothing}
     <div class="log-row log-head" role="row" data-line tabindex="-1">
-      <div class="owner" role="columnheader">${t("log index")}</div>
+      <div class="owner" role="columnheader">${t("index")}</div>
       ${indexes.map(head)}
       <div class="rest" role="columnheader">
         <span class="visually-hidden">${t("Remarks")}</span>
@@ -91,44 +101,86 @@ export function logLegend(
   markText: string,
   t: Translate,
 ): TemplateResult {
-  const size = { width: 26, height: 18, hasCommand: false };
   const looks = new Set(
     nodes.flatMap((node) => node.log.map((_, at) => isCommittedOn(node, at + 1))),
   );
   const term = nodes.find(({ log }) => log.length > 0)?.log[0]?.term ?? 1;
+  const sample = { term, prefix: "", command: "", width: 26, height: 16 };
   const item = (look: boolean | null, text: string) =>
-    looks.has(look)
-      ? html`<span
-          >${entryIconView({ term, text: "" }, look, size)}${look ? html`<i class="commit-bar"></i>` : nothing}${text}</span
-        >`
-      : nothing;
+    looks.has(look) ? html`<span>${entryIconView(sample, look)}${text}</span>` : nothing;
   return html`<p class="log-key" aria-hidden="true">
-    <span>${looks.size === 0 ? t("The logs are empty.") : t("An entry shows its term.")}</span>
-    ${item(true, t("committed up to here"))}${item(false, t("not known to be committed"))}
+    ${looks.size === 0 ? html`<span>${t("The logs are empty.")}</span>` : nothing}
+    ${item(true, t("committed"))}${item(false, t("not known to be committed"))}
     ${marked.every(({ kind }) => kind === "message") ? nothing : html`<span><i class="mark-sign"></i>${markText}</span>`}
   </p>`;
 }
 
 /** The height for which the panel has designed an entry. */
 const designed = 20;
-const minWidth = 26;
+/** A term is written as a word only if the entries can still be magnified by this much. */
+const minScaleForWords = 1.1;
 
-/**
- * The widths of the columns, before they are magnified as far as they fit. If they do not fit in the panel's
- * size, the commands are cut.
- */
-function columnsOf({ board, width, height }: LogTableOptions, indexes: readonly number[]) {
-  const wantedAt = (index: number) => {
-    const letters = Math.max(0, ...board.nodes.map(({ log }) => log[index - 1]?.text.length ?? 0));
-    return letters === 0 ? minWidth : 31 + Math.min(letters, 16) * commandSize * characterWidth;
-  };
-  const wanted = indexes.reduce((sum, index) => sum + wantedAt(index), 0);
-  const min = indexes.length * minWidth;
+interface Column {
+  readonly index: number;
+  /** The term that stands above the column; null if each entry gives its own. */
+  readonly term: number | null;
+  readonly termText: TermText;
+  /** Before the column is magnified. */
+  readonly width: number;
+}
+
+/** The columns, and how far they can be magnified. If they do not fit in the panel's size, the commands are cut. */
+function columnsOf(table: LogTableOptions, indexes: readonly number[], t: Translate) {
+  const { width, height } = table;
+  const columnsWith = (termText: TermText) =>
+    indexes.map((index) => columnAt(index, termText, table));
+  const inWords = columnsWith((term) => t("term {0}", term));
+  const columns =
+    widthOf(inWords) * minScaleForWords <= width ? inWords : columnsWith(shortTermText);
+  const [wanted, min] = [widthOf(columns), indexes.length * minCellWidth];
   const share = wanted <= width ? 1 : Math.max(0, width - min) / Math.max(1, wanted - min);
   return {
-    widthAt: (index: number) => minWidth + (wantedAt(index) - minWidth) * share,
+    columns: columns.map((each) => ({
+      ...each,
+      width: minCellWidth + (each.width - minCellWidth) * share,
+    })),
     scale: Math.max(1, Math.min(height / designed, width / wanted)),
   };
+}
+
+function widthOf(columns: readonly Column[]): number {
+  return columns.reduce((sum, { width }) => sum + width, 0);
+}
+
+function columnAt(
+  index: number,
+  termText: TermText,
+  { board, hasTermRow }: LogTableOptions,
+): Column {
+  const entries = board.nodes.flatMap(({ log }) => log[index - 1] ?? []);
+  const [first = null, ...others] = new Set(entries.map(({ term }) => term));
+  const term = hasTermRow && others.length === 0 ? first : null;
+  const widths = entries.map((entry) =>
+    cellWidth(prefixOf(entry, { term, termText }), entry.text, textWidth),
+  );
+  // In a question, a check box may stand in the corner of an entry.
+  const margin = hasTermRow ? 2 : 7;
+  return { index, term, termText, width: Math.ceil(Math.max(minCellWidth, ...widths)) + margin };
+}
+
+function prefixOf({ term, text }: BoardEntry, column: Pick<Column, "term" | "termText">): string {
+  return term === column.term && text !== "" ? "" : column.termText(term);
+}
+
+/** Screen readers get the term with each entry. */
+function termRow(columns: readonly Column[], scale: number, t: Translate): TemplateResult {
+  const brackets = termBrackets({ columns }, t).map(({ from, to, term = 0, texts }) => {
+    const text = firstThatFits(texts, widthOf(columns.slice(from, to)) * scale, "600 11px");
+    return html`<span .style=${`${termStyle(term)}; grid-column: ${from + 1} / ${to + 1}`}
+      >${text}</span
+    >`;
+  });
+  return html`<div class="term-row" aria-hidden="true">${brackets}</div>`;
 }
 
 function ownerView(
@@ -149,19 +201,26 @@ function ownerView(
     </span>`;
 }
 
-function entryView(node: BoardNode, index: number, width: number, t: Translate): TemplateResult {
+function entryView(node: BoardNode, column: Column, t: Translate): TemplateResult {
+  const { index, width } = column;
   const entry = node.log[index - 1];
   if (entry === undefined)
     return html`<span class="no-entry"
       ><span class="visually-hidden">${t("no entry")}</span></span
     >`;
-  const size = { width, height: designed, hasCommand: width > 44 };
+  const look = {
+    term: entry.term,
+    prefix: prefixOf(entry, column),
+    command: entry.text,
+    width,
+    height: designed,
+  };
   const isCommitted = isCommittedOn(node, index);
   const label = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
     .filter((part) => part !== "")
     .join(", ");
   return html`<span class="entry" role="img" aria-label=${label}
-    >${entryIconView(entry, isCommitted, size, label)}</span
+    >${entryIconView(look, isCommitted, label)}</span
   >`;
 }
 

@@ -7,9 +7,9 @@ import { spotKey } from "../spots.ts";
 import { iconView, moveButtons } from "./controls.ts";
 import type { PracticeViewContext } from "./context.ts";
 import { messageClasses, type PlayState } from "./play-state.ts";
-import { termStyle } from "./icons.ts";
+import { messageIconView, termStyle } from "./icons.ts";
 
-/** The waiting messages, and then those that can arrive again. Each has the number that it has in the picture. */
+/** The waiting messages, and then those that can arrive again. Each has the sign that it has in the picture. */
 export function messageList(play: PlayState, context: PracticeViewContext): TemplateResult {
   const { t, hidden } = context;
   const numberOf = ({ key }: BoardMessage) => play.numbers.get(key)?.number ?? 0;
@@ -77,14 +77,10 @@ function letterView(
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="tag" title=${t("Message {0}, sent in term {1}", number, message.term)}>
-      <span class="number">${number}</span><span class="mono">t${message.term}</span>
-    </span>
+    <span class="tag">${messageIconView(message)}${t("term {0}", message.term)}</span>
     <div class="letter-words">
       ${routeView(message, play.frame.board, t)}
-      <p class="says" title=${[message.kind, ...fields].join("\n")}>
-        ${message.success === null ? nothing : iconView(message.success ? "check" : "close")}${message.says}
-      </p>
+      <p class="says" title=${[message.kind, ...fields].join("\n")}>${message.says}</p>
     </div>
     ${moveButtons(play, spot, context)}
   </li>`;

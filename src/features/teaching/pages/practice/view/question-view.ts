@@ -20,6 +20,7 @@ import {
   paragraphsView,
 } from "./controls.ts";
 import type { PracticeViewContext } from "./context.ts";
+import { messageIconView } from "./icons.ts";
 import { logLegend, logTable } from "./log-table.ts";
 import { routeView } from "./message-list.ts";
 
@@ -113,6 +114,7 @@ function boardView(
     ),
     indexes: [...spots, ...marked].flatMap((spot) => ("index" in spot ? spot.index : [])),
     showsState: true,
+    hasTermRow: false,
   };
   const letter = (message: BoardMessage) => {
     const spot: BoardSpot = { kind: "message", key: message.key };
@@ -130,7 +132,7 @@ function boardView(
 
 function fieldsView(message: BoardMessage, board: Board, t: Translate): TemplateResult {
   return html`<span class="letter-head"
-      >${iconView("mail")}${routeView(message, board, t)} <b>${message.kind}</b></span
+      >${messageIconView(message)}${routeView(message, board, t)} <b>${message.kind}</b></span
     >
     <span class="fields">
       ${message.fields.map(([name, value]) => html`<span class="field"><span class="muted">${name}</span> <b>${value}</b></span>`)}

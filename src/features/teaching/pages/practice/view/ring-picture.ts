@@ -1,13 +1,17 @@
 import { html, nothing, svg, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import { figureRadius, nodeFigure } from "../../../../../views/panel/drawing/view/index.ts";
+import {
+  figureRadius,
+  messageFigure,
+  nodeFigure,
+} from "../../../../../views/panel/drawing/view/index.ts";
 import { nodeClasses } from "../../../../../views/panel/view/index.ts";
 import type { BoardMessage, BoardNode, BoardSpot } from "../board.ts";
 import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
 import type { Xy } from "../geometry.ts";
 import { ringPlan, type NodeSideContent, type RingPlan } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { tokenLength, tokenRadius, tokenStackOffset } from "../token-positions.ts";
+import { tokenRadius, tokenStackOffset } from "../token-positions.ts";
 import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
 import type { PracticeViewContext } from "./context.ts";
 import { messageClasses, type PlayState } from "./play-state.ts";
@@ -40,7 +44,7 @@ export function ringPicture(
         ({ key }) => key,
         (message) => arrowView(message, play, plan),
       )}
-      ${board.nodes.map((node) => nodeView(node, play, plan))}
+      ${board.nodes.map((node) => nodeView(node, play, plan, context))}
       ${repeat(
         board.messages,
         ({ key }) => key,
@@ -58,14 +62,19 @@ export function ringPicture(
   </div>`;
 }
 
-function nodeView(node: BoardNode, { frame }: PlayState, plan: RingPlan): TemplateResult {
+function nodeView(
+  node: BoardNode,
+  { frame }: PlayState,
+  plan: RingPlan,
+  { t }: PracticeViewContext,
+): TemplateResult {
   const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
   const look = lookOfNode(node);
   const spot: BoardSpot = { kind: "node", node: node.id };
   return svg`<g class=${`${nodeClasses(look)}${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
     <g transform=${`scale(${plan.radius / figureRadius})`}>
       <circle class="halo" r=${figureRadius * 1.3} />
-      ${nodeFigure(look, node.name, node.currentTerm === null ? "" : `t${node.currentTerm}`)}
+      ${nodeFigure(look, node.name, node.currentTerm === null ? "" : t("term {0}", node.currentTerm))}
     </g>
   </g>`;
 }
@@ -147,9 +156,7 @@ function tokenView(
   const spot: BoardSpot = { kind: "message", key: message.key };
   const delivery = offersAt(play.offers, spot).find(isDelivery);
   const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
-  const half = token.isLong ? tokenLength / 2 : 0;
-  const capsule = (name: string, radius: number) =>
-    svg`<rect class=${name} x=${-half - radius} y=${-radius} width=${2 * (half + radius)} height=${2 * radius} rx=${radius} />`;
+  const figure = messageFigure(message, arrow.degrees);
   const others =
     token.others === 0 ? [] : [context.t("The list has {0} more on this link.", token.others)];
   return svg`<g
@@ -160,9 +167,8 @@ function tokenView(
     @click=${delivery === undefined ? nothing : () => sendMove(delivery, context)}
   >
     <title>${[delivery?.description ?? message.says, ...others].join("\n")}</title>
-    ${token.others === 0 ? nothing : svg`<g class="pile" transform=${`translate(${tokenStackOffset} ${-tokenStackOffset})`}>${capsule("capsule", tokenRadius - 0.7)}</g>`}
-    ${capsule("halo", tokenRadius + 2.5)}${capsule("capsule", tokenRadius - 0.7)}
-    <text class="number-text" x=${-half * 0.85} y="4.2">${play.numbers.get(message.key)?.number}</text>
-    ${token.isLong ? svg`<text class="term-text mono" x=${half * 0.95} y="3.8">${token.others === 0 ? `t${message.term}` : `+${token.others}`}</text>` : nothing}
+    <circle class="halo" r=${tokenRadius + 2.5} />
+    ${token.others === 0 ? nothing : svg`<g class="pile" transform=${`translate(${tokenStackOffset} ${-tokenStackOffset})`}>${figure}</g>`}
+    ${figure}
   </g>`;
 }

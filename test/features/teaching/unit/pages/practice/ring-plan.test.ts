@@ -11,10 +11,7 @@ import {
   ringPlan,
   type RingSpace,
 } from "../../../../../../src/features/teaching/pages/practice/ring-plan.ts";
-import {
-  tokenLength,
-  tokenRadius,
-} from "../../../../../../src/features/teaching/pages/practice/token-positions.ts";
+import { tokenRadius } from "../../../../../../src/features/teaching/pages/practice/token-positions.ts";
 import { screensOfSolution } from "../../../support/puzzle-screens.ts";
 import { sampleBoard } from "../../../support/sample-practice.ts";
 
@@ -23,13 +20,7 @@ function overlapsOf(board: Board, room: RingSpace): readonly string[] {
   const { nodes, radius, scale, buttons, arrows, inFront, tokens } = ringPlan(board, room);
   const discs = [
     ...[...nodes].map(([name, at]) => ({ name, at, radius: radius * 1.15 })),
-    ...[...tokens].flatMap(([name, { at, isLong }]) =>
-      (isLong ? [-0.5, 0, 0.5] : [0]).map((share) => ({
-        name,
-        at: { x: at.x + share * tokenLength * scale, y: at.y },
-        radius: tokenRadius * scale,
-      })),
-    ),
+    ...[...tokens].map(([name, { at }]) => ({ name, at, radius: tokenRadius * scale })),
   ];
   const frontArrows = [...arrows].filter(([key]) => inFront.has(key));
   const found = new Set<string>();

@@ -56,7 +56,11 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     page = await workbench.practice();
     await row("Your Task: 0 of 3 points").waitFor();
     await section("Nodes").waitFor({ state: "detached" });
-    for (const button of moveButtonsOf(puzzleIds[0])) await pressByKeys(page, button);
+    const buttons = moveButtonsOf(puzzleIds[0]);
+    for (const button of buttons.slice(0, -1)) await pressByKeys(page, button);
+    await page.locator(".step", { hasText: `Move ${buttons.length - 1}` }).waitFor();
+    await workbench.picture("practice");
+    for (const button of buttons.slice(-1)) await pressByKeys(page, button);
     await isWon();
     await row(`${builtInLevel(puzzleIds[0]).title}, puzzle, solved`)
       .locator(".codicon-pass-filled")

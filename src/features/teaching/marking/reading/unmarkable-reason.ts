@@ -79,7 +79,9 @@ function isForPeople(file: SubmissionFile): boolean {
   if (file.reportForm !== undefined) return true;
   const name = submissionFileName(file);
   const isWrittenText =
-    file.contentKind === undefined && /(?:answers|report)[^.]*\.txt$/i.test(name);
+    file.contentKind === undefined &&
+    /\.txt$/i.test(name) &&
+    /answers|report/i.test(name.split(".").at(-2) ?? "");
   return (
     isWrittenText || isDocument(name) || isHtmlFile(name) || /^(?!readme\.).*\.md$/i.test(name)
   );

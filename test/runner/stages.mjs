@@ -44,9 +44,9 @@ const webTests = testsAt("panel/web");
 /** They install the package, and imitate the file events of laptops. */
 const newUserJourneys = ["test/window/new-user.test.ts", "test/window/random-user.test.ts"];
 const pythonJourney = "test/features/own-nodes/window/own-nodes.test.ts";
-/** This test packs the extension and the library, which takes too long for `npm test`. */
-const shipped = "test/commands/package/shipped.test.ts";
-const commands = testsWithout("commands", [shipped]);
+/** These tests need git, or pack the extension and the library, which takes too long for `npm test`. */
+const shipped = testsAt("commands/package");
+const commands = testsWithout("commands", shipped);
 const testsWithSeries = testsImporting("case-count.ts", ["commands", "unit"].flatMap(testsAt));
 /** The stage `packaged` runs these. */
 const vsixTests = testsAt("vscode/suite-vsix");
@@ -78,7 +78,7 @@ export const forTest = [
 export const forAll = [
   inProcesses(1, nodeTests("unit:features", "computing", pureOfFeatures)),
   longTests(inProcesses(1, nodeTests("unit:pure:long", "computing", pure))),
-  withRelaxedGoGc(nodeTests("shipped", "computing", [shipped])),
+  withRelaxedGoGc(nodeTests("shipped", "computing", shipped)),
   // The pages are two stages, so that they can use both cores.
   inChromium("page", testsWithout("panel", webTests)),
   inChromium("page:web", webTests),

@@ -31,7 +31,7 @@ suite("Export Picture", function () {
     await executeCommand("raftLab.startSimulation", { size: 3, seed: 7, speed: 10 });
     await executeCommand("raftLab.runUntil", { until: "leader" });
     const { file } = await exported("an election.svg", "time");
-    assert.match(await readFile(file, "utf8"), /^<svg .*<title>What happened .*>leader t1</s);
+    assert.match(await readFile(file, "utf8"), /^<svg .*<title>What happened .*>leader, term 1</s);
 
     await executeCommand("workbench.action.closeAllEditors");
     const painted = await exported("cluster.png", "cluster");

@@ -27,7 +27,13 @@ async function focusWebviewOf(control: Locator, command: string): Promise<void> 
 }
 
 function keyTowards(control: Locator): Promise<"here" | "outside" | "Tab" | "Shift+Tab"> {
+  return until(`${String(control)} to be on its page`, () => keyTowardsIfAttached(control));
+}
+
+/** Undefined if the page has replaced the element since it was found, as the report does when it is drawn again. */
+function keyTowardsIfAttached(control: Locator) {
   return control.evaluate((element) => {
+    if (!element.isConnected) return undefined;
     const page = element.ownerDocument;
     const focused = page.activeElement;
     if (focused === null || !page.hasFocus()) return "outside";

@@ -125,6 +125,8 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
       .waitFor();
     await workbench.picture("lab-still-down");
     await walkthroughTicks("tour leader crash rules");
+    // With motion, the walkthrough takes the focus after it has slid in. That would close the palette.
+    await workbench.page.locator(".getting-started-step:focus").waitFor();
     await workbench.showPanel();
     // A panel that is still loading would take the focus from the list.
     await (await workbench.panel()).locator(".ring [data-node]").first().waitFor();

@@ -61,6 +61,7 @@ const looks: readonly Look[] = [
   { sample: "tour-question", sizes: wide },
   { sample: "tour-end", sizes: wide },
   { sample: "paper-answer", sizes: wide },
+  { sample: "paper-with-cluster", sizes: ends },
   { sample: "branch", sizes: ends },
   { sample: "n25", showsDetails: true, sizes: wide },
   { sample: "n50", sizes: wide },

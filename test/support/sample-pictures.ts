@@ -469,6 +469,7 @@ const beatSamples: Readonly<Record<string, (beat: BeatPicture) => boolean>> = {
   "tour-question": ({ choices }) => choices.length > 0,
   "tour-end": ({ end }) => end !== null,
   paper: ({ focus }) => focus === null,
+  "paper-with-cluster": ({ focus }) => focus === null,
   "paper-answer": ({ guess, focus }) => guess !== null && focus === "ring",
 };
 
@@ -476,7 +477,10 @@ const beatSamples: Readonly<Record<string, (beat: BeatPicture) => boolean>> = {
 export async function loadSample(name: string, selection: unknown): Promise<Sample> {
   const isWanted = beatSamples[name];
   if (isWanted === undefined) return openSample(name, selection);
-  const beats = await sampleTour(name.startsWith("tour") ? "tour" : "paper");
+  const source = name.endsWith("-with-cluster")
+    ? { hiddenCluster: { id: 1, isPaused: false } }
+    : {};
+  const beats = await sampleTour(name.startsWith("tour") ? "tour" : "paper", source);
   const { opened, visit } =
     beats.findLast(({ beat }) => isWanted(beat)) ?? assert.fail(`no beat is like ${name}`);
   return { opened, respond: answersOf(visit()) };

@@ -7,7 +7,7 @@ import {
   tourSources,
   tourTakeaways,
 } from "../../src/features/teaching/tour/index.ts";
-import type { BeatPicture, PanelUpdate } from "../../src/views/panel/index.ts";
+import type { BeatPicture, PanelUpdate, SourceInfo } from "../../src/views/panel/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
@@ -20,14 +20,21 @@ export interface SampleBeat {
 }
 
 /** All beats, as a reader sees them who guesses wrong, which gives the longer texts. */
-export async function sampleTour(of: "tour" | "paper"): Promise<readonly SampleBeat[]> {
+export async function sampleTour(
+  of: "tour" | "paper",
+  fromHost: Partial<SourceInfo> = {},
+): Promise<readonly SampleBeat[]> {
   const sources: readonly RunSource<unknown>[] =
     of === "tour" ? tourSources(inEnglish) : [paperTourSource(inEnglish, true)];
   const runs = sources.map((source) => new Run(source));
   for (const run of runs) await run.start(new AbortController().signal);
   const guided = (own: BeatPicture | null) => tour.picture(own);
   const sessions = new Map<Run | undefined, PanelSession>(
-    runs.map((run) => [run, new PanelSession({ ...sessionOptionsOf(run, true), guided })]),
+    runs.map((run) => {
+      const options = sessionOptionsOf(run, true);
+      const source = () => ({ ...options.source(), ...fromHost });
+      return [run, new PanelSession({ ...options, source, guided })];
+    }),
   );
   let shown: Run | undefined;
   const panel = {

@@ -74,6 +74,6 @@ test("one vote request is dropped on its way", repeatedTestOptions(), async (con
   await panel.locator(".inspector .lead", { hasText: "dropped by hand" }).waitFor();
   await pressTool(panel, "playOrPause");
   await speed.click();
-  await dialog.getByText(/^1.×/).click();
+  await dialog.getByText("normal speed").click();
   await shownLeader(panel);
 });

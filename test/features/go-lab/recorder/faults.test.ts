@@ -16,17 +16,6 @@ const variants = `	if broken == "returns-with-the-lock" {
 		}
 		rf.mu.Unlock()
 	}
-	if broken == "hangs-with-a-crowd" {
-		// A goroutine that has not run yet has another stack, so the hang begins when all have run.
-		var crowd sync.WaitGroup
-		crowd.Add(2000)
-		for i := 0; i < 2000; i++ {
-			go func() { crowd.Done(); <-make(chan bool) }()
-		}
-		crowd.Wait()
-		rf.mu.Lock()
-		rf.mu.Lock()
-	}
 	if broken == "slow" && command == 102 {
 		rf.mu.Lock()
 		time.Sleep(3500 * time.Millisecond)
@@ -37,6 +26,33 @@ const variants = `	if broken == "returns-with-the-lock" {
 	}
 `;
 
+const endOfMake = "\tgo rf.tick()\n";
+
+/**
+ * The first node hangs before the others exist. Otherwise their calls would pile up at its lock, and the size of
+ * the recording would depend on how soon the test is stopped.
+ */
+const crowd = `	if broken == "hangs-with-a-crowd" {
+		// A goroutine that has not run yet has another stack, so the hang begins when all have run.
+		var crowd sync.WaitGroup
+		var descend func(depth int)
+		descend = func(depth int) {
+			if depth == 0 {
+				crowd.Done()
+				<-make(chan bool)
+			}
+			descend(depth - 1)
+		}
+		crowd.Add(200)
+		for i := 0; i < 200; i++ {
+			go descend(25)
+		}
+		crowd.Wait()
+		rf.mu.Lock()
+		rf.mu.Lock()
+	}
+`;
+
 let [root, go] = ["", ""];
 
 before(async () => {
@@ -44,7 +60,11 @@ before(async () => {
   root = await mkdtemp(join(tmpdir(), "raft-lab-faults-"));
   await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
   const path = join(root, "raft", "raft.go");
-  await writeFile(path, (await readFile(path, "utf8")).replace(start, start + variants));
+  const code = await readFile(path, "utf8");
+  await writeFile(
+    path,
+    code.replace(start, start + variants).replace(endOfMake, crowd + endOfMake),
+  );
 });
 
 after(() => rm(root, { recursive: true, force: true }));
@@ -86,11 +106,11 @@ describe("faults of the program", { concurrency: true, timeout: 120_000 }, () =>
   });
 
   test("stacks that do not change are recorded once, so a hang does not fill the recording", async () => {
-    // One look takes about 500 KB, and a hang is certain after five. If the tester uses the network in
-    // between, the stacks are written once more.
-    const limit = { largestRecording: 1_800_000 };
+    // One look takes about 450 KB, and a hang is certain after five. The recorder compares its size with the
+    // limit after each MB, so the third whole look would end the recording.
+    const limit = { largestRecording: 500_000 };
     const { text, missing } = await record("hangs-with-a-crowd", "TestBasicAgree2B", limit);
-    assert.match(text, /^node \d hangs: Start /);
+    assert.match(text, / hangs: Make /);
     assert.deepEqual(missing, []);
   });
 

@@ -174,14 +174,17 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await allLogsShow('"x": 12');
     await tabTo(panel.locator(".log-table"), toEditor);
     await workbench.press("End");
-    await groups()
-      .locator('.view-overlays [class*="TextEditorDecorationType"][style*="width:100%"]')
-      .nth(2)
-      .waitFor();
+    const highlights = groups().locator(
+      '.view-overlays [class*="TextEditorDecorationType"][style*="width:100%"]',
+    );
+    await highlights.nth(2).waitFor();
     await workbench.picture("lab-pointing");
     await palette("View: Focus Last Editor Group");
+    // When the highlights go, the logs return to their ends. That would undo an earlier key.
+    await highlights.first().waitFor({ state: "detached" });
     await groups().last().locator(".monaco-editor.focused").waitFor();
     await workbench.press("ControlOrMeta+Home");
+    await workbench.page.getByText("Ln 1, Col 1", { exact: true }).waitFor();
     await groups().locator('.line-numbers:text-is("1")').nth(2).waitFor();
     await press(panel.getByRole("button", { name: /Log Files/ }), toEditor);
     await groups().nth(1).waitFor({ state: "detached" });

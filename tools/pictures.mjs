@@ -3,7 +3,7 @@
  *
  * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts, seed.test.ts and lab-result.test.ts (which
  * need Go and Delve) in test/window, and test/features/teaching/panel/marks.test.ts. tour-pictures.ts takes those of the tour,
- * and lab-animation.ts films the animation, which needs ffmpeg.
+ * own-nodes-picture.ts that of the sample in Python, and lab-animation.ts films the animation, which needs ffmpeg.
  */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,6 +20,7 @@ const pictures = {
   "seed-print": "seed",
   "seed-debugger": "debug",
   "answer-3": "answer",
+  "own-nodes-bug": "own-nodes",
   marks: "marks",
   practice: "practice",
   "tour/1366-light/27": "tour-commit",
@@ -27,7 +28,8 @@ const pictures = {
 };
 
 const node = await bootstrap();
-const lacking = whyMissing("go") ?? whyMissing("delve") ?? whyMissing("ffmpeg");
+const lacking =
+  whyMissing("go") ?? whyMissing("delve") ?? whyMissing("python") ?? whyMissing("ffmpeg");
 if (lacking !== undefined) throw new Error(`Not all pictures can be taken. ${lacking}`);
 await timed("Building", () => runQuietly(node, ["build.ts", "--tests"]));
 await timed("Filming the lab", () => runQuietly(node, ["tools/lab-animation.ts"]));
@@ -48,6 +50,7 @@ await timed("Debugging a seed", () =>
 await timed("Checking a lab", () =>
   runQuietly(node, ["--test", "test/features/go-lab/window/lab-result.test.ts"]),
 );
+await timed("Testing own nodes", () => runQuietly(node, ["tools/own-nodes-picture.ts"]));
 const marks = [
   "--test",
   "--test-name-pattern",

@@ -9,7 +9,7 @@ const vscode = await import("vscode");
 const { deferToTrustRequest, manageTrust, refuseUntrusted } =
   await import("../../../../../src/hosts/vscode/ui/trust.ts");
 
-const trustPage = { label: "Workspace Trust", isPinned: false };
+const trustPage = { label: "Workspace Trust", isPinned: false, isActive: true };
 
 /** A window in Restricted Mode with these tabs, on a clock that the test moves. */
 function restrictedWindow(context: TestContext, tabs: readonly object[] = []) {
@@ -55,6 +55,16 @@ test("while the list asks for trust, a start opens the page for trust without as
   await setImmediate();
   await grantOn(trustPage);
   assert.deepEqual(calls.shown, []);
+  assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
+});
+
+test("a tab that gets another label behind the page for trust is not taken for that page", async (context) => {
+  const welcome = { label: "Welcome", isActive: true };
+  const { done, start, grantOn } = restrictedWindow(context, [welcome]);
+  const opening = manageTrust(start);
+  Object.assign(welcome, { label: "Walkthrough", isActive: false });
+  await opening;
+  await grantOn(trustPage);
   assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
 });
 

@@ -174,14 +174,13 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await allLogsShow('"x": 12');
     await tabTo(panel.locator(".log-table"), toEditor);
     await workbench.press("End");
-    const highlights = groups().locator(
-      '.view-overlays [class*="TextEditorDecorationType"][style*="width:100%"]',
-    );
-    await highlights.nth(2).waitFor();
+    await groups()
+      .locator('.view-overlays [class*="TextEditorDecorationType"][style*="width:100%"]')
+      .nth(2)
+      .waitFor();
     await workbench.picture("lab-pointing");
-    await palette("View: Focus Last Editor Group");
-    // When the highlights go, the logs return to their ends. That would undo an earlier key.
-    await highlights.first().waitFor({ state: "detached" });
+    // The palette would first return the focus to the panel, and the next key has been seen to get lost then.
+    await workbench.press("ControlOrMeta+4");
     await groups().last().locator(".monaco-editor.focused").waitFor();
     await workbench.press("ControlOrMeta+Home");
     await workbench.page.getByText("Ln 1, Col 1", { exact: true }).waitFor();

@@ -110,7 +110,7 @@ describe("faults of the program", { concurrency: true, timeout: 120_000 }, () =>
     // limit after each MB, so the third whole look would end the recording.
     const limit = { largestRecording: 500_000 };
     const { text, missing } = await record("hangs-with-a-crowd", "TestBasicAgree2B", limit);
-    assert.match(text, / hangs: Make /);
+    assert.match(text, /^node \d hangs: Make /);
     assert.deepEqual(missing, []);
   });
 

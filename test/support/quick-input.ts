@@ -5,6 +5,8 @@ import { reportSecondTry } from "./second-try.ts";
 import { until } from "./until.ts";
 
 const focusedInput = ".quick-input-widget input:focus";
+/** A text editor has no elements while VS Code reads its file. */
+const loadingEditor = ".editor-group-container.active .editor-instance:empty";
 
 export interface ListRow {
   readonly index: number;
@@ -21,8 +23,12 @@ export async function openQuickAccess(page: Page, text: string): Promise<void> {
   await page.locator(focusedInput).fill(text);
 }
 
-/** A webview that is loading passes no key on to VS Code, and takes the focus from a list when it has loaded. */
+/**
+ * Waits until the active text editor and the focused webview have loaded. Both have a tab before that. Until then they
+ * pass no key on to VS Code, and afterwards they take the focus from a list, which closes it.
+ */
 export async function untilKeysArrive(page: Page): Promise<void> {
+  await page.locator(loadingEditor).waitFor({ state: "detached" });
   const frameAround = "document.activeElement.contentDocument";
   const content = `${frameAround}?.getElementById("active-frame")`;
   const holds = async (condition: string) =>

@@ -244,6 +244,7 @@ export class Workbench {
     await openQuickAccess(this.page, join(this.workspace, name));
     await this.choose(basename(name));
     await tab.waitFor();
+    await untilKeysArrive(this.page);
   }
 
   /** Changes the theme as a user does, and waits until the workbench shows it. */

@@ -69,6 +69,8 @@ export class ClusterPanel extends Panel implements Disposable {
   }
 
   show(column = ViewColumn.Active): void {
+    // `reveal` takes the focus from the page for a moment, and a key that is pressed meanwhile is lost.
+    if (this.#panel?.active === true && this.hasFocus) return;
     if (this.#panel !== undefined) return this.#panel.reveal();
     const options = { enableFindWidget: false };
     const panel = window.createWebviewPanel(panelView, titleOfPanel(), column, options);

@@ -23,13 +23,14 @@ function windowWith(context: TestContext, { isTrusted = true, opensWithCluster =
   const viewState = new vscode.EventEmitter<void>();
   const tab = {
     visible: true,
+    active: true,
     webview: {
       asWebviewUri: () => "file",
       cspSource: "source",
       onDidReceiveMessage: messages.event,
       postMessage: (update: object) => updates.push(update),
     },
-    reveal: nothing,
+    reveal: context.mock.fn(),
     onDidChangeViewState: viewState.event,
     onDidDispose: nothing,
     dispose: nothing,
@@ -68,7 +69,7 @@ function windowWith(context: TestContext, { isTrusted = true, opensWithCluster =
     void panel.showForCluster(signal).then(() => (isWaiting = false));
     return () => pass().then(() => isWaiting);
   };
-  return { panel, calls, executed, updates, pass, send, hide, startCluster };
+  return { panel, tab, calls, executed, updates, pass, send, hide, startCluster };
 }
 
 test("in Restricted Mode, the page leaves the request for trust to the commands of its buttons", async (context) => {
@@ -78,6 +79,22 @@ test("in Restricted Mode, the page leaves the request for trust to the commands 
   await send({ kind: "run", command: "startOwnNodes" });
   assert.deepEqual(new Set(updates.map(({ why }) => why)), new Set(["noCluster"]));
   assert.deepEqual(executed, ["raftLab.startCluster", "raftLab.startOwnNodes"]);
+});
+
+test("showing the panel moves the focus only if the panel does not have it", async (context) => {
+  const { panel, tab, send } = windowWith(context, {});
+  panel.show();
+  const isRevealed = async (state: { hasFocus: boolean; active: boolean }) => {
+    tab.active = state.active;
+    await send({ kind: "focus", hasFocus: state.hasFocus });
+    tab.reveal.mock.resetCalls();
+    panel.show();
+    return tab.reveal.mock.callCount() > 0;
+  };
+  assert.equal(await isRevealed({ hasFocus: true, active: true }), false);
+  assert.equal(await isRevealed({ hasFocus: false, active: true }), true);
+  // The page's message may arrive after another tab has covered the panel.
+  assert.equal(await isRevealed({ hasFocus: true, active: false }), true);
 });
 
 test("a start waits until the page has loaded, and again after the page was hidden", async (context) => {

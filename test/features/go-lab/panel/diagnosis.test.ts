@@ -105,6 +105,23 @@ test("all else unfolds by the keys, and an earlier mistake leads to its moment a
   assert.deepEqual(await where(), ["node 0", "At the fault"]);
 });
 
+test("the way back to the fault is not cut in a narrow panel", async (context) => {
+  const { page, source, seq, describe, textOf } = await failure(context);
+  const diagnosis = source.diagnoses?.[0] ?? assert.fail();
+  const cause = { ...(diagnosis.cause ?? assert.fail()), isHint: true };
+  await describe({ diagnoses: [{ ...diagnosis, cause, seq: seq - 1 }] });
+  assert.equal(await textOf(".to-diagnosis"), "Back to the likely fault");
+  const label = page.locator(".to-diagnosis > span");
+  for (let width = 400; width <= 560; width += 20) {
+    await page.setViewportSize({ width, height: 670 });
+    await waitUntilDrawn(page);
+    const hidden = await label.evaluate(
+      ({ scrollWidth, clientWidth }) => scrollWidth - clientWidth,
+    );
+    assert.equal(hidden, 0, `at ${width} px`);
+  }
+});
+
 test("a counterexample marks its mistake, links its line, and ends with the logs", async (context) => {
   const { page, source, click, describe, ran, textOf } = await failure(context);
   const diagnosis = source.diagnoses?.[0] ?? assert.fail();

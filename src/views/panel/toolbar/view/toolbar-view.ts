@@ -14,8 +14,10 @@ import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 import { SubmitBox } from "./submit-box.ts";
 
-/** The widths of the toolbar's padding with its menu button, and of the way back to a diagnosis. */
-const [frameWidth, backActionWidth] = [56, 130];
+/** The width of the toolbar's padding with its menu button. */
+const frameWidth = 56;
+/** The width of the way back to a diagnosis without its label: the icon and the padding. */
+const backIconWidth = 34;
 
 /** The commands of a typical lab as buttons, and all others in a menu. */
 export class ToolbarView implements View {
@@ -84,8 +86,7 @@ export class ToolbarView implements View {
     this.#drawn = key;
     this.element.setAttribute("aria-label", t("Cluster"));
     const focused = this.element.querySelector(":focus");
-    const taken =
-      frameWidth + labelWidth(t("Details")) + (back === undefined ? 0 : backActionWidth);
+    const taken = frameWidth + labelWidth(t("Details")) + (back?.width ?? 0);
     const space = { width: this.#width - taken, showsDetails, textWidth: labelWidth };
     const { left, right, menu } = toolbarLayout(tools, space);
     render(
@@ -230,6 +231,8 @@ interface BackAction {
   readonly node: PanelModel["selection"] | undefined;
   readonly text: string;
   readonly isThere: boolean;
+  /** Fits the longer text, so that no other button moves when the text changes. */
+  readonly width: number;
 }
 
 function backAction(picture: PanelPicture, t: Translate): BackAction | undefined {
@@ -243,7 +246,8 @@ function backAction(picture: PanelPicture, t: Translate): BackAction | undefined
       : cause.isHint
         ? [t("At the likely fault"), t("Back to the likely fault")]
         : [t("At the fault"), t("Back to the fault")];
-  return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere };
+  const width = backIconWidth + labelWidth(away);
+  return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere, width };
 }
 
 function hasClock({ showsDetails, picture }: PanelModel): boolean {

@@ -28,6 +28,7 @@ const releases = {
   "393e0ce": { opened: ["5-crashed"], isRead: true },
   "6086e86": { opened: [], isRead: true },
   "7f486c4": { opened: [], isRead: true },
+  "73910c4": { opened: [], isRead: true },
 };
 
 const here = import.meta.dirname;

@@ -26,12 +26,13 @@ export function readStatement(
   to: number,
   forms: readonly LineForm[] = [],
 ): Statement | null {
-  if (isJsonFieldBesideMessage(text, from)) return null;
   const span = spanAround(text, from, to);
   if (span.main !== from) return null;
   const line = unwrapJsonLine(text, span.from, span.to);
   const taught = forms.length === 0 ? undefined : readLineWithForms(line, forms);
   if (taught !== undefined) return taught;
+  // Without its record, a field lacks its time and its node.
+  if (span.from === from && isJsonFieldBesideMessage(text, from)) return null;
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
   if (isMongoLine(line))
     return (

@@ -63,3 +63,20 @@ test("the records of an indented array are read, too", () => {
     meaningsIn(inEditor(dense)),
   );
 });
+
+test("an object around the array hides none of its records", () => {
+  assert.deepEqual(
+    meaningsIn(inEditor(JSON.stringify({ events: records }, null, 2))),
+    meaningsIn(inEditor(dense)),
+  );
+});
+
+test("a message under any key is read, but a field that is no sentence is not", () => {
+  const value =
+    '2026-03-04T10:01:33.021Z [INFO]  raft: entering leader state: leader="Node at 192.0.2.3:4647 [Leader]"';
+  const text = JSON.stringify([{ field: "@message", value }, { S1: "leader" }], null, 2);
+  assert.deepEqual(
+    meaningsIn(inEditor(text))?.map(({ said }) => said.kind),
+    ["leads"],
+  );
+});

@@ -1,6 +1,7 @@
 import type { LineForm } from "../../../sources/logs/index.ts";
 import { isDocument } from "./file-types.ts";
-import type { SubmissionInput } from "./group-submissions.ts";
+import { archiveExclusions } from "./archive-exclusions.ts";
+import { isOfEarlierAttempt, type SubmissionInput } from "./group-submissions.ts";
 import {
   checkSubmission,
   type CheckedSubmission,
@@ -63,16 +64,46 @@ export async function markOneSubmission(
   config: MarkingConfig,
 ): Promise<MarkingResult> {
   try {
-    return await withSubmission(input, async (listing) => {
-      const { submission, fingerprints } = await markListed(input, listing, config);
-      // This comes last, because it reads the reports again, and that counts for the limits.
-      const typed = await readFilledInReports(listing.files);
-      const remarks = [...submission.remarks, ...typed.remarks];
-      return { submission: { ...submission, remarks, reports: typed.reports }, fingerprints };
-    });
+    const { archives, ...whole } = await markWithout([], input, config);
+    let best = whole;
+    for (const excluded of archiveExclusions(archives)) {
+      if (best.submission.points === best.submission.most) break;
+      const { submission, fingerprints } = await markWithout(excluded, input, config);
+      if (submission.points <= best.submission.points) continue;
+      const remarks = [...submission.remarks, exclusionRemark(excluded, whole.submission)];
+      best = { submission: { ...submission, remarks }, fingerprints };
+    }
+    return best;
   } catch (error) {
     return failedMarkingResult(input, config.task, problemText(error));
   }
+}
+
+function markWithout(
+  excluded: readonly string[],
+  input: StoredSubmissionInput,
+  config: MarkingConfig,
+): Promise<MarkingResult & { readonly archives: readonly string[] }> {
+  // An earlier attempt must not take the place of the later one.
+  const isExcluded = (path: string) =>
+    excluded.length > 0 && (excluded.includes(path) || isOfEarlierAttempt(path));
+  return withSubmission({ ...input, isExcluded }, async (listing) => {
+    const { submission, fingerprints } = await markListed(input, listing, config);
+    // This comes last, because it reads the reports again, and that counts for the limits.
+    const typed = await readFilledInReports(listing.files);
+    const remarks = [...submission.remarks, ...typed.remarks];
+    return {
+      submission: { ...submission, remarks, reports: typed.reports },
+      fingerprints,
+      archives: listing.archives ?? [],
+    };
+  });
+}
+
+function exclusionRemark(excluded: readonly string[], whole: MarkedSubmission): string {
+  const problem = whole.problem ?? whole.requirements.find(showsRuleViolation)?.reason;
+  const remark = `Raft Lab left out ${formatTruncatedList(excluded)}, because the rest earns more points.`;
+  return problem === undefined ? remark : `${remark} With everything: ${problem}`;
 }
 
 /** Marks an HTML report that need not be on disk. The result is empty if the report cannot be marked. */

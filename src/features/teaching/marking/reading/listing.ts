@@ -18,6 +18,8 @@ export interface StoredSubmission {
   /** The folder that holds the uploads. */
   readonly root: string;
   readonly uploads: readonly Upload[];
+  /** Whether the file or archive with this path is left out. */
+  readonly isExcluded?: (path: string) => boolean;
 }
 
 /** The files in a submission. */
@@ -26,6 +28,8 @@ export interface SubmissionListing {
   readonly files: readonly SubmissionFile[];
   /** A sentence for each zip or folder in the submission that cannot be opened. */
   readonly problems: readonly string[];
+  /** The paths of the zips and tars in the submission, whether or not they could be opened. */
+  readonly archives?: readonly string[];
   readonly skipped: readonly SkippedUpload[];
   readonly budget: SubmissionReadBudget;
 }
@@ -51,17 +55,21 @@ export async function withSubmission<Result>(
 class OpenListing implements SubmissionListing {
   readonly files: SubmissionFile[] = [];
   readonly problems: string[] = [];
+  readonly archives: string[] = [];
   readonly skipped: SkippedUpload[] = [];
   readonly budget = new SubmissionReadBudget();
   readonly #zips: OpenZip[] = [];
   #triedZips = 0;
 
-  async fill({ root, uploads }: StoredSubmission): Promise<void> {
+  async fill({ root, uploads, isExcluded }: StoredSubmission): Promise<void> {
     const onDisk = await uploadedFiles(root, uploads, this.budget);
     this.problems.push(...onDisk.problems);
     this.skipped.push(...onDisk.skipped);
     let found = onDisk.files;
-    for (let depth = 0; found.length > 0; depth++) found = await this.#take(found, depth);
+    for (let depth = 0; found.length > 0; depth++) {
+      const included = found.filter(({ path }) => isExcluded?.(path) !== true);
+      found = await this.#take(included, depth);
+    }
   }
 
   close(): void {
@@ -86,6 +94,7 @@ class OpenListing implements SubmissionListing {
       // A report that poses as the zip of the whole submission has no path yet.
       else this.files.push({ ...file, path: file.path || "report.html" });
     }
+    this.archives.push(...zips.map(({ path }) => path).filter((path) => path !== ""));
     const inside: SubmissionFile[] = [];
     for (const zip of zips) {
       if (this.#triedZips++ === submissionLimits.packs) {

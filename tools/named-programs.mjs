@@ -49,6 +49,11 @@ export const namedPrograms = {
   },
   trial: {
     branches: program("test/branches.ts", "branches each of N seeds at five moments"),
+    compare: program(
+      "test/compare-releases.ts",
+      "compares exit codes and points with those of a commit",
+      ["--command"],
+    ),
     determinism: program("test/determinism.ts", "runs N seeds twice, and once in another Node"),
     environments: program(
       "test/environments/play.ts",

@@ -1,0 +1,80 @@
+/**
+ * `npm run trial -- compare COMMIT FOLDER…`: runs `check`, `leaders` and `mark` of that commit and of this checkout on
+ * these folders and all below them. It prints each changed exit code, total and point. The exit code is 1 if there is one.
+ *
+ * The commit is built with the packages of this checkout, and is kept in `out/compare`.
+ */
+import { execFile, execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { listFoldersRecursively } from "../src/hosts/cli/folders.ts";
+
+const root = join(import.meta.dirname, "..");
+const [commit, ...tops] = process.argv.slice(2);
+if (commit === undefined || tops.length === 0) {
+  console.error("usage: npm run trial -- compare COMMIT FOLDER…");
+  process.exit(2);
+}
+
+/** For each subcommand, the part of its output that is compared beside its exit code. */
+const subcommands = [
+  [["check"], /\d+ errors?, \d+ warnings?(?=\.$)/gm],
+  [["leaders"], /(?<=^Leaders: ).*?leaderships?/gm],
+  [["mark", "--single"], /\d+(?:\/| of )\d+(?= points|$)|by hand$/gm],
+  [["mark"], /\d+\/\d+$|by hand$/gm],
+] as const;
+
+const checkouts = [builtCheckoutOf(commit), root];
+let [runs, changes] = [0, 0];
+for (const top of tops) {
+  const { folders, unreadable } = await listFoldersRecursively(top);
+  if (unreadable.length > 0)
+    throw new Error(`${top} cannot be read: ${JSON.stringify(unreadable)}`);
+  for (const folder of folders) {
+    for (const [words, pattern] of subcommands) {
+      const args = [...words, join(top, folder)];
+      const [before, now] = await Promise.all(
+        checkouts.map((each) => outcomeOf(each, args, pattern)),
+      );
+      runs++;
+      if (before === now) continue;
+      changes++;
+      console.log(`${args.join(" ")}\n  before: ${before}\n  now:    ${now}`);
+    }
+  }
+}
+console.log(`${changes} of ${runs} results have changed.`);
+process.exitCode = changes === 0 ? 0 : 1;
+
+function builtCheckoutOf(name: string): string {
+  const hash = execFileSync("git", ["rev-parse", "--short", name], {
+    cwd: root,
+    encoding: "utf8",
+  }).trim();
+  const checkout = join(root, "out", "compare", hash);
+  if (!existsSync(checkout)) {
+    mkdirSync(checkout, { recursive: true });
+    const input = execFileSync("git", ["archive", hash], { cwd: root, maxBuffer: Infinity });
+    execFileSync("tar", ["-xf", "-"], { cwd: checkout, input });
+    symlinkSync(join(root, "node_modules"), join(checkout, "node_modules"), "junction");
+  }
+  execFileSync(process.execPath, ["build.ts", "--command"], { cwd: checkout });
+  return checkout;
+}
+
+function outcomeOf(checkout: string, args: readonly string[], pattern: RegExp): Promise<string> {
+  const env = { ...process.env, NODE_COMPILE_CACHE: join(root, "out", "compare", "cache") };
+  return new Promise((resolve) => {
+    execFile(
+      process.execPath,
+      [join(checkout, "dist", "raft-lab.cjs"), ...args],
+      { env, maxBuffer: Infinity },
+      (error, stdout) =>
+        resolve(
+          [`exit ${error?.code ?? error?.signal ?? 0}`, ...(stdout.match(pattern) ?? [])].join(
+            "; ",
+          ),
+        ),
+    );
+  });
+}

@@ -21,6 +21,7 @@ const pictures = {
   "seed-debugger": "debug",
   "answer-3": "answer",
   "own-nodes-bug": "own-nodes",
+  "any-log": "any-log",
   marks: "marks",
   practice: "practice",
   "tour/1366-light/27": "tour-commit",
@@ -51,6 +52,7 @@ await timed("Checking a lab", () =>
   runQuietly(node, ["--test", "test/features/go-lab/window/lab-result.test.ts"]),
 );
 await timed("Testing own nodes", () => runQuietly(node, ["tools/own-nodes-picture.ts"]));
+await timed("Changing a log", () => runQuietly(node, ["tools/any-log-picture.ts"]));
 const marks = [
   "--test",
   "--test-name-pattern",

@@ -266,7 +266,8 @@ const conduct = {
     section: "Figure 2",
     otherwise:
       "The node would re-enter an earlier term without remembering its vote or its leader in that term.",
-    foundIn: ["observed"],
+    foundIn: ["observed", "files"],
+    printedAs: { files: { code: "term-decreases" } },
   },
   "vote-for-up-to-date-log": {
     claim: "A node votes only for a candidate whose log is at least as up-to-date as its own.",
@@ -732,6 +733,12 @@ const form = {
     claim: "Every entry in a log file was first saved in the node's write-ahead log.",
     section: "",
     otherwise: "The file shows an entry that the cluster does not have.",
+    foundIn: ["files"],
+  },
+  "differs-from-wal": {
+    claim: "A node's .log and .storage hold what the node saved in its write-ahead log.",
+    section: "",
+    otherwise: "The file shows an entry, a term or a vote that the node never had.",
     foundIn: ["files"],
   },
   "missing-final-newline": {

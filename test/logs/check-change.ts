@@ -42,16 +42,18 @@ export function blamesOtherFile({ at, severity, text }: Problem, { file }: LineC
 
 /** The folders with node files below these folders of the repository, if `raft-lab check` finds nothing in them. */
 export function correctFoldersIn(...tops: readonly string[]): readonly Files[] {
+  return [...correctFoldersByPath(...tops).values()];
+}
+
+export function correctFoldersByPath(...tops: readonly string[]): ReadonlyMap<string, Files> {
   const folders = tops.flatMap((top) => {
     const path = join(import.meta.dirname, "../..", top);
     return readdirSync(path, { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith(".state_machine"))
       .map((name) => dirname(join(path, name)));
   });
-  return [...new Set(folders)]
-    .toSorted()
-    .map(filesIn)
-    .filter((files) => problemsOf(files).check.length === 0);
+  const all = [...new Set(folders)].toSorted().map((path) => [path, filesIn(path)] as const);
+  return new Map(all.filter(([, files]) => problemsOf(files).check.length === 0));
 }
 
 function filesIn(folder: string): Files {

@@ -5,7 +5,8 @@
  */
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { isReplicatedLog, LabFolder } from "../../src/sources/files/index.ts";
+import { LabFolder } from "../../src/sources/files/index.ts";
+import { identifyFile } from "../../src/sources/text/index.ts";
 import { prepareServer } from "../../tools/vscode-server.mjs";
 import { grammarOf, type Token } from "../unit/syntaxes/tokens.ts";
 
@@ -29,7 +30,7 @@ for (const file of files) {
   const lines = text.split("\n", maxLines);
   for (const line of lines) compare(line.trimEnd());
   const folder = new LabFolder();
-  folder.set(basename(file), text, isReplicatedLog(lines.join("\n")) ? "log" : "labLog");
+  folder.set(basename(file), text, identifyFile("", text).kind === "log" ? "log" : "labLog");
   const error = folder.problems(basename(file)).find(({ severity }) => severity === "error");
   if (error === undefined) continue;
   withError++;

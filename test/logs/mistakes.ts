@@ -1,7 +1,8 @@
 /**
  * `npm run trial -- logs:mistakes [N] [--seed S] [--misses]`: makes one mistake in a correct folder for each of N
  * seeds, and compares all findings with the problems of the editor. A second table shows which location the editor,
- * `raft-lab check`, the report and the marks name first. `--misses` prints each miss.
+ * `raft-lab check`, the report and the marks name first. Only the third table uses the wals.
+ * `--misses` prints each miss.
  *
  * The folders are from live clusters, from raftos and from simulated storms. The exit code is 1 if the editor loses
  * all errors of a folder, or finds more than `check` in a correct one.
@@ -21,6 +22,7 @@ import {
   problemsOf,
 } from "./check-change.ts";
 import { formatReportedProblem } from "./check-files.ts";
+import { countEditsOfNodeFiles } from "./wal-mistakes.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
 
@@ -97,6 +99,10 @@ console.table(
 console.log("The first place that each reader names");
 console.table(
   Object.fromEntries([...readers].toSorted(([one], [other]) => one.localeCompare(other))),
+);
+console.log("Edits of a .log or .storage in real folders, checked with their wals");
+console.table(
+  await countEditsOfNodeFiles(first, seeds, (title, changes) => printMiss(title, changes, [])),
 );
 console.log(figuresLine(figures));
 process.exitCode = figures.lost + figures.falseAlarms === 0 ? 0 : 1;

@@ -79,6 +79,7 @@ const mainLayers: readonly Layer[] = [
       "run",
       "sources/text",
       "sources/logs",
+      "sources/live",
       "sources/scenario",
       "sources/settings",
     ],

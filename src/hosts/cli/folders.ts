@@ -1,8 +1,8 @@
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { listFolder } from "../../platform/node/index.ts";
 import { errorName } from "../../cluster/index.ts";
-import { isIgnoredName, isNamedAsLog, nodeOfFileName } from "../../sources/text/index.ts";
+import { findInFolders, type FoundFiles } from "../../sources/files/node/index.ts";
+import { isIgnoredName } from "../../sources/text/index.ts";
 
 /** A folder that could not be read, and the system's name for the error, such as `EACCES`. */
 export interface UnreadableFolder {
@@ -52,15 +52,27 @@ export async function listFoldersRecursively(
  */
 const maxSearchedFolders = 1_000;
 
-/** The folders below this one that hold files of nodes, or else those with files that are named as logs. */
+/** Mere advice must not keep the user waiting. */
+const searchTimeoutMillis = 5_000;
+
+/** The folders below this one in which `--recursive` finds something to check, or a wording to teach. */
 export async function labFoldersBelow(folder: string): Promise<readonly string[]> {
   const { folders } = await listFoldersRecursively(folder, maxSearchedFolders);
+  const signal = AbortSignal.timeout(searchTimeoutMillis);
   const found: string[] = [];
-  const withLogs: string[] = [];
   for (const below of folders.slice(1)) {
-    const names = await readdir(join(folder, below)).catch(() => []);
-    if (names.some((name) => nodeOfFileName(name) !== null)) found.push(below);
-    else if (names.some(isNamedAsLog)) withLogs.push(below);
+    const files = findInFolders(folder, [below], () => {}, { signal });
+    // A folder that takes this long to read is worth a try.
+    if ((await hasRaftFiles(files).catch(() => false)) || signal.aborted) found.push(below);
+    if (signal.aborted) break;
   }
-  return found.length > 0 ? found : withLogs;
+  return found;
+}
+
+async function hasRaftFiles(all: AsyncIterable<FoundFiles>): Promise<boolean> {
+  for await (const found of all) {
+    const isTeachable = found.skipped.some(({ missed, mayBeStored }) => missed > 0 && !mayBeStored);
+    if (isTeachable || found.toLab().checked.length > 0) return true;
+  }
+  return false;
 }

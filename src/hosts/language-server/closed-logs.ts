@@ -31,6 +31,7 @@ const maxPauseMillis = 10_000;
 
 /** What `ClosedLogTracker` must know about the editor. */
 export interface ClosedLogsHost {
+  /** True if the lab has the text of this file already. */
   isOpen(file: string): boolean;
   /** True if the user has asked to check the folder. Then all of it is read. */
   isChecked(): boolean;

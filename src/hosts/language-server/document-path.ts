@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { fileKindOfName, findNodeInPath } from "../../sources/text/index.ts";
 
 /** The folder of a document, and the document's file name in that folder. */
 export interface DocumentPath {
@@ -13,6 +14,17 @@ export function splitDocumentUri(uri: string): DocumentPath {
   const file = decoded(uri.slice(Math.max(slash, uri.indexOf(":")) + 1));
   const isAlone = slash === -1 || uri.startsWith("untitled:");
   return { folder: isAlone ? uri : uri.slice(0, slash), file };
+}
+
+/** A log in the folder of its node belongs to the folder that holds all nodes. Its `file` then has slashes. */
+export function splitLogUri(uri: string): DocumentPath {
+  let path = splitDocumentUri(uri);
+  if (fileKindOfName(path.file) === "log") return path;
+  for (let depth = findNodeInPath(decoded(uri))?.depth ?? 0; depth > 0; depth--) {
+    const above = splitDocumentUri(path.folder);
+    path = { folder: above.folder, file: `${above.file}/${path.file}` };
+  }
+  return path;
 }
 
 export function folderUri(uri: string): string {

@@ -1,7 +1,14 @@
 import type { Diagnostic } from "vscode-languageserver";
 import type { FileKind } from "../../sources/text/index.ts";
 import type { CheckFolderResponse } from "../../sources/files/index.ts";
-import { fileUriInFolder, folderPathOnDisk, folderUri, splitDocumentUri } from "./document-path.ts";
+import {
+  fileUriInFolder,
+  folderPathOnDisk,
+  folderUri,
+  splitDocumentUri,
+  splitLogUri,
+  type DocumentPath,
+} from "./document-path.ts";
 import { WatchedLab, type LabTiming } from "./watched-lab.ts";
 import {
   findLinesFile,
@@ -56,6 +63,10 @@ export class LabRegistry {
   #checked: readonly string[] = [];
   /** The documents of which the editor has said that they have no unsaved edits. Any other may have some. */
   readonly #clean = new Set<string>();
+  /** The documents that the editor is about to open as logs, without the user having chosen that. */
+  readonly #detected = new Set<string>();
+  /** The lab of each open document, and the document's name in it. */
+  readonly #paths = new Map<string, DocumentPath>();
 
   constructor(editor: EditorConnection, timing: LabTiming) {
     this.#editor = editor;
@@ -64,11 +75,17 @@ export class LabRegistry {
 
   /** Takes the current text of a document that the editor has opened or changed. */
   syncDocument(uri: string, text: string, kind: FileKind | undefined): void {
-    const { folder, file } = splitDocumentUri(uri);
+    const { folder, file } = kind === "log" ? splitLogUri(uri) : splitDocumentUri(uri);
+    this.#paths.set(uri, { folder, file });
     const { lab, uris } = this.#getOrCreateEntry(folder);
     if (uris.has(file)) return lab.change(file, text);
     uris.set(file, uri);
-    lab.open(file, text, kind, !this.#clean.has(uri));
+    const isDetected = this.#detected.delete(uri) && kind === "log";
+    lab.open(file, text, isDetected ? "detectedLog" : kind, !this.#clean.has(uri));
+  }
+
+  markDetected(uri: string): void {
+    this.#detected.add(uri);
   }
 
   /** The editor may say this before it opens the document. */
@@ -81,7 +98,8 @@ export class LabRegistry {
 
   removeDocument(uri: string): void {
     this.#clean.delete(uri);
-    const { folder, file } = splitDocumentUri(uri);
+    const { folder, file } = this.#paths.get(uri) ?? splitDocumentUri(uri);
+    this.#paths.delete(uri);
     const entry = this.#entries.get(folder);
     if (entry === undefined || !entry.uris.has(file)) return;
     entry.lab.closeDocument(file);
@@ -102,7 +120,7 @@ export class LabRegistry {
 
   /** Finds an open document; undefined if the editor has not opened it. */
   find(uri: string): DocumentInLab | undefined {
-    const { folder, file } = splitDocumentUri(uri);
+    const { folder, file } = this.#paths.get(uri) ?? splitDocumentUri(uri);
     const entry = this.#entries.get(folder);
     if (entry?.uris.has(file) !== true) return undefined;
     return { lab: entry.lab, uri, file, uriOf: entry.uriOf };

@@ -1,4 +1,4 @@
-import type { FileKind } from "../../sources/text/index.ts";
+import type { GivenKind } from "../../sources/files/index.ts";
 import type { FileVersion } from "../../sources/files/node/index.ts";
 import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
 
@@ -17,7 +17,7 @@ export type DocumentSyncState =
  * older text would contradict the newer files of its node, although nobody made a mistake.
  */
 export class OpenDocument {
-  readonly kind: FileKind | undefined;
+  readonly kind: GivenKind | undefined;
   /** Decides when a new text of the file counts. */
   readonly onDisk: TextDebouncer;
   readonly #inEditor: TextDebouncer;
@@ -42,7 +42,7 @@ export class OpenDocument {
   /** The size of the file at the first scan after the editor has loaded it. */
   #loadedBytes: number | undefined;
 
-  constructor(text: string, kind: FileKind | undefined, isDirty: boolean, settleMillis: number) {
+  constructor(text: string, kind: GivenKind | undefined, isDirty: boolean, settleMillis: number) {
     this.kind = kind;
     this.#text = text;
     this.#previousText = text;

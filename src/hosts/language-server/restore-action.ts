@@ -5,9 +5,10 @@ import {
   type TextEdit,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
-import { saveRestoredFileCommand } from "../../sources/files/index.ts";
-import { originalTextFromWal } from "../../sources/live/written/index.ts";
-import { folderPathOnDisk, splitDocumentUri } from "./document-path.ts";
+import { counted } from "../../cluster/index.ts";
+import { restoredTextOf, saveRestoredFileCommand } from "../../sources/files/index.ts";
+import { runStepsWithPauses } from "../../sources/files/node/index.ts";
+import type { DocumentInLab } from "./lab-registry.ts";
 import { problemSource } from "./to-lsp.ts";
 
 /**
@@ -15,28 +16,38 @@ import { problemSource } from "./to-lsp.ts";
  * what this one wrote, so the files of raftos get none.
  */
 export async function restoreFromWalActions(
+  { lab, file }: DocumentInLab,
   document: TextDocument,
   atCursor: readonly Diagnostic[],
 ): Promise<CodeAction[]> {
   const { uri, version } = document;
-  const { folder, file } = splitDocumentUri(uri);
-  const path = folderPathOnDisk(folder);
   const diagnostics = atCursor.filter(({ source }) => source === problemSource);
-  if (path === null || diagnostics.length === 0) return [];
+  if (diagnostics.length === 0) return [];
   const text = document.getText().replaceAll("\r\n", "\n");
-  const written = await originalTextFromWal(path, file, text);
-  if (written === undefined || written === text) return [];
-  const change = { textDocument: { uri, version }, edits: [smallestEdit(text, written)] };
-  return [
-    {
-      title: "Restore what the node wrote",
-      kind: CodeActionKind.QuickFix,
-      isPreferred: true,
-      diagnostics,
-      edit: { documentChanges: [change] },
-      command: { title: "Save", command: saveRestoredFileCommand, arguments: [uri, version + 1] },
-    },
-  ];
+  await lab.readNow();
+  const restored = await runStepsWithPauses(restoredTextOf(file, lab.folder.analysisOf(file)));
+  if (restored === undefined || restored.text === text || lab.freshnessOf(file) !== "current")
+    return [];
+  const change = { textDocument: { uri, version }, edits: [smallestEdit(text, restored.text)] };
+  const action = {
+    kind: CodeActionKind.QuickFix,
+    diagnostics,
+    edit: { documentChanges: [change] },
+  };
+  // This may be the only copy of those entries, so the user must save the file.
+  if (restored.doubtfulLines > 0)
+    return [
+      {
+        ...action,
+        title: `Restore from the .wal, and remove ${counted(restored.doubtfulLines, "line")} that it lacks`,
+      },
+    ];
+  const command = {
+    title: "Save",
+    command: saveRestoredFileCommand,
+    arguments: [uri, version + 1],
+  };
+  return [{ ...action, title: "Restore what the node wrote", isPreferred: true, command }];
 }
 
 /** Leaves the common start and end alone, so that the cursor stays where it is. */

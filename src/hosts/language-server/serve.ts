@@ -20,6 +20,7 @@ import { TextDocument } from "vscode-languageserver-textdocument";
 import {
   captionsOf,
   checkFolderRequest,
+  detectedLogNotification,
   dirtyStateNotification,
   firstLookRequest,
   highlightsChangedNotification,
@@ -114,6 +115,9 @@ function followDocuments(
     const state = decodeDirtyState(raw);
     if (state !== undefined) labs.setDirty(state.uri, state.isDirty);
   });
+  connection.onNotification(detectedLogNotification, (raw: unknown) => {
+    if (typeof raw === "object" && raw !== null && "uri" in raw) labs.markDetected(String(raw.uri));
+  });
   documents.onDidSave(({ document: { uri } }) => {
     const found = labs.find(uri);
     found?.lab.saved(found.file);
@@ -176,10 +180,11 @@ function registerRequestHandlers(
     }),
   );
   connection.onCodeAction(({ textDocument: { uri }, context }, token) =>
-    withDocument(uri, token, ({ lab, file }) => {
+    withDocument(uri, token, (found) => {
       const document = documents.get(uri);
-      const isCurrent = document !== undefined && lab.freshnessOf(file) === "current";
-      return isCurrent ? restoreFromWalActions(document, context.diagnostics) : [];
+      return document === undefined
+        ? []
+        : restoreFromWalActions(found, document, context.diagnostics);
     }),
   );
   connection.onDocumentSymbol(({ textDocument: { uri } }, token) =>

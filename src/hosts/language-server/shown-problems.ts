@@ -1,5 +1,5 @@
 import {
-  isNodeLogInNameOnly,
+  identifyFile,
   maxProblemsPerFile,
   type Problem,
   type RelatedLocation,
@@ -42,7 +42,7 @@ export function shownProblems(
   }
   for (const { file, node, text } of view.logs) {
     const isOfNode = isOpen(file) || view.storageOf.has(node) || view.stateOf.has(node);
-    if (!isOfNode && isNodeLogInNameOnly(file, text)) shown.delete(file);
+    if (!isOfNode && identifyFile(file, text).basis === "nameOnly") shown.delete(file);
   }
   return shown;
 }
@@ -60,4 +60,19 @@ function shownAt({ file, range }: RelatedLocation, problem: Problem): Problem {
       ...because.filter((each) => each.file !== file || each.range !== range),
     ],
   };
+}
+
+/** The Problems view has room for one sentence. In a printed log, doubts and advice become related information. */
+export function withShortTexts(all: ProblemsByFile, { labLogs }: FolderView): ProblemsByFile {
+  const shortened = labLogs.map(
+    ({ file }) => [file, (all.get(file) ?? []).map(withShortText)] as const,
+  );
+  return new Map([...all, ...shortened]);
+}
+
+function withShortText(problem: Problem): Problem {
+  const { at, fact, summary, because } = problem;
+  const text = summary ?? fact;
+  const message = summary === undefined ? problem.text.slice(fact.length).trim() : problem.text;
+  return message === "" ? problem : { ...problem, text, because: [...because, { ...at, message }] };
 }

@@ -1,20 +1,20 @@
 import { join } from "node:path";
 import { setTimeout as startTimer } from "node:timers";
 import { setTimeout } from "node:timers/promises";
-import {
-  findDuplicateCopies,
-  isSameOriginal,
-  type FileKind,
-  type Problem,
-} from "../../sources/text/index.ts";
+import { findDuplicateCopies, isSameOriginal, type Problem } from "../../sources/text/index.ts";
 import {
   condenseInSteps,
   LabFolder,
+  walStemsOf,
   type FolderView,
+  type GivenKind,
   type ProblemsByFile,
 } from "../../sources/files/index.ts";
+import { FolderWals } from "../../sources/live/written/index.ts";
 import { ClosedLogTracker } from "./closed-logs.ts";
 import {
+  entryLogsIn,
+  entryLogsOfNodeFolders,
   EventLoopYielder,
   FileVersions,
   isLabFileName,
@@ -22,19 +22,18 @@ import {
   maxLabFiles,
   readLabFile,
   runStepsWithPauses,
-  updateWalEnds,
   type FileNotice,
   type FoundLinesFile,
   type LabFileReadResult,
 } from "../../sources/files/node/index.ts";
 import { DebouncedWork } from "./debounced-work.ts";
 import { FolderWatcher } from "./folder-watcher.ts";
+import { neighbourLogsOf } from "./neighbour-logs.ts";
 import { OpenDocument, type DocumentSyncState } from "./open-document.ts";
 import { Poller } from "./poller.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
-import { problemsWithWals } from "./problems-with-wals.ts";
 import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
-import { shownProblems } from "./shown-problems.ts";
+import { shownProblems, withShortTexts } from "./shown-problems.ts";
 
 /** All times are in milliseconds. */
 export interface LabTiming {
@@ -117,9 +116,12 @@ export class WatchedLab {
   readonly #documents = new Map<string, OpenDocument>();
   /** The nodes' files that were read while closed. While one is open, its entry in `#documents` counts. */
   readonly #onDisk = new Map<string, TextDebouncer>();
+  /** The logs of entries that are followed although their names are not those of node files. */
+  readonly #entryLogs = new Set<string>();
   readonly #notices = new Map<string, FileNotice>();
   /** Null for unsaved documents. */
   readonly #versions: FileVersions | null;
+  readonly #wals: FolderWals | null;
   readonly #debouncer: ProblemDebouncer;
   /** True once the editor or the system has reported a change in this folder. */
   #hasFileEvents = false;
@@ -162,6 +164,7 @@ export class WatchedLab {
     this.#refreshTask = new DebouncedWork(() => this.#refresh(), timing.maxDelayMillis);
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
+    this.#wals = path === null ? null : new FolderWals(path);
     this.#debouncer = new ProblemDebouncer(2 * timing.settleMillis);
     if (path !== null) {
       const poll = () => this.#poll(path).catch((error: unknown) => listener.failed(error));
@@ -174,8 +177,9 @@ export class WatchedLab {
   }
 
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
-  open(file: string, text: string, kind: FileKind | undefined, isDirty: boolean): void {
+  open(file: string, text: string, kind: GivenKind | undefined, isDirty: boolean): void {
     this.#documents.set(file, new OpenDocument(text, kind, isDirty, this.#timing.settleMillis));
+    if (kind === "log" || kind === "detectedLog") this.#entryLogs.add(file);
     this.#notices.delete(file);
     this.#changed.add(file);
     this.#rereadCopies(file);
@@ -224,6 +228,11 @@ export class WatchedLab {
   /** Reads and checks all files again, and shows all their problems from now on. */
   async check(): Promise<void> {
     this.#isChecked = true;
+    if (this.#path !== null) {
+      const own = await entryLogsIn(this.#path);
+      for (const file of own.length > 0 ? own : await entryLogsOfNodeFolders(this.#path))
+        this.#entryLogs.add(file);
+    }
     this.#closedLogs?.reloadAll();
     await this.#checkFiles();
     await this.#closedLogs?.ready();
@@ -255,6 +264,13 @@ export class WatchedLab {
   /** Checks the files now, without waiting for further changes. */
   checkNow(): Promise<void> {
     return this.#refreshTask.run();
+  }
+
+  /** Resolves when `folder` has checked the files as they are on disk now. */
+  async readNow(): Promise<void> {
+    this.#refreshTask.schedule(this.#timing.debounceMillis);
+    await this.#readChanged();
+    await this.ready();
   }
 
   /** Resolves when the files that are being read have all been read. */
@@ -309,9 +325,14 @@ export class WatchedLab {
     else this.#apply(file, text, kind);
   }
 
+  #isNodeFile(file: string): boolean {
+    return isLabFileName(file) || this.#entryLogs.has(file);
+  }
+
   #readAgain(file: string): void {
-    if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
-    if (!isLabFileName(file) && !this.folder.files.includes(file)) return;
+    if (!this.#isNodeFile(file) && this.#closedLogs?.follows(file) === true)
+      return this.#closedLogs.changedOnDisk(file);
+    if (!this.#isNodeFile(file) && !this.folder.files.includes(file)) return;
     this.#changed.add(file);
     this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
@@ -331,12 +352,18 @@ export class WatchedLab {
 
   /** Notes the files of nodes that have changed on disk since the last scan. */
   async #scan(): Promise<void> {
-    const changed = await this.#versions?.scan((names) => [
-      ...names.filter(isLabFileName).toSorted().slice(0, maxLabFiles),
-      ...this.#onDisk.keys(),
-      ...this.#documents.keys(),
-    ]);
-    for (const file of changed ?? []) if (isLabFileName(file)) this.#changed.add(file);
+    const changed = await this.#versions?.scan((names) => {
+      const open = [...this.#documents.keys()];
+      for (const log of open.filter((file) => this.#entryLogs.has(file))) {
+        for (const file of neighbourLogsOf(log, names).slice(0, maxLabFiles))
+          this.#entryLogs.add(file);
+      }
+      const named = names.filter(isLabFileName).toSorted().slice(0, maxLabFiles);
+      const wals = Array.from(walStemsOf(named), (stem) => `${stem}.wal`);
+      return [...named, ...wals, ...this.#entryLogs, ...this.#onDisk.keys(), ...open];
+    });
+    for (const file of changed ?? [])
+      if (this.#isNodeFile(file) || file.endsWith(".wal")) this.#changed.add(file);
   }
 
   #requestReloads(): void {
@@ -360,6 +387,11 @@ export class WatchedLab {
         await this.#read(file);
         await yielder.rest();
       }
+      // A node writes its wal first. So a wal that is read last is never older than the other files.
+      const wals = await this.#wals?.read(
+        walStemsOf([...this.#onDisk.keys(), ...this.#documents.keys()]),
+      );
+      if (wals !== undefined && this.folder.setWals(wals)) this.#revision++;
     });
     this.#reading = reading.catch(() => {});
     return reading;
@@ -368,10 +400,8 @@ export class WatchedLab {
   /** Only the highlights follow at once. The problems wait until the files are quiet. */
   async #readAhead(): Promise<void> {
     this.#hasFileEvents = true;
-    this.#refreshTask.schedule(this.#timing.debounceMillis);
     try {
-      await this.#readChanged();
-      await this.ready();
+      await this.readNow();
       if (!this.#isClosed) this.#listener.highlightsChanged();
     } catch (error) {
       this.#listener.failed(error);
@@ -431,7 +461,7 @@ export class WatchedLab {
 
   #closedLogsIn(path: string): ClosedLogTracker {
     return new ClosedLogTracker(path, this.folder, this.#timing.settleMillis, {
-      isOpen: (file) => this.#documents.has(file),
+      isOpen: (file) => this.#documents.has(file) || this.#entryLogs.has(file),
       isChecked: () => this.#isChecked,
       idle: async () => {
         await Promise.all(this.#applying.values());
@@ -446,7 +476,7 @@ export class WatchedLab {
   }
 
   async #read(file: string): Promise<void> {
-    if (this.#path === null || !isLabFileName(file)) {
+    if (this.#path === null || !this.#isNodeFile(file)) {
       const isFollowed = this.#documents.has(file) || this.#closedLogs?.follows(file) === true;
       if (!isFollowed) this.#untrackFile(file);
       return;
@@ -542,7 +572,7 @@ export class WatchedLab {
     return true;
   }
 
-  #apply(file: string, text: string, kind: FileKind | undefined): void {
+  #apply(file: string, text: string, kind: GivenKind | undefined): void {
     this.#revision++;
     const applied = runStepsWithPauses(this.folder.setInSteps(file, text, kind))
       .catch((error: unknown) => this.#listener.failed(error))
@@ -561,16 +591,14 @@ export class WatchedLab {
     const waiting = this.#remainingSettleMillis;
     if (waiting > 0) return this.#refreshTask.repeatAfter(waiting);
     await this.ready();
-    if (this.#path !== null) await updateWalEnds(this.folder, this.#path);
-    await this.ready();
     if (this.#isClosed) return;
     const view = this.folder.view();
-    const problems = await problemsWithWals(await this.problems(), view, this.#path);
+    const problems = await this.problems();
     if (this.#isClosed) return;
     const isStable = !this.#hasRecentChange && this.#changed.size + this.#unfinished.size === 0;
     this.#hasRecentChange = false;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
-    this.#publish(shown, view);
+    this.#publish(withShortTexts(shown, view), view);
     if (isHolding) this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 

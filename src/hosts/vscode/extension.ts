@@ -42,8 +42,8 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const nodes = new NodesView(lab);
   const contexts = new ContextKeyUpdater(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
-  const language = new LanguageClient(extension, channel, lab);
   const detection = new LogDetection(extension);
+  const language = new LanguageClient({ extension, channel, lab, detection });
   const context = {
     extension,
     channel,

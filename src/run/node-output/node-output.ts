@@ -86,6 +86,14 @@ export class NodeOutput {
     return text;
   }
 
+  /** The last line of a node that is running when its cluster is stopped. The trace has no event for that. */
+  stopLine(time: number): string {
+    return formatNodeOutputLine(
+      { term: this.#term, role: this.#role, text: "stops with the cluster" },
+      time,
+    );
+  }
+
   /** The lines of one event. Every event of the node must come here, in order. */
   linesFor(event: NodeEvent): readonly NodeOutputLine[] {
     this.#updateState(event);

@@ -1,7 +1,6 @@
 export type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 export type { FolderView } from "./documents/folder-view.ts";
-export { isReplicatedLog } from "./documents/is-replicated-log.ts";
-export { LabFolder, type StoredLog } from "./lab-folder.ts";
+export { LabFolder, walStemsOf, type GivenKind, type StoredLog } from "./lab-folder.ts";
 export {
   isMembersFile,
   membersFileName,
@@ -16,7 +15,7 @@ export {
   type ProblemsByFile,
 } from "./causes/condensed-problems.ts";
 export { isBlankLastLine, isErrorOrWarning } from "./causes/cause.ts";
-export { withWalEvidence } from "./causes/wal-evidence.ts";
+export { restoredTextOf } from "./causes/restored-text.ts";
 export { entryMarks, type EntryMark } from "./editor/entry-notes.ts";
 export { termColoursOfFolder } from "./editor/folder-colours.ts";
 export { highlightsIn, type LineHighlight } from "./editor/highlights.ts";
@@ -25,6 +24,7 @@ export { readableCommandOf } from "./editor/readable-command.ts";
 export { extractFirstLookText } from "./editor/first-look.ts";
 export {
   checkFolderRequest,
+  detectedLogNotification,
   dirtyStateNotification,
   firstLookRequest,
   highlightsChangedNotification,

@@ -4,6 +4,8 @@ import { isUnrecognisedOutput } from "./rules/node-output-rule.ts";
 import {
   fileKindOfName,
   findDuplicateCopies,
+  findNodeInPath,
+  isLogByText,
   mayBeProgramOutput,
   nodeOfFileName,
   originalName,
@@ -16,9 +18,10 @@ import {
   type SemanticToken,
   type TextLocation,
 } from "../text/index.ts";
+import type { NodeWal } from "../live/written/index.ts";
 import { findLogStartIndexes, withLogStartAfter } from "./documents/log-start-indexes.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
-import { readDocument, type Document, type WalEnd } from "./documents/documents.ts";
+import { readDocument, type Document } from "./documents/documents.ts";
 import {
   analyseLeaders,
   computeReadStatistics,
@@ -48,6 +51,9 @@ export interface StoredLog {
   readonly committed: LogIndex;
 }
 
+/** A `log` is compared with all logs of its folder. For a `detectedLog`, its path decides. */
+export type GivenKind = FileKind | "detectedLog";
+
 /**
  * The files of one folder, checked together. Files are named by their base names.
  *
@@ -59,6 +65,7 @@ export class LabFolder {
   /** The forms of lines that the user has taught. A new form counts only for files that are read after it. */
   forms: readonly LineForm[] = [];
   readonly #documents = new Map<string, Document>();
+  #wals: ReadonlyMap<string, NodeWal> = new Map();
   /** Counts the changes of each file. When a newer text comes, the reading of the older one stops. */
   readonly #turns = new Map<string, number>();
   /** True if a file was added or removed, or a copy was read, since the last search for copies. */
@@ -73,7 +80,7 @@ export class LabFolder {
    *
    * The name and the text tell the kind of the file. `kind` sets it for files whose names tell nothing.
    */
-  set(file: string, text: string, kind?: FileKind): void {
+  set(file: string, text: string, kind?: GivenKind): void {
     resultOf(this.setInSteps(file, text, kind));
   }
 
@@ -81,13 +88,15 @@ export class LabFolder {
    * Does the same as `set`, in steps of some milliseconds, for long texts. Until the last step all results
    * are about the old text. Another `set` or `delete` of the file stops the reading.
    */
-  *setInSteps(file: string, text: string, kind?: FileKind): Generator<void, void> {
+  *setInSteps(file: string, text: string, kind?: GivenKind): Generator<void, void> {
     const turn = this.#nextTurn(file);
     const before = this.#documents.get(file);
+    const found = isMembersFile(file) ? "members" : (kind ?? kindIn(file, text, this.forms));
+    const isDetected = found === "detectedLog" && fileKindOfName(file) !== "log";
     const reading = readDocument(
       {
         file,
-        kind: isMembersFile(file) ? "members" : (kind ?? kindIn(file, text, this.forms)),
+        kind: found === "detectedLog" ? "log" : found,
         node: nodeNameOf(file),
         text,
       },
@@ -99,7 +108,8 @@ export class LabFolder {
       if (this.#turns.get(file) !== turn) return;
       if (step.done === true) {
         if (!this.#documents.has(file) || originalName(file) !== file) this.#hasOtherFiles = true;
-        this.#documents.set(file, step.value);
+        const read = step.value;
+        this.#documents.set(file, read.kind === "log" ? { ...read, isDetected } : read);
         this.#change();
         return;
       }
@@ -115,13 +125,14 @@ export class LabFolder {
     this.#change();
   }
 
-  /** Records where a log's wal ended after the log had this text. A later text of the log forgets it. */
-  setWalEnd(file: string, text: string, walEnd: WalEnd | undefined): void {
-    const log = this.#documents.get(file);
-    if (log?.kind !== "log" || log.text !== text) return;
-    if (log.walEnd?.index === walEnd?.index && log.walEnd?.term === walEnd?.term) return;
-    this.#documents.set(file, { ...log, walEnd });
-    this.#change();
+  /** Takes the nodes' wals, by the stem of their file names. Returns whether they have changed. */
+  setWals(wals: ReadonlyMap<string, NodeWal>): boolean {
+    const isSame =
+      wals.size === this.#wals.size &&
+      [...wals].every(([stem, wal]) => this.#wals.get(stem) === wal);
+    this.#wals = wals;
+    if (!isSame) this.#change();
+    return !isSame;
   }
 
   delete(file: string): void {
@@ -163,8 +174,7 @@ export class LabFolder {
   /** The same for the run that has this file. */
   analysisOf(file: string): FolderAnalysis {
     const whole = this.#currentAnalysis();
-    const other = whole.twoRuns?.other;
-    return other?.problems.has(file) === true ? other : whole;
+    return whole.groups?.others.find(({ problems }) => problems.has(file)) ?? whole;
   }
 
   /** How much of the printed logs is understood. */
@@ -270,6 +280,11 @@ export class LabFolder {
   }
 
   #change(): void {
+    for (const document of this.#documents.values()) {
+      if (document.kind !== "log" && document.kind !== "storage") continue;
+      const wal = this.#wals.get(stemOf(document.file));
+      if (wal !== document.wal) this.#documents.set(document.file, { ...document, wal });
+    }
     const begins = findLogStartIndexes([...this.#documents.values()]);
     for (const document of this.#documents.values()) {
       if (document.kind !== "log") continue;
@@ -313,7 +328,8 @@ export class LabFolder {
 /**
  * Other programs may use the same names for their logs, for example `node1.log`. So the text decides, too.
  */
-function kindIn(file: string, text: string, forms: readonly LineForm[]): FileKind | null {
+function kindIn(file: string, text: string, forms: readonly LineForm[]): GivenKind | null {
+  if (isLogByText(file, text)) return "detectedLog";
   const kind = fileKindOfName(file);
   const isOurs = kind !== null && !mayBeProgramOutput(file, text);
   return !isOurs && looksLikeRaftLog(text, forms) ? "labLog" : kind;
@@ -340,8 +356,16 @@ function isCheckable(document: Document): boolean {
   }
 }
 
+/** The stems of the wals that may lie beside these files. */
+export function walStemsOf(files: Iterable<string>): ReadonlySet<string> {
+  const written = [...files].filter((file) =>
+    ["log", "storage"].includes(fileKindOfName(file) ?? ""),
+  );
+  return new Set(written.map(stemOf));
+}
+
 function nodeNameOf(file: string): string {
-  return nodeOfFileName(file) ?? stemOf(file);
+  return nodeOfFileName(file) ?? findNodeInPath(file)?.name ?? stemOf(file);
 }
 
 function stemOf(file: string): string {

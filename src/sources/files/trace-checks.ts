@@ -112,7 +112,9 @@ export interface TraceCheckResult extends Pick<BookRule, "claim" | "section"> {
  * verdicts say so.
  */
 export function runTraceChecksOnFiles(lab: LabFolder): readonly TraceCheckResult[] {
-  const { events, recorded, ended } = eventsFromFiles(lab.view(), lab.witnesses());
+  // The checks of a trace assume our indexes, and compare commands as text.
+  const logs = lab.view().logs.filter(({ shape }) => !shape.isForeign);
+  const { events, recorded, ended } = eventsFromFiles({ ...lab.view(), logs }, lab.witnesses());
   const runChecks = (some: readonly Check[], kinds: ReadonlySet<EventKind>) => {
     const checker = new Checker(some, undefined, kinds);
     for (const event of events) checker.take(event);

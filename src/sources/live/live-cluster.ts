@@ -242,8 +242,14 @@ export class LiveCluster implements Cluster {
   async #close(): Promise<void> {
     this.#refusePendingActions();
     this.#clock.close();
+    const running = [...this.#nodes.values()].filter(({ state }) => state !== undefined);
     try {
-      await Promise.all([...this.#nodes.values()].map((node) => node.close()));
+      const closing = [...this.#nodes.values()].map((node) => node.close());
+      for (const { member } of running) {
+        const output = this.#nodeOutputs.get(member.id);
+        output?.file.write(output.nodeOutput.stopLine(Date.now()));
+      }
+      await Promise.all(closing);
       await this.#changes.settled();
       await Promise.all([...this.#nodeOutputs.values()].map(({ file }) => file.close()));
     } finally {

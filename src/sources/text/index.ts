@@ -8,16 +8,20 @@ export type {
 } from "./editor-results.ts";
 export {
   addressFromFileStem,
+  entryFormAdvice,
   exampleFileNames,
   fileKindOfName,
-  guessFileKindFromText,
-  isLabTerminalText,
-  isNodeLogInNameOnly,
-  mayBeProgramOutput,
   nodeOfFileName,
   taskNumberOfOutputFile,
   type FileKind,
 } from "./file-kind.ts";
+export {
+  identifyFile,
+  isLogByText,
+  looksLikeStoredEntries,
+  mayBeProgramOutput,
+} from "./identify-file.ts";
+export { findNodeInPath, maxNodeFolderDepth, nodeInName } from "./node-in-path.ts";
 export { ProblemCollector, type ProblemDetails, type ProblemKind } from "./problem-collector.ts";
 export {
   firstColumn,
@@ -32,6 +36,7 @@ export {
   isArchive,
   isNamedAsLog,
   maxBytesWithoutLogName,
+  mayBeEntryLog,
   mayBeLog,
   parseRotatedLogName,
 } from "./log-names.ts";

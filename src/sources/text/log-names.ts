@@ -27,6 +27,11 @@ export function isNamedAsLog(name: string): boolean {
   );
 }
 
+/** True if a file with this name may be a node's log of entries. A backup such as `n1.log.bak` is none. */
+export function mayBeEntryLog(name: string): boolean {
+  return mayBeLog(name) && /^[^.]*$|\.(?:log|txt|jsonl?|ndjson)$/i.test(name);
+}
+
 /** True if a file that begins with these bytes may be a log: it is no report, program, script or data. */
 export function beginsAsLog(name: string, start: Uint8Array): boolean {
   if (detectReportFormat(start) !== null) return false;

@@ -9,7 +9,8 @@ export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
 }
 
 /** The parts in which the problems of one kind differ. */
-export interface ProblemDetails extends Pick<Problem, "fact">, Partial<Pick<Problem, "because">> {
+export interface ProblemDetails
+  extends Pick<Problem, "fact">, Partial<Pick<Problem, "because" | "summary">> {
   readonly range: TextRange;
   /** What the fact means, or what to do about it. */
   readonly explanation?: string;
@@ -75,13 +76,14 @@ export class ProblemCollector {
 function problemOf(
   file: string,
   { rule, severity, certainty = "proved" }: ProblemKind,
-  { range, fact, explanation, because = [] }: ProblemDetails,
+  { range, fact, summary: short, explanation, because = [] }: ProblemDetails,
 ): Problem {
   return {
     ...citeRule("files", rule),
     severity,
     certainty,
     ...explainedFact(fact, explanation),
+    ...(short !== undefined && { summary: short }),
     at: { file, range },
     because,
   };

@@ -10,6 +10,8 @@ export interface Problem extends Finding<TextLocation, RelatedLocation> {
   readonly severity: Severity;
   /** What was found, without the explanation that follows it in `text`. */
   readonly fact: string;
+  /** The fact without its doubts, if it has any. */
+  readonly summary?: string;
   /** The detector's own fact, if the name of the node was put before it. */
   readonly factWithoutOwner?: string;
   /** Only in a cause that stands for other problems: the problems that it replaces. */

@@ -348,16 +348,37 @@ suite("the logs of nodes", () => {
     assert.equal(document.languageId, "log");
   });
 
-  test("the user is asked about a log of another name", async function () {
+  test("pasted entries need no question, and two runs are not compared", async () => {
+    await detection("ask");
+    const folder = await folderWith({ "run1.log": validLogText, "run2.log": "" });
+    const { document } = await show(join(folder, "run1.log"));
+    await until("its language", () => document.languageId === "raft-log" || undefined);
+    const pasted = await vscode.window.showTextDocument(vscode.Uri.file(join(folder, "run2.log")), {
+      viewColumn: vscode.ViewColumn.Beside,
+    });
+    const text = '{"term": 7, "command": {"x": 2}}\n{"term": 2, "command": {"x": 3}}\n';
+    await pasted.edit((edit) => edit.insert(new vscode.Position(0, 0), text));
+    const found = await waitForDiagnostics(join(folder, "run2.log"), 2);
+    assert.deepEqual(
+      new Set(found.map(({ code }) => code)),
+      new Set(["several-clusters", "term-decreases"]),
+    );
+  });
+
+  test("the user is asked about guessed wording, once for a folder", async function () {
     this.timeout(60_000);
     if (!hasWindow) this.skip();
     await detection("ask");
-    const folder = await folderWith({ "asked.log": validLogText });
+    const text = "S1 becomes candidate in term 1\nS1 becomes leader in term 1\n";
+    const folder = await folderWith({ "asked.log": text, "second.log": text });
     await show(join(folder, "asked.log"));
+    await texts(".notification-toast");
+    await show(join(folder, "second.log"));
     await vscode.commands.executeCommand("notifications.showList");
     const shown = await texts(".notifications-center .notification-list-item");
     await screenshot("detect-log");
     assert.match(shown.join("\n"), /asked\.log looks like the log of a Raft node/);
+    assert.doesNotMatch(shown.join("\n"), /second\.log/);
     assert.equal(vscode.window.activeTextEditor?.document.languageId, "log");
   });
 });

@@ -92,7 +92,11 @@ function causesToPrint(lab: LabFolder): readonly Problem[] {
   const findings = lab.files.toSorted().flatMap((file) => lab.problems(file));
   const addsNothing =
     locationsOf(causes) === locationsOf(findings.filter(isErrorOrWarning).filter(isOfNodeFile));
-  return addsNothing ? [] : causes;
+  // Only the cause says what the node wrote.
+  const quotesWal = [...lab.analysis().walDifferences.values()]
+    .flat()
+    .some(({ warning }) => !findings.includes(warning));
+  return addsNothing && !quotesWal ? [] : causes;
 }
 
 function locationsOf(problems: readonly Problem[]): string {

@@ -12,7 +12,7 @@ import {
   standardInput,
 } from "../../../sources/files/node/index.ts";
 import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
-import { exampleFileNames } from "../../../sources/text/index.ts";
+import { entryFormAdvice, exampleFileNames } from "../../../sources/text/index.ts";
 import {
   fail,
   formatReadError,
@@ -51,7 +51,9 @@ with the lines that the editor underlines, marked "cause". It does not repeat
 them, and folds a long list of their consequences into one line. The totals
 count all findings, also those that are not printed.
 
-Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
+A log of entries may have any name. Each line is JSON with a "term", a "command"
+and perhaps an "index". Logs are compared if their paths differ only in the node.
+These names are known, too, also as "127.0.0.1_8000 (1).log":
   ${exampleFileNames.join(", ")}
 
 The exit code is 0 if no finding is an error, and 1 if one is. It is 2 if the
@@ -247,12 +249,14 @@ function nothingChecked(report: CheckReport, below: readonly string[]): string {
   const sentences = [
     hasReadSummary || findings.length > 0
       ? "nothing was checked, for the reasons above."
-      : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleFileNames.join(", ")}.`,
+      : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleFileNames.join(", ")}. ${entryFormAdvice}`,
   ];
   if (
     !hasReadSummary &&
     (skipped.some(({ isSupported }) => !isSupported) ||
-      findings.some(({ code }) => code === "unknown-lines"))
+      findings.some(
+        ({ code, message }) => code === "unknown-lines" && !message.includes(entryFormAdvice),
+      ))
   ) {
     sentences.push('To teach Raft Lab the wording of your logs, run "raft-lab teach FILES".');
   }

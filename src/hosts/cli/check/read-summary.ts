@@ -7,7 +7,11 @@ import {
   type TesterLines,
   type UnrecognisedForm,
 } from "../../../sources/logs/index.ts";
-import { formatLimitedList, sanitizeForDisplay } from "../../../sources/text/index.ts";
+import {
+  entryFormAdvice,
+  formatLimitedList,
+  sanitizeForDisplay,
+} from "../../../sources/text/index.ts";
 import { oneLine, type SkippedFile } from "../../../sources/files/node/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
@@ -42,7 +46,15 @@ export function mergeReadSummaries(
 }
 
 /** Says what was read, in lines that each end with a newline. Empty if there are no printed logs. */
-export function formatReadSummary({ read, skipped }: LogReadSummary): string {
+export function formatReadSummary({ read, skipped: all }: LogReadSummary): string {
+  const stored = all.filter(({ mayBeStored }) => mayBeStored);
+  const printed = printedLogsText({ read, skipped: all.filter((file) => !stored.includes(file)) });
+  return stored.length === 0
+    ? printed
+    : `${printed}Not read: ${namesOf(stored, 4)}. ${entryFormAdvice}\n`;
+}
+
+function printedLogsText({ read, skipped }: LogReadSummary): string {
   const { logs, failedTests, complaints } = read;
   const missed = skipped.reduce((sum, each) => sum + each.missed, read.missed);
   if (logs + read.dropped + read.ofTester === 0 && missed === read.missed) return "";

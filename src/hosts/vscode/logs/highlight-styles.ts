@@ -24,11 +24,11 @@ const differing = "editorError.foreground";
 
 /** The spans do not overlap, because VS Code does not say which of two colours wins. */
 export function styledSpansOf(
-  { line, term, termAt, entry, output }: LineHighlight,
+  { line, term, termAt, names, entry, output }: LineHighlight,
   isSelected: boolean,
   termColours: TermColours,
 ): readonly StyledSpan[] {
-  const ofTerm = termColourId(term, termColours);
+  const ofTerm = names === "nobody" ? muted : termColourId(term, names ? undefined : termColours);
   const spans: StyledSpan[] = [{ shape: "text", colour: ofTerm, line, ...termAt }];
   if (output !== undefined) {
     const { role, roleAt, headEnd, leaderAt } = output;

@@ -209,7 +209,8 @@ function editorsOf(document: TextDocument): readonly TextEditor[] {
 
 function hasTerms({ languageId, fileName }: TextDocument): boolean {
   return (
-    languageId === "raft-log" || languageId === "raft-account" || fileName.endsWith(".storage")
+    ["raft-log", "raft-account", "raft-output"].includes(languageId) ||
+    fileName.endsWith(".storage")
   );
 }
 

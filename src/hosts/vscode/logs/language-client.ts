@@ -1,6 +1,5 @@
 import { l10n, workspace } from "vscode";
-import type { Disposable, ExtensionContext, LogOutputChannel, TextDocument } from "vscode";
-import type { Lab } from "../../../commands/index.ts";
+import type { Disposable, TextDocument } from "vscode";
 import type { CheckFolderResponse } from "../../../sources/files/index.ts";
 import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
@@ -19,6 +18,8 @@ const documents = ["file", "untitled", "vscode-vfs"].flatMap((scheme) => [
   { scheme, language: "json", pattern: "**/*.{storage,state_machine}" },
 ]);
 
+type ClientContext = Omit<ServerOptions, "documents" | "onGone">;
+
 /** The longest time that VS Code must wait for the server when it ends. */
 const stopTimeoutMillis = 400;
 
@@ -30,9 +31,7 @@ const restartDelayMillis = 60_000;
  * file is opened, so users who open none pay nothing.
  */
 export class LanguageClient implements Disposable {
-  readonly #extension: ExtensionContext;
-  readonly #channel: LogOutputChannel;
-  readonly #lab: Lab;
+  readonly #context: ClientContext;
   readonly #openListener: Disposable;
   readonly #load: (options: ServerOptions) => Promise<LanguageServer>;
   #server: Promise<LanguageServer> | undefined;
@@ -41,10 +40,8 @@ export class LanguageClient implements Disposable {
   /** True if the user has been told that the server crashes again and again. */
   #hasReportedFailure = false;
 
-  constructor(extension: ExtensionContext, channel: LogOutputChannel, lab: Lab, load = loadServer) {
-    this.#extension = extension;
-    this.#channel = channel;
-    this.#lab = lab;
+  constructor(context: ClientContext, load = loadServer) {
+    this.#context = context;
     this.#load = load;
     this.#openListener = workspace.onDidOpenTextDocument((document) =>
       this.#startIfNeeded(document),
@@ -103,16 +100,14 @@ export class LanguageClient implements Disposable {
     clearTimeout(this.#restartTimer);
     if (this.#server !== undefined) return this.#server;
     const server = this.#load({
-      extension: this.#extension,
-      channel: this.#channel,
-      lab: this.#lab,
+      ...this.#context,
       documents,
       onGone: () => {
         if (this.#server === server) this.#startLater();
       },
     }).catch((error: unknown) => {
       if (this.#server === server) this.#server = undefined;
-      this.#channel.error(error instanceof Error ? error : String(error));
+      this.#context.channel.error(error instanceof Error ? error : String(error));
       throw error;
     });
     this.#server = server;
@@ -130,7 +125,7 @@ export class LanguageClient implements Disposable {
     const text = l10n.t(
       "The Raft Lab language server crashed five times in a row. Node files are not checked until it restarts in a minute.",
     );
-    this.#channel.warn(text);
+    this.#context.channel.warn(text);
     if (this.#hasReportedFailure) return;
     this.#hasReportedFailure = true;
     const now = { label: l10n.t("Start Now"), command: "raftLab.restartLanguageServer" } as const;

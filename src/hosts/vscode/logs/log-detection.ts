@@ -2,6 +2,7 @@ import {
   ConfigurationTarget,
   l10n,
   languages,
+  Uri,
   window,
   workspace,
   type Disposable,
@@ -11,17 +12,22 @@ import {
 import { isLogDetectionMode, settingDefaults, type LogDetectionMode } from "../ui/manifest.ts";
 import { notifyWithButtons } from "../ui/notifications.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
-import { detectedLanguage, isLanguageCertain, requestedLanguage } from "./log-language.ts";
+import { detectedLanguage, languageOfNodeFile, requestedLanguage } from "./log-language.ts";
 
-/** The state of the workspace keeps the user's answers about single files under this key, by their URIs. */
+/** The state of the workspace keeps the user's answers about files and folders under this key, by their URIs. */
 const answersKey = "raftLab.detectedLogs";
 const maxRemembered = 500;
+
+/** The text is looked at again when typing has paused this long. */
+const editDelayMillis = 300;
+/** Searching a longer log after each change would be too slow. */
+const maxEditedLines = 1_000;
 
 type Answer = "yes" | "no";
 
 /**
  * Recognises the logs of nodes by their text if their names tell nothing, as with many `.log` and `.txt`
- * files. The setting `raftLab.detectLogs` decides whether it asks the user first.
+ * files. The setting `raftLab.detectLogs` decides whether it asks first if their wording is guessed.
  *
  * It only looks at a document that the user has in front, and only if VS Code has found no language for it.
  * But it takes our language away from any file that only has the name of a log.
@@ -30,12 +36,15 @@ type Answer = "yes" | "no";
 export class LogDetection implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #disposables: readonly Disposable[];
-  /** The files that the user has been asked about. The question comes once while this window is open. */
+  /** The folders that the user has been asked about. The question comes once while this window is open. */
   readonly #asked = new Set<string>();
   /** The open files whose language we have set. */
   readonly #claimed = new Set<string>();
+  /** The files that have got their language without a question. */
+  readonly #detected = new Set<string>();
   /** The document whose language is being changed right now, if any. */
   #justClosed: TextDocument | undefined;
+  #editTimer: NodeJS.Timeout | undefined;
 
   constructor(extension: ExtensionContext) {
     this.#extension = extension;
@@ -43,6 +52,7 @@ export class LogDetection implements Disposable {
       window.onDidChangeActiveTextEditor((editor) => {
         if (editor !== undefined) void this.#detect(editor.document);
       }),
+      workspace.onDidChangeTextDocument(({ document }) => this.#onEdit(document)),
       workspace.onDidCloseTextDocument((document) => void this.#onDocumentClosed(document)),
       workspace.onDidOpenTextDocument((document) => this.#releaseIfMistaken(document)),
     ];
@@ -52,13 +62,31 @@ export class LogDetection implements Disposable {
   }
 
   dispose(): void {
+    clearTimeout(this.#editTimer);
     for (const each of this.#disposables) each.dispose();
   }
 
   /** Sets the language of a document because the user has asked for it. */
   async treatAsLog(document: TextDocument): Promise<void> {
-    await this.#remember(document, "yes");
-    await this.#claim(document, await requestedLanguage(document));
+    await this.#remember(document.uri, "yes");
+    await this.#claim(document, requestedLanguage(document));
+  }
+
+  /** True if only Raft Lab takes this document for a log, and no answer or setting of the user says so. */
+  isDetected(document: TextDocument): boolean {
+    return (
+      this.#detected.has(document.uri.toString()) &&
+      this.#answers[document.uri.toString()] !== "yes"
+    );
+  }
+
+  #onEdit(document: TextDocument): void {
+    if (document !== window.activeTextEditor?.document || !mayGetLanguage(document)) return;
+    clearTimeout(this.#editTimer);
+    this.#editTimer = setTimeout(() => {
+      if (document.lineCount <= maxEditedLines || languageOfNodeFile(document) !== undefined)
+        void this.#detect(document);
+    }, editDelayMillis);
   }
 
   #releaseIfMistaken(document: TextDocument): void {
@@ -75,18 +103,23 @@ export class LogDetection implements Disposable {
 
   async #detect(document: TextDocument): Promise<void> {
     const detection = currentDetection(document);
-    if (detection === "never" || !isUnclaimed(document)) return;
+    if (detection === "never" || !mayGetLanguage(document)) return;
     const answer = this.#answers[document.uri.toString()];
     if (answer === "no") return;
-    const language = await detectedLanguage(document);
+    const { language, isGuess } = (await detectedLanguage(document)) ?? {};
     if (language === undefined || isAssociated(document)) return;
-    if (answer === "yes" || detection === "always" || isLanguageCertain(document)) {
-      await this.#claim(document, language);
-    } else await this.#ask(document, language);
+    if (!isUnclaimed(document) && language !== "raft-log") return;
+    if (answer === "yes" || detection === "always")
+      return this.#claim(document, requestedLanguage(document));
+    const folder = Uri.joinPath(document.uri, "..");
+    if (isGuess && this.#answers[folder.toString()] !== "yes")
+      return this.#ask(document, folder, language);
+    this.#detected.add(document.uri.toString());
+    await this.#claim(document, language);
   }
 
-  async #ask(document: TextDocument, language: string): Promise<void> {
-    const key = document.uri.toString();
+  async #ask(document: TextDocument, folder: Uri, language: string): Promise<void> {
+    const key = folder.toString();
     if (this.#asked.has(key)) return;
     this.#asked.add(key);
     const name = workspace.asRelativePath(document.uri);
@@ -98,7 +131,8 @@ export class LogDetection implements Disposable {
     ] as const;
     const text = l10n.t("{0} looks like the log of a Raft node. Open it as one?", name);
     const chosen = (await notifyWithButtons("information", text, answers))?.means;
-    if (chosen === "no" || chosen === "yes") await this.#remember(document, chosen);
+    if (chosen === "no") await this.#remember(document.uri, chosen);
+    if (chosen === "yes") await this.#remember(folder, chosen);
     if (chosen === "never" || chosen === "always") await setDetection(chosen);
     const isWanted = chosen === "yes" || chosen === "always";
     if (isWanted) await this.#claim(document, language);
@@ -123,7 +157,7 @@ export class LogDetection implements Disposable {
     this.#justClosed = undefined;
     if (!wasClaimed) return;
     const now = workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
-    if (now !== undefined && isUnclaimed(now)) await this.#remember(now, "no");
+    if (now !== undefined && isUnclaimed(now)) await this.#remember(now.uri, "no");
   }
 
   get #answers(): Readonly<Record<string, unknown>> {
@@ -131,7 +165,7 @@ export class LogDetection implements Disposable {
     return typeof saved === "object" && saved !== null ? { ...saved } : {};
   }
 
-  async #remember({ uri }: TextDocument, answer: Answer): Promise<void> {
+  async #remember(uri: Uri, answer: Answer): Promise<void> {
     const others = Object.entries(this.#answers).filter(([key]) => key !== uri.toString());
     const saved = [...others, [uri.toString(), answer] as const].slice(-maxRemembered);
     await this.#extension.workspaceState.update(answersKey, Object.fromEntries(saved));
@@ -147,6 +181,11 @@ async function setDetection(detection: LogDetectionMode): Promise<void> {
   await workspace
     .getConfiguration("raftLab")
     .update("detectLogs", detection, ConfigurationTarget.Global);
+}
+
+/** In a folder named `raft-lab`, VS Code takes `node1.log` for node output, although it may hold entries. */
+function mayGetLanguage(document: TextDocument): boolean {
+  return isUnclaimed(document) || document.languageId === "raft-account";
 }
 
 /** True if VS Code only knows that the file is a log or a text. */

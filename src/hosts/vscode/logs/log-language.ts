@@ -1,45 +1,40 @@
 import type { TextDocument } from "vscode";
-import {
-  fileKindOfName,
-  guessFileKindFromText,
-  isLabTerminalText,
-  originalName,
-} from "../../../sources/text/index.ts";
-import { electionLinesOf, startOfDocument } from "../ui/document-start.ts";
+import { fileKindOfName, originalName } from "../../../sources/text/index.ts";
+import { electionLinesOf, identifyDocument, startOfDocument } from "../ui/document-start.ts";
+
+export interface DetectedLanguage {
+  readonly language: string;
+  /** True if the meaning of the lines is guessed from their wording. Then the user is asked. */
+  readonly isGuess: boolean;
+}
 
 /** The language that a document's text suggests; undefined if it does not seem to be about Raft. */
-export async function detectedLanguage(document: TextDocument): Promise<string | undefined> {
-  const start = startOfDocument(document);
-  if (isNodeOutput(start)) return "raft-account";
+export async function detectedLanguage(
+  document: TextDocument,
+): Promise<DetectedLanguage | undefined> {
+  const language = languageOfNodeFile(document);
+  if (language !== undefined) return { language, isGuess: false };
   const excerpt = electionLinesOf(document);
   // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.
-  if (excerpt === "" && guessFileKindFromText(start) === null) return undefined;
-  const { isLabLog, isReplicatedLog } = await import("./logs-entry.ts");
-  if (isReplicatedLog(start)) return "raft-log";
-  return (await isLabLog(document.uri, start, excerpt)) ? "raft-output" : undefined;
+  if (excerpt === "") return undefined;
+  const { wordingOfLog } = await import("./logs-entry.ts");
+  const wording = await wordingOfLog(document.uri, startOfDocument(document), excerpt);
+  return wording === null ? undefined : { language: "raft-output", isGuess: wording === "guessed" };
+}
+
+/** The language of entries and of node output; undefined for any other text. It looks only at the first lines. */
+export function languageOfNodeFile(document: TextDocument): string | undefined {
+  const language = requestedLanguage(document);
+  if (language !== "raft-account") return language === "raft-log" ? language : undefined;
+  // As node output, a copy such as `node1 (1).log` would be a second leader in the terms of its original.
+  const { name } = identifyDocument(document);
+  const mayBeCopy = fileKindOfName(name) === null || originalName(name) !== name;
+  return mayBeCopy && startOfDocument(document).includes(" | term ") ? "raft-output" : language;
 }
 
 /** The language for Treat as Raft Log. An unknown text is a program's output, in which no line is malformed. */
-export async function requestedLanguage(document: TextDocument): Promise<string> {
-  const start = startOfDocument(document);
-  if (isNodeOutput(start)) return "raft-account";
-  const { isReplicatedLog } = await import("./logs-entry.ts");
-  return isReplicatedLog(start) ? "raft-log" : "raft-output";
-}
-
-/**
- * True if the user need not be asked, as when both the name and the text are those of a node's file. A copy such as
- * `node1 (1).log` needs the question, because it would count as a second node.
- */
-export function isLanguageCertain(document: TextDocument): boolean {
-  const start = startOfDocument(document);
-  if (isLabTerminalText(start)) return true;
-  const { path } = document.uri;
-  const name = path.slice(path.lastIndexOf("/") + 1);
-  const kind = fileKindOfName(name);
-  return kind !== null && kind === guessFileKindFromText(start) && originalName(name) === name;
-}
-
-function isNodeOutput(start: string): boolean {
-  return isLabTerminalText(start) || guessFileKindFromText(start) === "nodeOutput";
+export function requestedLanguage(document: TextDocument): string {
+  const { kind, basis } = identifyDocument(document);
+  if (basis !== "text" && basis !== "excerpt") return "raft-output";
+  return kind === "log" ? "raft-log" : "raft-account";
 }

@@ -33,12 +33,17 @@ export async function findLinesFileForUri(uri: Uri): Promise<FoundLinesFile | nu
 }
 
 /**
- * Whether a file is a log about Raft that we can read, also by the forms that the user has taught. `start` is its
- * beginning, and `excerpt` has chosen lines from a longer part.
+ * Whether the wording of a log about Raft is known or guessed; null for any other file. Taught forms are known.
+ * `start` is the file's beginning, and `excerpt` has chosen lines from a longer part.
  */
-export async function isLabLog(uri: Uri, start: string, excerpt: string): Promise<boolean> {
-  if (unsupportedProgramOfLog(start) !== null || unsupportedProgramOfLog(excerpt) !== null)
-    return false;
+export async function wordingOfLog(
+  uri: Uri,
+  start: string,
+  excerpt: string,
+): Promise<"known" | "guessed" | null> {
+  const texts = [start, excerpt];
+  if (texts.some((text) => unsupportedProgramOfLog(text) !== null)) return null;
   const forms = (await findLinesFileForUri(uri))?.forms;
-  return looksLikeRaftLog(start, forms) || looksLikeRaftLog(excerpt, forms);
+  if (!texts.some((text) => looksLikeRaftLog(text, forms))) return null;
+  return texts.some((text) => looksLikeRaftLog(text, forms, false)) ? "known" : "guessed";
 }

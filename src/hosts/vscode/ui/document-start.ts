@@ -1,5 +1,5 @@
 import { Range, type TextDocument } from "vscode";
-import { isNodeLogInNameOnly } from "../../../sources/text/index.ts";
+import { identifyFile } from "../../../sources/text/index.ts";
 
 const maxSampleLines = 100;
 const maxSampleCharacters = 20_000;
@@ -28,10 +28,11 @@ export function electionLinesOf(document: Pick<TextDocument, "lineAt" | "lineCou
 
 /** True if VS Code takes a file for a replicated log because of its name, but another program wrote it. */
 export function isMistakenForLog(document: TextDocument): boolean {
-  const { languageId, uri } = document;
-  if (languageId !== "raft-log") return false;
-  return isNodeLogInNameOnly(
-    uri.path.slice(uri.path.lastIndexOf("/") + 1),
-    startOfDocument(document),
-  );
+  return document.languageId === "raft-log" && identifyDocument(document).basis === "nameOnly";
+}
+
+export function identifyDocument(document: TextDocument) {
+  const { path } = document.uri;
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  return { name, ...identifyFile(name, startOfDocument(document)) };
 }

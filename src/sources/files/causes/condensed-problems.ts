@@ -2,8 +2,10 @@ import { resultOf } from "../../../cluster/index.ts";
 import { byStart, type Problem } from "../../text/index.ts";
 import type { LabFolder } from "../lab-folder.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
-import { mergeProblemsOfTwoRuns } from "../rules/two-runs.ts";
+import { mergeProblemsOfGroups } from "../rules/file-groups.ts";
+import { weakenIfUnindexed } from "../rules/unindexed-logs.ts";
 import { isError, isErrorOrWarning } from "./cause.ts";
+import { blameEditedFiles } from "./edited-files.ts";
 import { condenseForkProblems } from "./forks.ts";
 import { blameOutlierLogLines } from "./outlier-log-lines.ts";
 import { blameOutlierOutputLines } from "./outlier-output-lines.ts";
@@ -35,13 +37,11 @@ export function condensedProblems(folder: LabFolder): ProblemsByFile {
 /** Does the same in steps of some milliseconds. The result is about the files as they were at the first step. */
 export function* condenseInSteps(folder: LabFolder): Generator<void, ProblemsByFile> {
   const analysis = folder.analysis();
-  if (analysis.twoRuns === undefined) return yield* condenseRun(analysis);
-  const { main, other, note } = analysis.twoRuns;
-  return mergeProblemsOfTwoRuns({
-    main: yield* condenseRun(main),
-    other: yield* condenseRun(other),
-    note,
-  });
+  const { groups } = analysis;
+  if (groups === undefined) return yield* condenseRun(analysis);
+  const others: ProblemsByFile[] = [];
+  for (const other of groups.others) others.push(yield* condenseRun(other));
+  return mergeProblemsOfGroups({ ...groups, main: yield* condenseRun(groups.main), others });
 }
 
 function* condenseRun(analysis: FolderAnalysis): Generator<void, ProblemsByFile> {
@@ -50,11 +50,10 @@ function* condenseRun(analysis: FolderAnalysis): Generator<void, ProblemsByFile>
   const found = files.flatMap((file) => analysis.problems.get(file) ?? []);
   if (!found.some(isErrorOrWarning)) return analysis.problems;
 
-  const condensed = yield* blameOutlierLogLines(found, analysis, function* (left, view) {
-    const ofLogs = blameOutlierStates(yield* condenseForkProblems(left, view), view);
-    return blameOutlierVotes(yield* blameOutlierOutputLines(ofLogs, view), view);
-  });
-  const inOrder = condensed.toSorted((one, other) => byStart(one.at.range, other.at.range));
+  const condensed = yield* blameEditedFiles(found, analysis, blameByMajority);
+  const inOrder = weakenIfUnindexed(condensed, analysis.view).toSorted((one, other) =>
+    byStart(one.at.range, other.at.range),
+  );
   const byFile = new Map(analysis.problems);
   for (const file of files) {
     byFile.set(
@@ -64,4 +63,14 @@ function* condenseRun(analysis: FolderAnalysis): Generator<void, ProblemsByFile>
     yield;
   }
   return byFile;
+}
+
+function blameByMajority(
+  found: readonly Problem[],
+  analysis: FolderAnalysis,
+): Generator<void, readonly Problem[]> {
+  return blameOutlierLogLines(found, analysis, function* (left, { view }) {
+    const ofLogs = blameOutlierStates(yield* condenseForkProblems(left, view), view);
+    return blameOutlierVotes(yield* blameOutlierOutputLines(ofLogs, view), view);
+  });
 }

@@ -3,7 +3,7 @@ import type { LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { entryAfter, type LineOfLog } from "./align-logs.ts";
+import { entryAfter, type LineOfLog } from "../rules/align-logs.ts";
 import {
   editedOrFaultyHint,
   isError,
@@ -13,7 +13,7 @@ import {
   withConsequences,
   withNodeNamePrefix,
 } from "./cause.ts";
-import { describeEntryDifference, relatedEntryLocation } from "./entry-difference.ts";
+import { describeEntryDifference, relatedEntryLocation } from "../rules/entry-difference.ts";
 
 /** The logs that hold the same entry at a fork. */
 type Side = [LineOfLog, ...LineOfLog[]];

@@ -72,8 +72,10 @@ function outlierVoteProblem(
   { problem, term, saved, printed }: Conflict,
   view: FolderView,
 ): Problem {
-  const ofSaved = wasCandidate(view.names.get(saved), term, view);
-  const ofPrinted = wasCandidate(printed, term, view);
+  const isInWal =
+    view.storages.find(({ file }) => file === problem.at.file)?.wal?.votes?.get(term) === saved;
+  const ofSaved = isInWal || wasCandidate(view.names.get(saved), term, view);
+  const ofPrinted = !isInWal && wasCandidate(printed, term, view);
   const isDecided = ofSaved !== undefined && ofPrinted !== undefined && ofSaved !== ofPrinted;
   const texts = explainedFact(
     problem.fact,

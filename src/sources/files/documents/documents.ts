@@ -18,8 +18,9 @@ import {
   type ParsedLines,
   type ParsedOutputLine,
 } from "../../text/index.ts";
+import type { NodeWal } from "../../live/written/index.ts";
 import { computeLogShape, type LogShape } from "./log-shape.ts";
-import { LogLineReader, type StoredLogLine } from "./log-line.ts";
+import { LogLineReader, logSyntaxOf, type StoredLogLine } from "./log-line.ts";
 import { readMembers } from "./members-file.ts";
 import {
   parseJsonObjectFile,
@@ -47,14 +48,9 @@ export interface LogDocument {
   readonly text: string;
   readonly lines: ParsedLines<StoredLogLine>;
   readonly shape: LogShape;
-  /** Missing unless the node's wal was read after this text. */
-  readonly walEnd?: WalEnd | undefined;
-}
-
-/** The last entry that a node has written to its wal. */
-export interface WalEnd {
-  readonly index: number;
-  readonly term: number;
+  /** True if only its text shows that this is a log. Then its path decides with which logs it is compared. */
+  readonly isDetected?: boolean;
+  readonly wal?: NodeWal | undefined;
 }
 
 export interface NodeOutputDocument {
@@ -74,6 +70,7 @@ export interface StorageDocument {
   readonly object: JsonObjectFile;
   /** Undefined if the file has no valid term, or an invalid vote. */
   readonly storage: StorageDocumentContent | undefined;
+  readonly wal?: NodeWal | undefined;
 }
 
 export interface StateDocument {
@@ -118,12 +115,8 @@ export function* readDocument(
   forms: readonly LineForm[],
 ): Generator<void, Document> {
   switch (kind) {
-    case "log": {
-      const earlier = before?.kind === "log" ? before.lines : noLines<StoredLogLine>();
-      const reader = new LogLineReader();
-      const lines = yield* readLines(earlier, text, (...args) => reader.read(...args));
-      return { kind, file, node, text, lines, shape: computeLogShape(lines.lines) };
-    }
+    case "log":
+      return yield* readLogDocument({ file, node, text }, before);
     case "nodeOutput": {
       const earlier = before?.kind === "nodeOutput" ? before.lines : noLines<ParsedOutputLine>();
       const lines = yield* readLines(earlier, text, readOutputLine);
@@ -168,4 +161,15 @@ export function* readDocument(
     default:
       return unreachable(kind);
   }
+}
+
+export function* readLogDocument(
+  { file, node, text }: Omit<FileToRead, "kind">,
+  before: Document | undefined,
+): Generator<void, LogDocument> {
+  const earlier = before?.kind === "log" ? before.lines : noLines<StoredLogLine>();
+  const syntax = logSyntaxOf(file);
+  const reader = new LogLineReader(syntax);
+  const lines = yield* readLines(earlier, text, (...args) => reader.read(...args));
+  return { kind: "log", file, node, text, lines, shape: computeLogShape(lines.lines, syntax) };
 }

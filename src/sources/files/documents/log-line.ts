@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Hash } from "./hash.ts";
 import { JsonScanner, notBlank, type ScannedMember } from "./json-scanner.ts";
-import { sanitizeForDisplay } from "../../text/index.ts";
+import { fileKindOfName, sanitizeForDisplay } from "../../text/index.ts";
 
 /** A line of a `.log`. It does not contain its line number, so it stays the same when the line moves. */
 export type StoredLogLine = StoredEntryLine | BrokenLine;
@@ -23,6 +23,8 @@ export interface StoredEntryLine {
   readonly length: number;
   /** False if the line contains NaN or Infinity, which JSON does not have. */
   readonly isStrict: boolean;
+  /** True if the line does not have the form of raftos. Then we do not know what its command means. */
+  readonly isForeign: boolean;
 }
 
 /** False if one of the two is missing. */
@@ -46,12 +48,32 @@ export interface BrokenLine {
 /** Longer lines are not read. Raftos cannot send an entry of more than about 48,000 characters. */
 export const maxLogLineLength = 1024 * 1024;
 
+/**
+ * Which lines of a file are entries:
+ *
+ * - `strict`, in the files of raftos and our own: terms and indexes begin at 1, and a command is an object.
+ * - `any`, under other names: they may begin at 0, keys may have a capital, and a command has any type.
+ * - `declared`, in `NAME.raft.log`: the command may be missing, too.
+ */
+export type LogSyntax = "strict" | "any" | "declared";
+
+export function logSyntaxOf(file: string): LogSyntax {
+  if (fileKindOfName(file) !== "log") return "any";
+  return /\.raft\b/i.test(file) ? "declared" : "strict";
+}
+
 /** Reads lines of a `.log`. One reader reads all lines of a file, so that its memory is used again. */
 export class LogLineReader {
   readonly #scanner = new JsonScanner((depth, member) => this.#onMember(depth, member));
   #fields: Fields = noFields();
   /** The names and values in the object that is being read. Only its end shows whether it is the command. */
   #writes: Hash[] = [];
+
+  readonly #syntax: LogSyntax;
+
+  constructor(syntax: LogSyntax = "strict") {
+    this.#syntax = syntax;
+  }
 
   /** Reads the line between two offsets of the text, without the newline. Never throws. */
   read(text: string, from: number, to: number): StoredLogLine {
@@ -79,32 +101,40 @@ export class LogLineReader {
 
   #buildEntry({ text, from, to, isStrict }: Line): StoredLogLine {
     const length = to - from;
-    const { term, command, index, writes } = this.#fields;
-    if (term === undefined || command === undefined) {
+    const { term, command, index, writes, otherHash, count } = this.#fields;
+    if (term === undefined || (command === undefined && this.#syntax !== "declared")) {
       const missing = term === undefined ? "term" : "command";
       return broken("malformed", `has no "${missing}"`, 0, length, length);
     }
-    const termNumber = parsePositiveInteger(text, term);
+    const min = this.#syntax === "strict" ? 1 : 0;
+    const termNumber = parseInteger(text, term, min);
     if (termNumber === undefined) return this.#invalidField(text, from, to, term, "not a term");
-    const indexNumber = index === undefined ? null : parsePositiveInteger(text, index);
+    const indexNumber = index === undefined ? null : parseInteger(text, index, min);
     if (index !== undefined && indexNumber === undefined) {
       return this.#invalidField(text, from, to, index, "not an index");
     }
-    if (text[command.valueStart] !== "{") {
+    const isObject = command !== undefined && text[command.valueStart] === "{";
+    if (command !== undefined && !isObject && this.#syntax === "strict") {
       return this.#invalidField(text, from, to, command, "not a command, which must be an object");
     }
+    const { valueHash: hash = otherHash, valueStart = from, valueEnd = to } = command ?? {};
+    const hasOtherKeys = term.keyHash !== keys.term || (this.#syntax === "any" && count > 2);
     return {
       kind: "entry",
       term: termNumber,
       index: indexNumber ?? null,
-      hash: command.valueHash,
-      writes,
+      hash,
+      writes:
+        isObject || emptyCommands.has(text.slice(valueStart, valueEnd))
+          ? writes
+          : [keys.command, hash],
       termStart: term.valueStart - from,
       termEnd: term.valueEnd - from,
-      commandStart: command.valueStart - from,
-      commandEnd: command.valueEnd - from,
+      commandStart: valueStart - from,
+      commandEnd: valueEnd - from,
       length,
       isStrict,
+      isForeign: !isObject || hasOtherKeys,
     };
   }
 
@@ -128,12 +158,17 @@ export class LogLineReader {
       this.#writes.push(member.keyHash, member.valueHash);
       return;
     }
+    const { keyHash, valueHash } = member;
+    const key = this.#syntax === "strict" ? keyHash : (capitalKeys.get(keyHash) ?? keyHash);
+    this.#fields.count++;
     // If a key stands there twice, the last one counts.
-    if (member.keyHash === keys.term) this.#fields.term = member;
-    if (member.keyHash === keys.index) this.#fields.index = member;
-    if (member.keyHash === keys.command) {
+    if (key === keys.term) this.#fields.term = member;
+    else if (key === keys.index) this.#fields.index = member;
+    else if (key === keys.command) {
       this.#fields.command = member;
       this.#fields.writes = this.#writes;
+    } else if (this.#syntax === "declared" && !perNodeKeys.has(key)) {
+      this.#fields.otherHash ^= hashOfString(`${key} ${valueHash}`);
     }
     if (this.#writes.length > 0 || this.#fields.writes === this.#writes) this.#writes = [];
   }
@@ -152,12 +187,22 @@ interface Fields {
   index: ScannedMember | undefined;
   /** What the command sets. */
   writes: readonly Hash[];
+  /** The hash of the other fields, in any order. They stand for a missing command. */
+  otherHash: Hash;
+  count: number;
 }
 
 const noWrites: readonly Hash[] = [];
 
 function noFields(): Fields {
-  return { term: undefined, command: undefined, index: undefined, writes: noWrites };
+  return {
+    term: undefined,
+    command: undefined,
+    index: undefined,
+    writes: noWrites,
+    otherHash: 0,
+    count: 0,
+  };
 }
 
 /** The hash of a string. A key in a file has the same hash. */
@@ -173,12 +218,29 @@ const keys = {
   index: hashOfString("index"),
 };
 
+/** Go writes its keys with a capital. */
+const capitalKeys: ReadonlyMap<Hash, Hash> = new Map([
+  [hashOfString("Term"), keys.term],
+  [hashOfString("Command"), keys.command],
+  [hashOfString("Index"), keys.index],
+]);
+
+/** These fields differ between the copies of one entry. */
+const perNodeKeys: ReadonlySet<Hash> = new Set(
+  ["Timestamp", "Time", "Committed", "Applied"]
+    .flatMap((key) => [key, key.toLowerCase()])
+    .map(hashOfString),
+);
+
+const emptyCommands: ReadonlySet<string> = new Set(["null", '""']);
+
 /**
- * A whole number from 1 on, small enough to be exact. Undefined for anything else, also for `1.0` and `"1"`.
+ * A whole number from `min` on, small enough to be exact. Undefined for anything else, also for `1.0` and `"1"`.
  */
-function parsePositiveInteger(
+function parseInteger(
   text: string,
   { valueStart, valueEnd }: ScannedMember,
+  min: number,
 ): number | undefined {
   let count = 0;
   for (let at = valueStart; at < valueEnd; at++) {
@@ -186,7 +248,7 @@ function parsePositiveInteger(
     if (digit < 0 || digit > 9 || !Number.isSafeInteger(count)) return undefined;
     count = count * 10 + digit;
   }
-  return Number.isSafeInteger(count) && count > 0 ? count : undefined;
+  return Number.isSafeInteger(count) && count >= min ? count : undefined;
 }
 
 /** The start of a MessagePack map with `term` as its first key, after it was read as UTF-8. */

@@ -1,4 +1,9 @@
-import type { StoredEntryLine, StoredLogLine } from "./log-line.ts";
+import {
+  isSameStoredEntry,
+  type LogSyntax,
+  type StoredEntryLine,
+  type StoredLogLine,
+} from "./log-line.ts";
 
 /** What is known of a log as a whole. */
 export interface LogShape {
@@ -14,18 +19,25 @@ export interface LogShape {
   readonly isWhole: boolean;
   /** True if raftos wrote the log with MessagePack, its default. Such a log cannot be read as text. */
   readonly isPacked: boolean;
+  /** True if most of the first entries do not have the form of raftos. */
+  readonly isForeign: boolean;
   /** The highest term in `entries`. `lastTermLine` is the first line with this term. */
   readonly lastTerm: number;
   readonly lastTermLine: number;
 }
 
-export function computeLogShape(lines: readonly StoredLogLine[]): LogShape {
+export function computeLogShape(lines: readonly StoredLogLine[], syntax: LogSyntax): LogShape {
   const entries: StoredEntryLine[] = [];
   let lastTerm = 0;
   let lastTermLine = 0;
   const [first] = lines;
   const firstIndex = first?.kind === "entry" ? (first.index ?? 1) : 1;
+  const sample = lines.slice(0, 100).filter((line) => line.kind === "entry");
+  const isForeign =
+    firstIndex === 0 || 2 * sample.filter((line) => line.isForeign).length > sample.length;
+  const end = syntax === "strict" ? lines.length : firstReplacedLine(lines, firstIndex);
   for (const [at, line] of lines.entries()) {
+    if (at === end) break;
     // Numbers beyond the safe integers are not exact: adding 1 could give the same number.
     if (line.kind !== "entry" || !Number.isSafeInteger(firstIndex + at + 1)) break;
     if (line.index !== null && line.index !== firstIndex + at) break;
@@ -42,9 +54,23 @@ export function computeLogShape(lines: readonly StoredLogLine[]): LogShape {
       entries.length === firstTrailingBlankLine(lines) ||
       (entries.length === lines.length - 1 && lines.at(-1)?.kind === "cut"),
     isPacked: lines.slice(0, 3).some(({ kind }) => kind === "messagePack"),
+    isForeign,
     lastTerm,
     lastTermLine,
   };
+}
+
+/** Some programs only append to their file. There, an index that comes again replaces that entry and all later ones. */
+function firstReplacedLine(lines: readonly StoredLogLine[], firstIndex: number): number {
+  let first = lines.length;
+  for (const [at, line] of lines.entries()) {
+    if (line.kind !== "entry" || line.index === null || line.index - firstIndex >= at) continue;
+    const replaced = Math.max(0, line.index - firstIndex);
+    const earlier = lines[replaced];
+    if (earlier?.kind === "entry" && !isSameStoredEntry(earlier, line))
+      first = Math.min(first, replaced);
+  }
+  return first;
 }
 
 /** The first of the blank lines that end a log; the number of lines if the last one is not blank. */

@@ -1,4 +1,4 @@
-import type { Document, LogDocument } from "./documents.ts";
+import { readLogDocument, type Document, type LogDocument } from "./documents.ts";
 
 // A log file of Raft Lab begins with entry 1, unless the node got its first entries as a snapshot. The file
 // does not show that. The node's output does: it names the file and the last entry before the file begins.
@@ -24,4 +24,10 @@ export function withLogStartAfter(document: LogDocument, after: number): LogDocu
   // Numbers beyond the safe integers are not exact: adding 1 could give the same number.
   if (!Number.isSafeInteger(after + shape.entries.length + 1)) return document;
   return { ...document, shape: { ...shape, firstIndex: after + 1 } };
+}
+
+/** The same log with another text. Lines that have not changed are not read again. */
+export function* withLogText(log: LogDocument, text: string): Generator<void, LogDocument> {
+  const read = yield* readLogDocument({ ...log, text }, log);
+  return withLogStartAfter({ ...log, ...read }, log.shape.firstIndex - 1);
 }

@@ -8,6 +8,7 @@ export function toRaftLog(document: LogDocument): Log {
   const entries = entriesOf(document);
   const [first] = entries;
   if (index === 1 || first === undefined) return append(emptyLog, entries);
+  if (index === 0) return append(emptyLog, entries.slice(1));
   // The entries before the file are not known, not even their terms. A Raft log needs the term of the entry
   // before its first one. So the file's first entry takes that part, and the log begins with the second.
   return append(logAfter(index, first.term), entries.slice(1));

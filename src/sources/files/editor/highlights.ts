@@ -1,7 +1,13 @@
 import type { Role } from "../../../raft/index.ts";
+import { readStatement } from "../../logs/index.ts";
 import { readOutputLine, type FileKind, type ColumnSpan } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
-import { isSameStoredEntry, LogLineReader, type StoredEntryLine } from "../documents/log-line.ts";
+import {
+  isSameStoredEntry,
+  LogLineReader,
+  logSyntaxOf,
+  type StoredEntryLine,
+} from "../documents/log-line.ts";
 import { parseJsonObjectFile, parseStorageContent } from "../documents/json-object-file.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryNoteOf, type EntryMark } from "./entry-notes.ts";
@@ -12,6 +18,8 @@ export interface LineHighlight {
   readonly term: number;
   /** The term's number, with its label. */
   readonly termAt: ColumnSpan;
+  /** Set if `termAt` names a leader, or `None`, whose term is unknown. `term` then only chooses a colour. */
+  readonly names?: "leader" | "nobody";
   /** Only in a replicated log. */
   readonly entry?: EntryHighlight;
   /** Only in a node's output. */
@@ -50,6 +58,7 @@ export function highlightsIn(
 ): readonly LineHighlight[] {
   if (shown.kind === "log") return logHighlights(shown, analysis);
   if (shown.kind === "nodeOutput") return outputHighlights(shown);
+  if (shown.kind === "labLog") return printedHighlights(shown, analysis);
   return shown.kind === "storage" ? storageHighlights(shown) : [];
 }
 
@@ -58,14 +67,15 @@ function logHighlights(
   analysis: FolderAnalysis,
 ): readonly LineHighlight[] {
   const log = analysis.view.logs.find((each) => each.file === file);
-  const reader = new LogLineReader();
+  const reader = new LogLineReader(logSyntaxOf(file));
   return lines.flatMap((text, offset) => {
     const entry = reader.read(text, 0, text.length);
     if (entry.kind !== "entry") return [];
     const line = from + offset;
     const { term, length, writes, commandStart, commandEnd } = entry;
     const termAt = withLabel(text, '"term"', { start: entry.termStart, end: entry.termEnd });
-    const commandAt = writes.length === 0 ? null : { start: commandStart, end: commandEnd };
+    const hasCommand = writes.length > 0 && commandStart > 0;
+    const commandAt = hasCommand ? { start: commandStart, end: commandEnd } : null;
     return {
       line,
       term,
@@ -92,15 +102,60 @@ function statusOf(
 function outputHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {
   return lines.flatMap((text, offset) => {
     const { term, termAt, role, said, length } = readOutputLine(text, 0, text.length);
+    const line = from + offset;
+    const leader =
+      said.kind === "leader" ? said.address : said.kind === "leads" ? `${said.number}` : undefined;
+    if (role === null && leader !== undefined)
+      return leaderHighlight(line, leader, { start: 0, end: length });
     if (term === null || role === null) return [];
     const start = text.indexOf(role, termAt.end);
     const roleAt = { start, end: start + role.length };
     const headEnd = text.indexOf("|", roleAt.end) + 1;
-    const namesLeader = said.kind === "leader" || said.kind === "leads";
-    const leaderAt = namesLeader ? { start: headEnd, end: length } : null;
-    const output = { role, roleAt, headEnd, leaderAt };
-    return { line: from + offset, term, termAt: withLabel(text, "term", termAt), output };
+    const sentence = { start: headEnd, end: length };
+    const output = { role, roleAt, headEnd, leaderAt: leader == null ? null : sentence };
+    const head = { line, term, termAt: withLabel(text, "term", termAt), output };
+    return leader === null ? [head, leaderHighlight(line, null, sentence)] : head;
   });
+}
+
+/** The last digit of its name gives a leader the same colour in every file. The lab's node 1 has port 8000. */
+function leaderHighlight(line: number, leader: string | null, termAt: ColumnSpan): LineHighlight {
+  if (leader === null) return { line, term: 0, termAt, names: "nobody" };
+  const term = (Number(leader.at(-1)) || 0) + (leader.includes(":") ? 1 : 0);
+  return { line, term, termAt, names: "leader" };
+}
+
+const printedTerm = /\b(?:(?:[cC]urrent_?)?(?:[tT]erm|TERM)[ "=:[(]{0,3}|T)(\d{1,15})\b(?!:\d)/g;
+
+/** Only a line that was understood gets colours. */
+function printedHighlights(shown: EditorLines, { view }: FolderAnalysis): readonly LineHighlight[] {
+  const own = outputHighlights(shown);
+  const forms = view.labLogs.find(({ file }) => file === shown.file)?.forms;
+  const others = shown.lines.flatMap((text, offset): readonly LineHighlight[] => {
+    const line = shown.from + offset;
+    const statement = readStatement(text, 0, text.length, forms);
+    if (statement === null || own.some((each) => each.line === line)) return [];
+    const terms = Array.from(text.matchAll(printedTerm), (match) => ({
+      line,
+      term: Number(match[1]),
+      termAt: spanOf(match),
+    }));
+    const { said, ownTerm } = statement;
+    const none =
+      said.kind === "knowsLeader" && said.leader === null ? /\bnone\b/i.exec(text) : null;
+    if (none !== null) return [...terms, leaderHighlight(line, null, spanOf(none))];
+    const term =
+      said.kind === "leads" || said.kind === "knowsLeader" ? (said.term ?? ownTerm) : null;
+    const leader = /\bleader\b/i.exec(text);
+    return term === null || leader === null
+      ? terms
+      : [...terms, { line, term, termAt: spanOf(leader) }];
+  });
+  return [...own, ...others];
+}
+
+function spanOf(match: RegExpExecArray): ColumnSpan {
+  return { start: match.index, end: match.index + match[0].length };
 }
 
 function storageHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {

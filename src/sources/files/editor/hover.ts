@@ -61,7 +61,7 @@ function entryHover(document: LogDocument, line: number, analysis: FolderAnalysi
   if (entry === undefined) return null;
   const index = document.shape.firstIndex + line;
   const command = sanitizeForDisplay(commandInLine(document, line), 200);
-  const isNoOp = entry.writes.length === 0;
+  const isNoOp = entry.writes.length === 0 && !entry.isForeign;
   const owner = nodeNameOfFile(analysis.view, document);
   return {
     range: wholeLineRange(document, line),
@@ -78,7 +78,7 @@ function entryHover(document: LogDocument, line: number, analysis: FolderAnalysi
             ),
             section("8"),
           ]
-        : [text("Sets "), { kind: "code", text: command }],
+        : [text(entry.isForeign ? "Command: " : "Sets "), { kind: "code", text: command }],
       ...whereElse(document, index, analysis).map((each) => [text(each)]),
       statusLine(document, index, analysis),
     ],

@@ -67,10 +67,16 @@ function committed(log: LogDocument, analysis: FolderAnalysis): readonly Caption
   const { entries, firstIndex } = log.shape;
   if (entries.length === 0) return log.text === "" ? [{ text: "no entries" }] : [];
   const last = endIndexOf(log.shape) - 1;
-  const differing = analysis.comparison.differences.find(({ index }) => {
-    return index >= firstIndex && index <= last && entryMarkOf(log, index, analysis) === "differs";
-  })?.index;
-  const known = analysis.commitment.known.get(log)?.index ?? 0;
+  const edited = (analysis.walDifferences.get(log.file) ?? []).map(
+    ({ deviation }) => firstIndex + (deviation?.line ?? 0),
+  );
+  const differing = [...edited, ...analysis.differences.keys()]
+    .toSorted((one, other) => one - other)
+    .find(
+      (index) =>
+        index >= firstIndex && index <= last && entryMarkOf(log, index, analysis) === "differs",
+    );
+  const known = analysis.commitment.known.get(log)?.index ?? -1;
   const upTo = Math.min(known, differing === undefined ? last : differing - 1);
   const { committed: sure, differs, open } = entryMarks;
   if (upTo === last && log.shape.isWhole) return [{ text: `${sure} committed` }];

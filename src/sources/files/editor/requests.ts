@@ -46,6 +46,12 @@ export interface DirtyState {
   readonly isDirty: boolean;
 }
 
+/**
+ * To the server, with a `uri`, before the document opens: Raft Lab has taken it for a log, and the user has not chosen
+ * that. So only its path says with which logs it is compared.
+ */
+export const detectedLogNotification = "raftLab/detectedLog";
+
 /** From the server: the file of a document has changed, and VS Code has missed the change. */
 export const staleDocumentNotification = "raftLab/staleDocument";
 

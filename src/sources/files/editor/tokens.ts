@@ -69,7 +69,7 @@ function entryTokens(
     ? kindOfStatus(storedEntryStatusOf(document, document.shape.firstIndex + line, analysis))
     : undefined;
   const tokens = [token(line, term, "term")];
-  if (kind !== undefined) tokens.push(token(line, command, kind));
+  if (kind !== undefined && entry.commandStart > 0) tokens.push(token(line, command, kind));
   return tokens.toSorted(byStart);
 }
 

@@ -1,9 +1,9 @@
 import { createReadStream } from "node:fs";
-import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
+import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve, sep } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
-import { runFoldersIn, listFolder, retryRead } from "../../../platform/node/index.ts";
+import { runFoldersIn, listFolder } from "../../../platform/node/index.ts";
 import {
   findLogsOfEarlierRuns,
   groupNodeFolders,
@@ -19,24 +19,32 @@ import {
 import {
   detectReportFormat,
   fileKindOfName,
-  formatDetectionBytes,
+  findDuplicateCopies,
+  findNodeInPath,
+  identifyFile,
   isArchive,
   isIgnoredName,
+  isLogByText,
   isNamedAsLog,
+  looksLikeStoredEntries,
+  maxNodeFolderDepth,
+  mayBeEntryLog,
   mayBeProgramOutput,
   withLineFeeds,
 } from "../../text/index.ts";
 import { readArchiveLogs } from "./archive-logs.ts";
 import { readFilesConsistently } from "./consistent-read.ts";
+import { entryLogsOfNodeFolders, foldersIn, maxNodeFolders } from "./entry-logs.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputDoubtsIn, withInputDoubts } from "./input-doubts.ts";
-import { LabFolder } from "../lab-folder.ts";
+import { LabFolder, walStemsOf } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
 import {
   isLabFileName,
   labFilesIn,
   mayBeOtherProgramLog,
-  openFlags,
+  maxLabFiles,
+  readFileStart,
   readLabFile,
   type OmittedFile,
 } from "./lab-files.ts";
@@ -50,8 +58,7 @@ import {
 import type { FoundLinesFile } from "./lines-file.ts";
 import type { FileNotice, LogReadResult } from "./notice.ts";
 import { findProjectLinesFile } from "./project-lines-file.ts";
-import { readWalEnd } from "./wal-end.ts";
-import type { WalEnd } from "../documents/documents.ts";
+import { FolderWals, type NodeWal } from "../../live/written/index.ts";
 
 /** Files that are checked together, and all that the user must know about reading them. */
 export class FoundFiles {
@@ -59,8 +66,10 @@ export class FoundFiles {
   readonly texts = new Map<string, string>();
   /** The paths of those among them that the user named. */
   readonly paths = new Map<string, string>();
-  /** Where the wal of each log among them ends. */
-  readonly walEnds = new Map<string, WalEnd | undefined>();
+  /** The wals beside them, by the stem of their names. */
+  wals: ReadonlyMap<string, NodeWal> = new Map();
+  /** The texts of the logs of entries that have any other name, by path. */
+  readonly entryLogs = new Map<string, string>();
   /** What other programs have printed. */
   logs: LabLog[] = [];
   /** The files that were not read, or only in part. */
@@ -84,10 +93,9 @@ export class FoundFiles {
   toLab(): LabFolder {
     const lab = new LabFolder();
     lab.forms = this.lines?.forms ?? [];
-    for (const [name, text] of this.texts) {
-      lab.set(name, text);
-      lab.setWalEnd(name, text, this.walEnds.get(name));
-    }
+    lab.setWals(this.wals);
+    for (const [name, text] of this.texts) lab.set(name, text);
+    for (const [path, text] of this.entryLogs) lab.set(path, text, "detectedLog");
     for (const log of this.logs) lab.put(log);
     return lab;
   }
@@ -100,6 +108,8 @@ export interface SkippedFile {
   readonly missed: number;
   /** True if the file is of a supported program. Then its wording is known, but it has none of the lines that we need. */
   readonly isSupported: boolean;
+  /** True if the file is binary, or JSON with terms. It may hold stored entries, so `teach` cannot help. */
+  readonly mayBeStored?: boolean;
 }
 
 export interface FindOptions extends ReadLimits {
@@ -123,6 +133,13 @@ type Search = WithLineBudget<FindOptions>;
 export async function findInFolder(folder: string, given: FindOptions = {}): Promise<FoundFiles> {
   const options = withBudget(given);
   const found = await readFolder(folder, "", options);
+  const hasEntries =
+    found.entryLogs.size > 0 ||
+    [...found.texts.keys()].some((name) => fileKindOfName(name) === "log");
+  if (!hasEntries && options.onlyLogs !== true) {
+    for (const path of await entryLogsOfNodeFolders(folder))
+      await readEntryLog(found, path, join(folder, path));
+  }
   if (found.texts.size > 0 || options.budget.isExceeded) return found;
   if (found.logs.length === 0) await addNodeFolders(found, folder, options);
   if (found.logs.length === 0) await addArchives(found, folder, found.archives, options);
@@ -193,8 +210,8 @@ export async function logsOfNodeFolders(
 async function addNodeFolders(found: FoundFiles, folder: string, options: Search): Promise<void> {
   const nodes = await foldersIn(folder, "");
   let level = nodes;
-  for (let depth = 1; depth <= deepestLogs && nodes.length > 1; depth++) {
-    if (level.length > depth * maxNodes) return;
+  for (let depth = 1; depth <= maxNodeFolderDepth && nodes.length > 1; depth++) {
+    if (level.length > depth * maxNodeFolders) return;
     const [below, clusters]: [FoundFiles[], FoundFiles[]] = [[], []];
     let isReadable = true;
     const read = eachFolder(folder, level, () => (isReadable = false), options);
@@ -221,20 +238,6 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
   }
 }
 
-/** The paths from `root` of the folders in one folder. */
-async function foldersIn(root: string, below: string): Promise<readonly string[]> {
-  const entries = await listFolder(join(root, below));
-  return entries
-    .filter((each) => each.isDirectory() && !isIgnoredName(each.name))
-    .map(({ name }) => posix.join(below, name))
-    .toSorted();
-}
-
-/** A folder with more folders than this is not taken for one cluster. */
-const maxNodes = 32;
-/** The logs of a node may lie as deep as in `node1/var/log`. */
-const deepestLogs = 3;
-
 type FolderErrorHandler = (folder: string, error: string) => void;
 
 /**
@@ -251,11 +254,23 @@ export function findInFolders(
   async function* all(): AsyncGenerator<FoundFiles> {
     const archives: string[] = [];
     const onDisk = new Map<string, string>();
+    const ofNodeFolders = new Map<string, FoundFiles>();
     for await (const found of eachFolder(root, folders, failed, options)) {
+      for (const [name, text] of found.entryLogs) {
+        const path = pathBelow(found.below, name);
+        const node = findNodeInPath(path);
+        if (node === undefined || node.depth === 0) continue;
+        getOrInsert(ofNodeFolders, node.pattern, () => new FoundFiles("", null)).entryLogs.set(
+          path,
+          text,
+        );
+        found.entryLogs.delete(name);
+      }
       archives.push(...found.archives.map((name) => posix.join(found.below, name)));
       for (const log of logsFromAbove(found)) onDisk.set(markOf(log), log.file);
       yield found;
     }
+    yield* ofNodeFolders.values();
     for (const archive of archives) yield* foldersOfArchive(root, archive, options, onDisk);
   }
   return withNodesTogether(all(), options);
@@ -398,14 +413,17 @@ export async function readNamedFiles(
     } else await readLog(found, path, await realpath(path), true, options);
   }
   await addArchives(found, "", found.archives, options);
-  await readMembersBeside(found);
+  await readFilesBeside(found);
   return finished(found, options);
 }
 
-/** Reads the `cluster.json` that names the nodes of the named files, if they all lie in one folder. */
-async function readMembersBeside({ texts, paths }: FoundFiles): Promise<void> {
+/** Reads the wals and the `cluster.json` of the named files, if they all lie in one folder. */
+async function readFilesBeside(found: FoundFiles): Promise<void> {
+  const { texts, paths } = found;
   const [folder, ...others] = new Set([...paths.values()].map((path) => dirname(path)));
-  if (folder === undefined || others.length > 0 || [...texts.keys()].some(isMembersFile)) return;
+  if (folder === undefined || others.length > 0) return;
+  found.wals = await new FolderWals(folder).read(walStemsOf(texts.keys()));
+  if ([...texts.keys()].some(isMembersFile)) return;
   const path = join(folder, membersFileName);
   const read = await readLabFile(path);
   if (read.kind !== "text") return;
@@ -429,7 +447,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
       progress?.((at + 1) / names.length);
     }
   });
-  for (const name of found.texts.keys()) found.walEnds.set(name, await readWalEnd(folder, name));
+  found.wals = await new FolderWals(folder).read(walStemsOf(found.texts.keys()));
   const leftOut = new Set(left.map(({ name }) => name));
   const entries = await listFolder(folder);
   for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
@@ -441,7 +459,22 @@ async function readFolder(root: string, below: string, options: Search): Promise
     else if (isArchive(name) && entry.isFile() && !isIgnoredName(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
+  for (const [name, instead] of findDuplicateCopies(found.entryLogs.keys())) {
+    found.entryLogs.delete(name);
+    found.notices.push({ name, notice: { kind: "copy", instead } });
+  }
   return withoutEarlierRuns(finished(found, options));
+}
+
+async function readEntryLog(found: FoundFiles, name: string, path: string): Promise<void> {
+  if (found.entryLogs.size === maxLabFiles) {
+    found.notices.push({ name, notice: { kind: "tooMany", limit: maxLabFiles } });
+    return;
+  }
+  const read = await readLabFile(path);
+  if (read.kind === "text") found.entryLogs.set(name, withLineFeeds(read.text));
+  if (read.kind !== "missing" && read.notice !== null)
+    found.notices.push({ name, notice: read.notice });
 }
 
 function withoutEarlierRuns(found: FoundFiles): FoundFiles {
@@ -465,7 +498,9 @@ async function readNodeFile(
     found.notices.push({ name: shown, notice: { kind: "report" } });
     return;
   }
-  if (start !== null && mayBeProgramOutput(name, withLineFeeds(textOfBytes(start)))) {
+  if (start !== null && isLogByText(name, textOfBytes(start)))
+    return readEntryLog(found, shown, path);
+  if (start !== null && mayBeProgramOutput(name, textOfBytes(start))) {
     const log = await readLabLog(path, options.forms ?? found.lines?.forms, options);
     if (options.budget.isExceeded) return take(found, shown, log, true);
     const ofNodes =
@@ -503,13 +538,17 @@ async function readLog(
       const read = await readLabFile(path);
       if (matters && read.kind === "notice")
         found.notices.push({ name: file, notice: read.notice });
+      return;
+    }
+    const text = textOfBytes(start);
+    const { kind, basis } = identifyFile(name, text);
+    if (kind === "log" && (basis === "text" || text === "")) {
+      const isWanted = options.onlyLogs !== true && (isNamed || mayBeEntryLog(name));
+      if (isWanted) await readEntryLog(found, file, path);
     } else if (isNamed || (await mayHoldLogs(name, start))) {
-      take(
-        found,
-        file,
-        await readLabLog(path, options.forms ?? found.lines?.forms, options),
-        isNamed,
-      );
+      const read = await readLabLog(path, options.forms ?? found.lines?.forms, options);
+      const isBinary = text.includes("\0") && !name.endsWith(".gz");
+      take(found, file, read, isNamed, isBinary || looksLikeStoredEntries(text));
     }
   } catch (error) {
     const notice = { kind: "unreadable", error: errorName(error) } as const;
@@ -536,6 +575,7 @@ function take(
   file: string,
   read: LogReadResult | null,
   isWanted: boolean,
+  mayBeStored = false,
 ): void {
   const log = read && { ...read.document, file };
   const isLog = log !== null && (isLogOfRaft(log) || (isWanted && log.statements.length > 0));
@@ -555,27 +595,11 @@ function take(
   if (isLog) found.logs.push(log);
   else if (isWanted || log !== null || isNamedAsLog(basename(file))) {
     const isSupported = log !== null && isOfSupportedProgram(log);
-    found.skipped.push({ file, missed: log?.counts?.missed ?? 0, isSupported });
-  }
-}
-
-/**
- * Null if the path is no regular file. A link could lead out of the folder, and a pipe could wait for ever.
- *
- * @throws the system's error if the file cannot be read
- */
-export async function readFileStart(path: string): Promise<Uint8Array | null> {
-  if (!(await lstat(path)).isFile()) return null;
-  const file = await retryRead(path, () => open(path, openFlags));
-  try {
-    const { buffer, bytesRead } = await file.read(
-      Buffer.alloc(formatDetectionBytes),
-      0,
-      formatDetectionBytes,
-      0,
-    );
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await file.close();
+    found.skipped.push({
+      file,
+      missed: log?.counts?.missed ?? 0,
+      isSupported,
+      ...(mayBeStored && { mayBeStored }),
+    });
   }
 }

@@ -9,6 +9,7 @@ export {
   maxLabFileBytes,
   maxLabFiles,
   mayBeOtherProgramLog,
+  readFileStart,
   readLabFile,
   type LabFileReadResult,
 } from "./lab-files.ts";
@@ -18,12 +19,12 @@ export {
   findInFolders,
   folderWithFiles,
   logsOfNodeFolders,
-  readFileStart,
   readNamedFiles,
   standardInput,
   type FoundFiles,
   type SkippedFile,
 } from "./find-files.ts";
+export { entryLogsIn, entryLogsOfNodeFolders } from "./entry-logs.ts";
 export { readFilesConsistently } from "./consistent-read.ts";
 export { FileVersions, type FileVersion } from "./file-versions.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
@@ -56,6 +57,5 @@ export {
 export { fileNoticeText, isLimitExceededNotice, noticeCodes, type FileNotice } from "./notice.ts";
 export { formatPaperSection, formatProblemMessage, oneLine } from "./message-text.ts";
 export { EventLoopYielder, runStepsWithPauses } from "./event-loop-yielder.ts";
-export { updateWalEnds } from "./wal-end.ts";
 export { inputDoubtsIn, isHarmlessNotice, withInputDoubts } from "./input-doubts.ts";
 export { LogDecoder } from "./log-decoder.ts";

@@ -6,6 +6,7 @@ import {
   conflictCopiesAmong,
   fileKindOfName,
   findDuplicateCopies,
+  formatDetectionBytes,
   mayBeLog,
 } from "../../text/index.ts";
 import { isMembersFile } from "../index.ts";
@@ -160,4 +161,25 @@ function noticeOf(notice: FileNotice): LabFileReadResult {
 
 function codeOf(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "unknown error";
+}
+
+/**
+ * Null if the path is no regular file. A link could lead out of the folder, and a pipe could wait for ever.
+ *
+ * @throws the system's error if the file cannot be read
+ */
+export async function readFileStart(path: string): Promise<Uint8Array | null> {
+  if (!(await lstat(path)).isFile()) return null;
+  const file = await retryRead(path, () => open(path, openFlags));
+  try {
+    const { buffer, bytesRead } = await file.read(
+      Buffer.alloc(formatDetectionBytes),
+      0,
+      formatDetectionBytes,
+      0,
+    );
+    return buffer.subarray(0, bytesRead);
+  } finally {
+    await file.close();
+  }
 }

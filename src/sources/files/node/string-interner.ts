@@ -11,7 +11,7 @@ export class StringInterner {
     const { time, offset, source, group, program, node, ownTerm, isOfStudent, isGuess, said } =
       statement;
     // With a spread, each of these many objects would take more memory.
-    return {
+    const interned = {
       time,
       offset,
       source: this.#name(source),
@@ -23,6 +23,7 @@ export class StringInterner {
       isGuess,
       said: this.#said(this.#withAliases(said)),
     };
+    return statement.isRoleChange ? { ...interned, isRoleChange: true } : interned;
   }
 
   #withAliases(said: Statement["said"]): Statement["said"] {

@@ -8,7 +8,7 @@ export interface LineOfLog {
 }
 
 /** Replacing `own` lines of a log by `theirs` lines of the other logs makes the logs agree again. */
-interface Correction {
+export interface Correction {
   readonly kind: "changed" | "swapped" | "missing" | "extra";
   readonly own: number;
   readonly theirs: number;
@@ -42,7 +42,7 @@ export function* alignLogs(
   doubtful: ReadonlySet<string>,
 ): Generator<void, readonly LogDeviation[]> {
   const deviations: LogDeviation[] = [];
-  const walks = [logs.map((log): Cursor => ({ log, line: 1 - log.shape.firstIndex }))];
+  const walks = [logs.map((log): Cursor => ({ log, line: 0 - log.shape.firstIndex }))];
   for (let walk = walks.pop(); walk !== undefined; walk = walks.pop()) {
     const groups = yield* nextDifference(walk);
     if (groups.length === 0 || deviations.length === maxDeviations) continue;
@@ -63,7 +63,7 @@ export function* alignLogs(
 }
 
 /** Bounds the work. Later differences are reported as forks. */
-const maxDeviations = 50;
+export const maxDeviations = 50;
 const visitsPerStep = 50_000;
 
 /** Moves the cursors to the next difference, and groups them by entry, the largest group first. Empty at the end. */
@@ -131,7 +131,11 @@ const corrections: readonly Correction[] = [
   ]),
 ];
 
-function bestCorrection(alone: LineOfLog, group: Group): FittingCorrection | undefined {
+/** Undefined if a correct Raft could have left this difference, or if no small correction ends it. */
+export function bestCorrection(
+  alone: LineOfLog,
+  group: readonly LineOfLog[],
+): FittingCorrection | undefined {
   let best: FittingCorrection | undefined;
   let bestFit = 0;
   for (const correction of corrections) {
@@ -175,4 +179,20 @@ function scoreCorrection(
 
 export function entryAfter({ log, line }: LineOfLog, lines: number): StoredEntryLine | undefined {
   return log.shape.entries[line + lines];
+}
+
+/** The text of a log with its deviations corrected. They must be in order. */
+export function correctedText(log: LogDocument, deviations: readonly LogDeviation[]): string {
+  let text = "";
+  let done = 0;
+  for (const { line, own, theirs, model } of deviations) {
+    text += linesText(log, done, line);
+    if (theirs > 0) text += `${linesText(model.log, model.line, model.line + theirs).trim()}\n`;
+    done = line + own;
+  }
+  return text + linesText(log, done, log.lines.lines.length);
+}
+
+function linesText({ text, lines }: LogDocument, from: number, to: number): string {
+  return text.slice(lines.starts[from], lines.starts[to]);
 }

@@ -21,6 +21,7 @@ export function storedEntryStatusOf(
   analysis: FolderAnalysis,
 ): StoredEntryStatus {
   const { commitment, differences } = analysis;
+  if (isDisprovedByWal(log, index, analysis)) return "conflict";
   if (hasCommitEvidence(log, index, analysis)) {
     return isDisputed(log, index, analysis) ? "conflict" : "committed";
   }
@@ -45,19 +46,39 @@ export function committedPrefixOf(log: LogDocument, analysis: FolderAnalysis): n
 }
 
 /**
- * True if at least as many logs have another entry here, and Raft cannot have written both: they have the same term,
+ * True if a wal or at least as many logs have another entry here, and Raft cannot have written both: they have the same term,
  * or both are called committed. A node's output still calls an entry committed after its line was edited.
  */
 export function isDisputed(log: LogDocument, index: number, analysis: FolderAnalysis): boolean {
+  if (isDisprovedByWal(log, index, analysis)) return true;
   const versions = analysis.differences.get(index)?.versions ?? [];
   const own = versions.find(({ logs }) => logs.includes(log));
   if (own === undefined) return false;
   const isCommitted = ({ logs }: EntryVariant) =>
     logs.some((each) => hasCommitEvidence(each, index, analysis));
+  const isInWal = ({ logs }: EntryVariant) =>
+    logs.some(({ file, shape }) =>
+      analysis.walDifferences
+        .get(file)
+        ?.every(({ deviation }) => shape.firstIndex + (deviation?.line ?? 0) > index),
+    );
   return versions.some((other) => {
-    const isRival = other !== own && other.logs.length >= own.logs.length;
+    const isOutvoted =
+      isInWal(own) === isInWal(other) ? other.logs.length >= own.logs.length : isInWal(other);
+    const isRival = other !== own && isOutvoted;
     return isRival && (other.term === own.term || (isCommitted(own) && isCommitted(other)));
   });
+}
+
+function isDisprovedByWal(
+  { file, shape }: LogDocument,
+  index: number,
+  { walDifferences }: FolderAnalysis,
+): boolean {
+  const line = index - shape.firstIndex;
+  return (walDifferences.get(file) ?? []).some(
+    ({ deviation }) => deviation?.isProved === true && deviation.line === line,
+  );
 }
 
 function hasCommitEvidence(
@@ -65,5 +86,5 @@ function hasCommitEvidence(
   index: number,
   { commitment }: FolderAnalysis,
 ): boolean {
-  return (commitment.known.get(log)?.index ?? 0) >= index;
+  return (commitment.known.get(log)?.index ?? -1) >= index;
 }

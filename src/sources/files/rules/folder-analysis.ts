@@ -10,9 +10,10 @@ import { checkLogLines } from "./log-lines-rule.ts";
 import { checkLogsAgree } from "./logs-rule.ts";
 import { checkMembersFile } from "./members-rule.ts";
 import { checkOutputForm } from "./output-form-rule.ts";
-import { checkAddedEntries } from "./added-entry-rule.ts";
+import { compareWithWals, withWalWarnings, type WalDifferences } from "./wal-rule.ts";
 import { checkStateMachineFile, checkStorageFile, computeAppliedCounts } from "./state-rule.ts";
-import { mergeProblemsOfTwoRuns, splitIntoTwoRuns, type TwoRuns } from "./two-runs.ts";
+import { groupFiles, mergeProblemsOfGroups, type FileGroups } from "./file-groups.ts";
+import { weakenIfUnindexed } from "./unindexed-logs.ts";
 
 /** All that the present files of a folder show. */
 export interface FolderAnalysis {
@@ -22,9 +23,10 @@ export interface FolderAnalysis {
   readonly differences: ReadonlyMap<number, LogDifference>;
   readonly appliedCounts: AppliedCountsByFile;
   readonly commitment: CommitAnalysis;
+  readonly walDifferences: WalDifferences;
   readonly problems: ReadonlyMap<string, readonly Problem[]>;
-  /** If the folder has two runs, `problems` has those of both, and the other fields are about the main one. */
-  readonly twoRuns?: TwoRuns<FolderAnalysis>;
+  /** If the folder has several groups, `problems` has those of all, and the other fields are about the main one. */
+  readonly groups?: FileGroups<FolderAnalysis>;
 }
 
 /**
@@ -35,16 +37,23 @@ export function* analyseFolder(
   documents: readonly Document[],
   before: FolderAnalysis | undefined,
 ): Generator<void, FolderAnalysis> {
-  const runs = splitIntoTwoRuns(documents);
-  if (runs === undefined) return yield* checkRun(documents, before);
-  const { note } = runs;
-  const main = yield* checkRun(runs.main, before);
-  const other = yield* checkRun(runs.other, before?.twoRuns?.other);
-  const problems = mergeProblemsOfTwoRuns({ main: main.problems, other: other.problems, note });
-  return { ...main, problems, twoRuns: { main, other, note } };
+  const groups = groupFiles(documents);
+  const main = yield* checkRun(groups.main, before);
+  if (groups.others.length === 0) return main;
+  const others: FolderAnalysis[] = [];
+  for (const [at, other] of groups.others.entries())
+    others.push(yield* checkRun(other, before?.groups?.others[at]));
+  const { notes } = groups;
+  const problems = mergeProblemsOfGroups({
+    main: main.problems,
+    others: others.map((each) => each.problems),
+    notes,
+  });
+  return { ...main, problems, groups: { main, others, notes } };
 }
 
-function* checkRun(
+/** Checks files that belong to one run of one cluster. */
+export function* checkRun(
   documents: readonly Document[],
   before: FolderAnalysis | undefined,
 ): Generator<void, FolderAnalysis> {
@@ -69,10 +78,12 @@ function* checkRun(
   checkNodeOutput(view, collector);
   yield;
   for (const output of view.nodeOutputs) checkOutputForm(output, view, collector);
-  checkAddedEntries(view, collector);
   yield;
+  const walDifferences = yield* compareWithWals(view);
   const clusters = yield* clustersInSteps(view.labLogs);
   yield* checkLabLogs(view.labLogs, clusters, collector);
+  const problemsOf = (file: string) =>
+    withWalWarnings(weakenIfUnindexed(collector.of(file), view), walDifferences.get(file));
   return {
     view,
     labLogs: { logs: view.labLogs, clusters },
@@ -80,7 +91,8 @@ function* checkRun(
     differences: new Map(comparison.differences.map((each) => [each.index, each])),
     appliedCounts,
     commitment,
-    problems: new Map(documents.map(({ file }) => [file, collector.of(file)])),
+    walDifferences,
+    problems: new Map(documents.map(({ file }) => [file, problemsOf(file)])),
   };
 }
 

@@ -110,12 +110,12 @@ export function commonPrefixEnd(
 }
 
 function allAgree(logs: readonly LogDocument[], index: number): boolean {
-  let term = 0;
+  let term = -1;
   let hash = 0;
   for (const { shape } of logs) {
     const entry = entryOf(shape, index);
     if (entry === undefined) continue;
-    if (term === 0) {
+    if (term === -1) {
       term = entry.term;
       hash = entry.hash;
     } else if (entry.term !== term || entry.hash !== hash) return false;

@@ -6,7 +6,7 @@ import {
   type ProblemKind,
   type TextRange,
 } from "../../text/index.ts";
-import type { StoredEntryLine, StoredLogLine } from "../documents/log-line.ts";
+import { logSyntaxOf, type StoredEntryLine, type StoredLogLine } from "../documents/log-line.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { firstTrailingBlankLine } from "../documents/log-shape.ts";
 
@@ -21,6 +21,7 @@ const kinds = {
   packed: { rule: "messagepack", severity: "error" },
   odd: { rule: "odd-number", severity: "information" },
   falling: { rule: "terms-in-order", severity: "error" },
+  repeated: { rule: "index-gap", severity: "information" },
   gap: { rule: "index-gap", severity: "error" },
 } as const satisfies Record<string, ProblemKind>;
 
@@ -49,7 +50,8 @@ export function checkLogLines(
     return;
   }
   // Raftos appends no no-ops, so a log with one is not its own, even if it was copied here alone.
-  const isOfRaftos = !view.isOfRaftLab && shape.entries.every(({ writes }) => writes.length > 0);
+  const mayBeOfRaftos = !view.isOfRaftLab && !shape.isForeign && document.isDetected !== true;
+  const isOfRaftos = mayBeOfRaftos && shape.entries.every(({ writes }) => writes.length > 0);
   let before: { readonly line: number; readonly entry: StoredEntryLine } | undefined;
   for (const [line, read] of lines.lines.entries()) {
     if (line === blankEnd) {
@@ -114,7 +116,16 @@ function checkAdjacentEntries(
   { line, entry, before }: AdjacentEntries,
   collector: ProblemCollector,
 ): void {
-  const { file } = document;
+  const { file, shape } = document;
+  const isRepeated = entry.index !== null && entry.index <= (before.entry.index ?? -1);
+  if (isRepeated && logSyntaxOf(file) !== "strict") {
+    collector.add(file, kinds.repeated, () => ({
+      range: wholeLineRange(document, line),
+      fact: `Index ${entry.index} comes again, so this line replaces earlier entries.`,
+      explanation: `From line ${shape.entries.length + 1} on, this log is not compared with the others.`,
+    }));
+    return;
+  }
   const termFell = entry.term < before.entry.term;
   const isGap =
     entry.index !== null &&

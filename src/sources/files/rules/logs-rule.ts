@@ -115,7 +115,7 @@ function outcomeText(
   commitment: CommitAnalysis,
 ): string {
   const { index, versions } = difference;
-  const isCommitted = (each: LogDocument) => (commitment.known.get(each)?.index ?? 0) >= index;
+  const isCommitted = (each: LogDocument) => (commitment.known.get(each)?.index ?? -1) >= index;
   if (isCommitted(log)) {
     return "This entry is committed, so it stays, and a leader will overwrite the others.";
   }

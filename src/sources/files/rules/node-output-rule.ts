@@ -2,6 +2,9 @@ import { TermLeaders, TermVotes } from "../../../rules/checks/index.ts";
 import type { Vote } from "../node-output/output-facts.ts";
 import type { NodeOutputDocument, StorageDocument } from "../documents/documents.ts";
 import {
+  entryFormAdvice,
+  formatDetectionBytes,
+  looksLikeStoredEntries,
   rangeInLine,
   sanitizeForDisplay,
   type ProblemCollector,
@@ -43,13 +46,17 @@ export function isUnrecognisedOutput({ text, lines }: NodeOutputDocument): boole
 }
 
 function reportUnknown(nodeOutput: NodeOutputDocument, collector: ProblemCollector): void {
+  const start = nodeOutput.text.slice(0, formatDetectionBytes);
   const count = nodeOutput.lines.lines.length;
   const lines =
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
   collector.add(nodeOutput.file, kinds.unknown, () => ({
     range: outputLineRange(nodeOutput, 0),
     fact: `${lines} in a format that Raft Lab does not know, so this file was not checked.`,
-    explanation: "If your own program printed them, you can teach Raft Lab their wording.",
+    explanation:
+      looksLikeStoredEntries(start) || start.includes("\0")
+        ? entryFormAdvice
+        : "If your own program printed them, you can teach Raft Lab their wording.",
   }));
 }
 

@@ -101,6 +101,7 @@ export function* computeAppliedCounts(
     const { file, node, object } = state;
     const log = view.logOf.get(node);
     if (object.kind !== "object" || log === undefined || log.shape.firstIndex !== 1) continue;
+    if (log.shape.isForeign) continue;
     if (before?.view.stateOf.get(node) === state && before.view.logOf.get(node) === log) {
       appliedCounts.set(file, before.appliedCounts.get(file));
       continue;

@@ -5,10 +5,10 @@ import { createFolderView, type FolderView } from "../documents/folder-view.ts";
 
 const hosts = ["127.0.0.1", "localhost"];
 
-export interface TwoRuns<Run> {
+interface TwoRuns {
   /** The run that a report shows. It has all files that are not named after an address. */
-  readonly main: Run;
-  readonly other: Run;
+  readonly main: readonly Document[];
+  readonly other: readonly Document[];
   readonly note: Problem;
 }
 
@@ -16,9 +16,7 @@ export interface TwoRuns<Run> {
  * Two nodes cannot listen on one port. So files named `localhost_8000` and `127.0.0.1_8000` are from two runs, and
  * must not be compared. Undefined if no port has both names.
  */
-export function splitIntoTwoRuns(
-  documents: readonly Document[],
-): TwoRuns<readonly Document[]> | undefined {
+export function splitIntoTwoRuns(documents: readonly Document[]): TwoRuns | undefined {
   const view = createFolderView(documents);
   const [main, other] = hosts
     .map((host) => filesOfHost(host, view))
@@ -44,16 +42,6 @@ export function splitIntoTwoRuns(
     other: documents.filter(isOfOther),
     note,
   };
-}
-
-/** The problems of both runs, and the note that they are two. */
-export function mergeProblemsOfTwoRuns({
-  main,
-  other,
-  note,
-}: TwoRuns<ReadonlyMap<string, readonly Problem[]>>): ReadonlyMap<string, readonly Problem[]> {
-  const { file } = note.at;
-  return new Map([...main, ...other, [file, [note, ...(other.get(file) ?? [])]]]);
 }
 
 function filesOfHost(host: string, view: FolderView) {

@@ -209,6 +209,7 @@ export interface RecoveredWal {
 export class WalReader {
   readonly #owner: WalOwner;
   readonly #known: Log;
+  readonly #onRecord: ((record: WalRecord) => void) | undefined;
   #saved: Persistent = nothingSaved;
   #logFile = uncompactedLogFileBeginning;
   /** True if the next record must be a `StartRecord`, as the header says. */
@@ -233,7 +234,8 @@ export class WalReader {
    * If `known` has an identical entry, the reader takes that one. All nodes of a cluster live in one process.
    * Otherwise a node that starts again would keep a copy of every entry.
    */
-  constructor(owner: WalOwner, known: Log = emptyLog) {
+  constructor(owner: WalOwner, known: Log = emptyLog, onRecord?: (record: WalRecord) => void) {
+    this.#onRecord = onRecord;
     this.#owner = owner;
     this.#known = known;
   }
@@ -300,6 +302,7 @@ export class WalReader {
       this.#failure = { kind: "unsupported", line: this.#line };
     } else {
       this.#failure = this.#applyRecord(decoded.record);
+      if (this.#failure === undefined) this.#onRecord?.(decoded.record);
       this.#length = end;
     }
   }
@@ -416,7 +419,7 @@ function entryRecord({ n, write }: WalPosition, index: number, entry: Entry): En
   return session === undefined ? { ...record, command } : { ...record, command, session };
 }
 
-function entryFromRecord({ term, command, configuration, session }: EntryRecord): Entry {
+export function entryFromRecord({ term, command, configuration, session }: EntryRecord): Entry {
   if (configuration !== undefined) return { kind: "configuration", term, configuration };
   if (command === null) return { kind: "noOp", term };
   const entry = { kind: "command", term, command } as const;

@@ -1,3 +1,4 @@
 // The language server imports this file, so that its bundle has no sockets and no running nodes.
 
-export { originalTextFromWal } from "./written-text.ts";
+export { storageText } from "../raftos/raftos-format.ts";
+export { FolderWals, type NodeWal } from "./folder-wals.ts";

@@ -33,7 +33,7 @@ export function statementText(
     case "isCalled":
       return `${node} is called ${sanitizeForDisplay(said.name)}.`;
     case "stops":
-      return `${node} ${said.isExact ? "crashes" : "stops"}.`;
+      return `${node} ${said.isExact && said.isAbrupt ? "crashes" : "stops"}.`;
     case "follows":
       return `${node} ${said.isByTag ? "is" : "becomes"} a follower${inTerm}.`;
     case "seesNotLeading":

@@ -45,6 +45,8 @@ export interface Statement {
    * a form that the user has described is certain.
    */
   readonly isGuess: boolean;
+  /** Set if a guessed line says only that its node takes a role in one term. That term is not from a message. */
+  readonly isRoleChange?: true;
   readonly said: StatementContent | PartialContent;
 }
 
@@ -176,12 +178,18 @@ type Event =
       readonly handsOverTo?: string;
     }
   /** The node's process starts, for the first time or again. */
-  | { readonly kind: "starts"; readonly term: Term | null; readonly members?: readonly string[] }
+  | {
+      readonly kind: "starts";
+      readonly term: Term | null;
+      readonly members?: readonly string[];
+      /** Set if the program may have printed nothing when it was stopped, as our nodes did up to 0.7.0. */
+      readonly mayFollowStop?: true;
+    }
   /** The node has this name besides its id. Operators know the members of etcd by their names. */
   | { readonly kind: "isCalled"; readonly name: string }
   /**
    * The node's process ends. One that is killed prints nothing, but systemd may say that its end `isAbrupt`. Our own
-   * nodes print their crash themselves, so its time `isExact`.
+   * nodes print their crash or the stop of their cluster, so its time `isExact`.
    */
   | { readonly kind: "stops"; readonly isAbrupt?: true; readonly isExact?: true }
   /** `leader` is set if the line names the leader that the node follows from now on. */

@@ -1,9 +1,10 @@
+import type { Term } from "../../../raft/index.ts";
 import { readOutputLine, type ParsedOutputLine } from "../../text/index.ts";
 import { statementDefaults, type Statement, type StatementContent } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/timestamps.ts";
 
 /** Each line has the node's role. */
-export const raftLabKeywords = /leader|candidate|follower/;
+export const raftLabKeywords = /leader|candidate|follower|election now/;
 
 /** True for any line of our own node output, such as `node1.log`. */
 export function isRaftLabLine(line: string): boolean {
@@ -24,7 +25,7 @@ export function readRaftLabLine(line: string): Statement | null {
 function saidIn({ role, term, said }: ParsedOutputLine, line: string): StatementContent | null {
   switch (said.kind) {
     case "started":
-      return { kind: "starts", term };
+      return { kind: "starts", term, mayFollowStop: true };
     case "stopped":
       return { kind: "stops", isAbrupt: true, isExact: true };
     case "leads":
@@ -43,9 +44,7 @@ function saidIn({ role, term, said }: ParsedOutputLine, line: string): Statement
     case "stores":
       return { kind: "appends", index: said.last, term: null, command: null };
     case "other":
-      if (line.endsWith("| starts")) return { kind: "starts", term };
-      if (line.endsWith("| script ended")) return { kind: "stops" };
-      return line.endsWith("| becomes follower") ? { kind: "follows", term } : null;
+      return saidInSentence(line.split(" | ").slice(3).join(" | "), term);
     case "drops":
     case "wrote":
     case "logBegins":
@@ -53,4 +52,14 @@ function saidIn({ role, term, said }: ParsedOutputLine, line: string): Statement
     default:
       return said satisfies never;
   }
+}
+
+/** The whole sentence must fit, because a sentence about an entry may quote any text. */
+function saidInSentence(sentence: string, term: Term | null): StatementContent | null {
+  if (sentence === "starts") return { kind: "starts", term };
+  if (sentence === "script ended") return { kind: "stops" };
+  if (sentence === "stops with the cluster") return { kind: "stops", isExact: true };
+  if (sentence === "becomes follower") return { kind: "follows", term };
+  const handsOverTo = /^tells (\S{1,200}) to start an election now$/.exec(sentence)?.[1];
+  return handsOverTo === undefined ? null : { kind: "actsAsLeader", term, handsOverTo };
 }

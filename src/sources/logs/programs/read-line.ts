@@ -33,6 +33,8 @@ export function readStatement(
   if (taught !== undefined) return taught;
   // Without its record, a field lacks its time and its node.
   if (span.from === from && isJsonFieldBesideMessage(text, from)) return null;
+  // Our own output quotes entries, whose text may look like a line of any program.
+  if (isRaftLabLine(line)) return readRaftLabLine(line);
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
   if (isMongoLine(line))
     return (
@@ -74,7 +76,6 @@ const fieldsOfPrograms =
 
 /** A reader is given only the lines that contain one of its words. */
 const dialects = [
-  { words: raftLabKeywords, read: readRaftLabLine },
   { words: etcdKeywords, read: readEtcdLine },
   { words: hashicorpKeywords, read: readHashicorpLine },
   { words: kraftKeywords, read: readKraftLine },
@@ -94,6 +95,7 @@ export const prefilterKeywords: readonly RegExp[] = [
   ...studentKeywords,
   testerKeywords,
   mongoKeywords,
+  raftLabKeywords,
   ...dialects.map(({ words }) => words),
   // In an entry of `journalctl -o json`, the message may be an array of bytes, in which no word can be found.
   /ESSAGE":\[|ESSAGE" : \[/,

@@ -15,7 +15,7 @@ import { tokenizeSentence } from "../sentence-parser/tokens.ts";
  */
 export function guessStudentLineMeaning(
   line: string,
-): Pick<Statement, "node" | "ownTerm" | "said"> | null {
+): Pick<Statement, "node" | "ownTerm" | "said" | "isRoleChange"> | null {
   const sentence = parseStudentSentence(
     line.includes("%!") ? line.replaceAll(wrongVerb, " $1") : line,
   );
@@ -28,7 +28,21 @@ export function guessStudentLineMeaning(
     node: event?.node ?? sentence.writer?.text ?? null,
     ownTerm: sentence.ownTerm,
     said: isOfLeader && event?.node === undefined ? { ...said, isOfLeader } : said,
+    ...(isRoleChange(sentence) && { isRoleChange: true }),
   };
+}
+
+const ofMessages = "receive reply send requestvote appendentries heartbeat from higher".split(" ");
+
+function isRoleChange({ words, terms, isOfOutsider }: Sentence): boolean {
+  const hasOwnTerm =
+    terms.length === 1 && terms[0]?.owner !== "other" && terms[0]?.owner !== "past";
+  return (
+    hasOwnTerm &&
+    !isOfOutsider &&
+    containsAnyWord(words, "become") &&
+    !containsAnyWord(words, ...ofMessages)
+  );
 }
 
 const ofChange = new Set("higher term become step stop demote vote requestvote if".split(" "));

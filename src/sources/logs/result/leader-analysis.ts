@@ -233,7 +233,7 @@ function* analysisOf(
   const spans = indexPeriods(
     changes.map(({ from, millis }) => ({ from, millis: millis + lines.grain })),
   );
-  const isShutDown = endsWithShutdown(statements, leaderships.at(-1));
+  const isShutDown = endings.at(-1)?.isShutdown ?? endsWithShutdown(statements, leaderships.at(-1));
   const searches = leaderless.ofCluster.filter(
     (interval) => !spans.overlap(interval) && !(isShutDown && interval.endsWith === "log"),
   );
@@ -247,7 +247,7 @@ function* analysisOf(
     beginsInChange(statements, succession.claims[0]) ||
     restart !== undefined ||
     seen.length < searches.length ||
-    changes.length < leaderships.length - 1 ||
+    changes.length < endings.slice(0, -1).filter((ending) => !ending?.isShutdown).length ||
     (intervals.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
   yield;
   const failedCandidacies =
@@ -515,7 +515,8 @@ function changeOfLeader(facts: Facts): UnrankedFact {
   const { history, clues, endings } = facts;
   const changes = endings.flatMap((ending, row) => {
     // That a node is stopped at the end of its log is the usual way for a log to end.
-    const isShutdown = row === endings.length - 1 && ending?.kind === "stopped";
+    const isShutdown =
+      ending?.isShutdown ?? (row === endings.length - 1 && ending?.kind === "stopped");
     if (ending === null || isShutdown || (ending.isHandover && clues[row] === noClues)) return [];
     return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.min ?? 0) };
   });

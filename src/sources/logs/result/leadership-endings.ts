@@ -20,6 +20,8 @@ export interface LeadershipEnding {
   readonly kind: "crashed" | "silent" | "stopped" | "steppedDown" | "lostMajority" | "unknown";
   /** True if the leader gave up of its own accord, and the next one won at once. */
   readonly isHandover: boolean;
+  /** Set if our own cluster was stopped as a whole. Then no node misses a leader. */
+  readonly isShutdown?: true;
   /** The leadership ended between these times. `earliest` is null if no line shows that it had lasted. */
   readonly earliest: Millis | null;
   readonly latest: Millis;
@@ -143,7 +145,10 @@ export function leadershipEndingOf(
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
   const isHandover = isTransferred || isPrompt;
-  return { kind, isHandover, earliest, latest, noticed, evidence, leaderless };
+  const ending = { kind, isHandover, earliest, latest, noticed, evidence, leaderless };
+  const isShutdown =
+    kind === "stopped" && own?.at.said.kind === "stops" && own.at.said.isExact === true;
+  return isShutdown ? { ...ending, leaderless: null, isShutdown } : ending;
 }
 
 /** Whether the node still leads at the end of the logs; null if the lines leave it open. */
@@ -170,6 +175,7 @@ function announcedEnd(
   if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
     const node = sanitizeForDisplay(own.at.node);
     if (own.at.said.isExact) {
+      if (!own.at.said.isAbrupt) return { kind: "stopped", earliest: gaveUp, latest: gaveUp };
       const evidence = factOf(own.at, `${node} crashes`);
       return { kind: "crashed", earliest: gaveUp, latest: gaveUp, evidence };
     }
@@ -248,6 +254,8 @@ function unannouncedEnd(change: Change, lines: EndingContext): FoundEnding {
       evidence: factOf(at, sanitizeForDisplay(claim.leader) + text),
     };
   };
+  if (own?.at.said.kind === "starts" && own.at.said.mayFollowStop)
+    return { kind: "unknown", earliest, latest };
   if (isRestarted && !own.at.isGuess)
     return shown("crashed", own.at, " starts again, and no line shows its stop");
   const isSilent = silentSince < Infinity && own?.how !== "stopped";

@@ -5,6 +5,7 @@ import { checkAppliedEntries } from "./applied.ts";
 import { checkClockSkew } from "./clocks.ts";
 import { explainTesterFailures } from "./tester-failures.ts";
 import { checkElections } from "./elections.ts";
+import { checkGuessedTerms } from "./guessed-terms.ts";
 import { checkLeaders } from "./leaders.ts";
 import { checkLostEntries } from "./lost-entries.ts";
 import { reportSeveralClusters } from "./several-clusters.ts";
@@ -18,7 +19,13 @@ const unread: ProblemKind = { rule: "unknown-lines", severity: "information" };
 /** Rules that compare lines. Their findings depend on the strength of the evidence. */
 const weighedRules = [checkLeaders, checkVotes, checkTerms, checkAppliedEntries];
 /** Rules that report what a program says itself, or what is no error. */
-const otherRules = [checkElections, checkLostEntries, checkSlowness, checkClockSkew];
+const otherRules = [
+  checkElections,
+  checkGuessedTerms,
+  checkLostEntries,
+  checkSlowness,
+  checkClockSkew,
+];
 
 /** Checks the logs of other programs, one cluster after the other. */
 export function* checkLabLogs(

@@ -147,10 +147,15 @@ function doubtAboutNodes(
   return line === undefined ? null : `no line shows which node ${sanitizeForDisplay(line.node)} is`;
 }
 
-function hintTexts({ violation, doubt, more }: Hint): Pick<ProblemDetails, "fact" | "explanation"> {
+function hintTexts({
+  violation,
+  doubt,
+  more,
+}: Hint): Pick<ProblemDetails, "summary" | "fact" | "explanation"> {
   const elsewhere = more === 0 ? "" : ` (and ${counted(more, "more case", "more cases")})`;
   const advice = violation.at.isGuess ? " If that is wrong, describe it in raft-lines.json." : "";
   return {
+    summary: `It seems that ${violation.claim}.`,
     fact: `It seems that ${violation.claim}${elsewhere}, but ${doubt}.`,
     explanation: `${readingText(violation.at)}${advice}`,
   };

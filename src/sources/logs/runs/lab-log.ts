@@ -122,14 +122,22 @@ const linesLookedAt = 2_000;
 const minStatements = 2;
 
 /** True if the first lines of a text show that it is a log about Raft. */
-export function looksLikeRaftLog(text: string, forms: readonly LineForm[] = []): boolean {
+export function looksLikeRaftLog(
+  text: string,
+  forms: readonly LineForm[] = [],
+  countsGuesses = true,
+): boolean {
   if (unsupportedProgramOfLog(text) !== null) return true;
   let [at, found, isOfGroup] = [0, 0, false];
   for (let line = 0; line < linesLookedAt && at < text.length; line++) {
     const newline = text.indexOf("\n", at);
     const end = newline === -1 ? text.length : newline;
     const statement = readStatement(text, at, end, forms);
-    if (statement !== null && !notOfRaft.has(statement.said.kind)) {
+    if (
+      statement !== null &&
+      (countsGuesses || !statement.isGuess) &&
+      !notOfRaft.has(statement.said.kind)
+    ) {
       // A program also starts and stops if it does not use Raft.
       isOfGroup ||= statement.group !== everyGroup;
       if (++found >= minStatements && isOfGroup) return true;

@@ -11,7 +11,7 @@ import { kindsRequiringLeader, maxInitialTerm } from "./term-continuity.ts";
 // again, a second sign confirms it, and no node goes on with its old term.
 
 /** Without a line for so long, the program may have been ended. */
-const pause: Millis = 60_000;
+export const restartPause: Millis = 60_000;
 /** A quiet cluster that prints no terms may pause for minutes, but hardly for so long. */
 const longPause: Millis = 3_600_000;
 /** No candidate waits so long for its votes. */
@@ -59,13 +59,14 @@ export function mayContainNewRun(statements: readonly NodeStatement[]): boolean 
     if (term === null) return false;
     const isWin = each.said.kind === "leads";
     if (isWin && term > won.term) won = { term, time };
-    else if (isWin && time - won.time >= pause) return true;
+    else if (isWin && time - won.time >= restartPause) return true;
     terms.set(each.node, Math.max(term, own));
     return electing.has(each.said.kind) && isFarBack(term, Math.max(won.term, own));
   });
 }
 
-function isFarBack(term: Term, reached: Term): boolean {
+/** True if a new run may begin with this term. */
+export function isFarBack(term: Term, reached: Term): boolean {
   return term < reached && term <= Math.max(maxInitialTerm, reached / 2);
 }
 
@@ -176,7 +177,7 @@ class RunSoFar {
     const silence = (time ?? NaN) - (this.#time ?? NaN);
     if ((time ?? NaN) < (past.time ?? this.#time ?? NaN) - reorderToleranceMillis)
       return "clockGoesBack";
-    if (silence >= pause) return silence >= longPause ? "longPause" : "pause";
+    if (silence >= restartPause) return silence >= longPause ? "longPause" : "pause";
     if (at < past.weighed) return null;
     if (isAnyStart(each)) return "start";
     // A guess may take the term of another node for that of the writer, except in a candidacy or a win.

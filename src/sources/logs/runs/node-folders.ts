@@ -1,4 +1,5 @@
 import { addToGroup } from "../../../platform/index.ts";
+import { nodeInName } from "../../text/index.ts";
 import type { LabLog } from "./lab-log.ts";
 import { isStudentLog } from "./rotated-logs.ts";
 import { isAboutWriter } from "../lines/statement.ts";
@@ -97,7 +98,3 @@ function withoutNode(name: string, node: string): string | null {
   // A port.
   return /^\d{4,5}$/.test(name) && node.endsWith(name) ? "*" : null;
 }
-
-/** `s1` may be a server, but `s17` is rather a student or a seed. */
-const nodeInName =
-  /((?:node|server|peer|replica|member|host|instance|machine|^[ns](?![ _-]?\d\d))[ _-]?)(?:\d{1,5}|(?<=[ _-])[a-z]$)/i;

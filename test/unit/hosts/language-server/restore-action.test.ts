@@ -26,7 +26,10 @@ async function opened(t: TestContext, file: string) {
   await editor.show(uri, original, file.endsWith(".log") ? "raft-log" : "json");
 
   /** Types this text, and applies the quick fix; undefined if there is none. */
-  async function restored(text: string, source = "Raft Lab"): Promise<string | undefined> {
+  async function restored(
+    text: string,
+    { source = "Raft Lab", saves = true } = {},
+  ): Promise<string | undefined> {
     await editor.change(uri, { text });
     const context = { diagnostics: [{ range, source, message: "a problem" }] };
     const [action] = await editor.ask<CodeAction[]>("textDocument/codeAction", uri, {
@@ -34,10 +37,13 @@ async function opened(t: TestContext, file: string) {
       context,
     });
     if (action === undefined) return undefined;
-    assert.equal(action.command?.command, "raftLab.saveRestoredFile");
     const [change] = action.edit?.documentChanges ?? [];
     assert(TextDocumentEdit.is(change));
-    assert.deepEqual(action.command.arguments, [uri, Number(change.textDocument.version) + 1]);
+    const save = ["raftLab.saveRestoredFile", [uri, Number(change.textDocument.version) + 1]];
+    assert.deepEqual(
+      action.command && [action.command.command, action.command.arguments],
+      saves ? save : undefined,
+    );
     const edits = change.edits.filter((edit) => TextEdit.is(edit));
     return TextDocument.applyEdits(TextDocument.create(uri, "", 0, text), edits);
   }
@@ -61,9 +67,10 @@ test("the quick fix restores a log after any edit", async (t) => {
   const lines = original.split(/(?<=\n)/);
   const forged = original.replace('"x": 1', '"x": "🚀"');
   const dropped = lines.toSpliced(2, 1).join("");
-  for (const text of [forged, dropped, `${original}${lines.at(-1)}`, `${original}\n`, ""]) {
+  for (const text of [forged, dropped, `${original}\n`, ""]) {
     assert.equal(await restored(text), original);
   }
+  assert.equal(await restored(`${original}${lines.at(-1)}`, { saves: false }), original);
   assert.equal(await restored(forged.replaceAll("\n", "\r\n")), original.replaceAll("\n", "\r\n"));
 });
 
@@ -75,7 +82,7 @@ test("the quick fix restores a term and a vote", async (t) => {
 test("an untouched file, and the problem of another extension, get no quick fix", async (t) => {
   const { original, restored } = await opened(t, `${stem}.log`);
   assert.equal(await restored(original), undefined);
-  assert.equal(await restored("changed", "spelling"), undefined);
+  assert.equal(await restored("changed", { source: "spelling" }), undefined);
 });
 
 test("without an undamaged wal there is no quick fix, although two other logs agree", async (t) => {
@@ -86,7 +93,7 @@ test("without an undamaged wal there is no quick fix, although two other logs ag
   assert.equal(await restored("changed"), undefined);
 });
 
-test("after a snapshot, only the entries that the wal still has are restored", async (t) => {
+test("after a snapshot, earlier entries are restored only from a log with their checksum", async (t) => {
   const { folder, restored } = await opened(t, `${stem}.log`);
   const { cluster } = JSON.parse(await readFile(join(folder, "cluster.json"), "utf8"));
   const replaced = log("1: 1:x=1");
@@ -101,7 +108,10 @@ test("after a snapshot, only the entries that the wal still has are restored", a
     nextNumber: 0,
   });
   await writeFile(join(folder, `${stem}.wal`), wal);
-  assert.equal(await restored(log("1: 1:x=1 9:")), log("1: 1:x=1 2:"));
+  assert.equal(await restored(log("1: 1:x=1 9:"), { saves: false }), log("1: 1:x=1 2:"));
+  assert.equal(await restored(log("1: 1:x=7 2:")), log("1: 1:x=1 2:"));
+  for (const port of [8000, 8002])
+    await writeFile(join(folder, `127.0.0.1_${port}.log`), log("1: 1:x=7").padEnd(999, "\n"));
   assert.equal(await restored(log("1: 1:x=7 9:")), undefined);
 });
 
@@ -133,10 +143,7 @@ test("the wal explains a changed term and a deleted line, too", async (t) => {
   const { original, problemAfter } = await opened(t, `${stem}.log`);
   const lines = original.split(/(?<=\n)/);
   await problemAfter(lines.with(1, log("9:x=1")).join(""), /^node2 wrote x=1 here, in term 1\./);
-  await problemAfter(
-    lines.toSpliced(1, 1).join(""),
-    /Entry 2 is missing .* \.wal has another entry/,
-  );
+  await problemAfter(lines.toSpliced(1, 1).join(""), /Entry 2 is missing .* \.wal of node2/);
 });
 
 test("the error at a forged vote says which vote the node wrote", async (t) => {

@@ -1,4 +1,5 @@
 import { LabFolder } from "../../../../src/sources/files/index.ts";
+import type { NodeWal } from "../../../../src/sources/live/written/index.ts";
 import type { HoverPart, Problem } from "../../../../src/sources/text/index.ts";
 
 /** A folder of these files. */
@@ -107,3 +108,22 @@ export const members = JSON.stringify({
     address: `127.0.0.1:${7999 + number}`,
   })),
 });
+
+/** The wal of a node that has written this log. */
+export function walOf(text: string, more: Partial<NodeWal> = {}): NodeWal {
+  const votes = new Map([
+    [1, "127.0.0.1:8000"],
+    [3, "127.0.0.1:8001"],
+  ]);
+  return {
+    firstIndex: 1,
+    start: 0,
+    beginningIn: () => "",
+    text,
+    replaced: [],
+    votes,
+    term: 3,
+    isTorn: false,
+    ...more,
+  };
+}

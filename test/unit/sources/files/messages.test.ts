@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RuleFoundIn } from "../../../../src/rules/index.ts";
-import { nodeOutput, lab, log, members, one, two } from "./lab.ts";
+import { nodeOutput, lab, log, members, one, two, walOf } from "./lab.ts";
 
 // Tests the messages of the rules. Students must understand them when they see them for the first
 // time.
@@ -16,6 +16,12 @@ const examples: Readonly<Record<RuleFoundIn<"files">, Example>> = {
   "torn-line": ["", { [one.log]: `${entry}\n{"te` }],
   "blank-last-line": ["", { [one.log]: `${entry}\n\n` }, "malformed-line"],
   "entry-not-in-wal": ["", { [one.log]: log("1:1 1:2") }],
+  "differs-from-wal": ["", { [one.log]: log("1:9") }],
+  "term-never-falls": [
+    "Figure 2",
+    { "a.log": "[node1] became leader term=5\n[node1] became follower term=3\n" },
+    "term-decreases",
+  ],
   "missing-final-newline": ["", { [one.log]: entry }],
   "long-line": ["", { [one.log]: `${" ".repeat(1_100_000)}\n` }],
   "odd-number": ["", { [one.log]: '{"term": 1, "command": {"x": NaN}}\n' }],
@@ -156,7 +162,7 @@ function consul(text: string): string {
 for (const [rule, [section, files, code = rule]] of Object.entries(examples)) {
   test(`${rule} says in few sentences what it means, and where the paper says it`, () => {
     const folder = lab(files);
-    folder.setWalEnd(one.log, files[one.log] ?? "", { index: 1, term: 1 });
+    folder.setWals(new Map([["127.0.0.1_8000", walOf(log("1:1"))]]));
     const problems = [...folder.allProblems().values()].flat();
     const found = problems.filter((problem) => problem.rule === rule);
     assert(found.length > 0, JSON.stringify(problems.slice(0, 3)));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   fileKindOfName,
-  guessFileKindFromText,
+  identifyFile,
   nodeOfFileName,
   type FileKind,
 } from "../../../../src/sources/text/index.ts";
@@ -60,25 +60,25 @@ for (const [name, kind, node] of [
   });
 }
 
+const kindOf = (text: string) => identifyFile("some.log", text).kind;
+
 test("a text looks like what most of its first lines look like", () => {
-  assert.equal(guessFileKindFromText(log("1:1 1:2")), "log");
-  assert.equal(guessFileKindFromText('{"term":1,"command":{"x":1}}\r\n{"ter'), "log");
-  assert.equal(guessFileKindFromText(nodeOutput("1 leader LEADER IS NOW NODE 1")), "nodeOutput");
-  assert.equal(guessFileKindFromText("LEADER => None\nLEADER => 127.0.0.1:8001\n"), "nodeOutput");
+  assert.equal(kindOf(log("1:1 1:2")), "log");
+  assert.equal(kindOf('{"term":1,"command":{"x":1}}\r\n{"ter'), "log");
+  assert.equal(kindOf(nodeOutput("1 leader LEADER IS NOW NODE 1")), "nodeOutput");
+  assert.equal(kindOf("LEADER => None\nLEADER => 127.0.0.1:8001\n"), "nodeOutput");
   assert.equal(
-    guessFileKindFromText(
-      "Leader is now: None\nDone writing x\n Check the .log and .state_machine files!",
-    ),
+    kindOf("Leader is now: None\nDone writing x\n Check the .log and .state_machine files!"),
     "nodeOutput",
   );
 });
 
 test("a text of which only some lines look like ours is of another program", () => {
-  assert.equal(guessFileKindFromText(""), null);
-  assert.equal(guessFileKindFromText("\n\n"), null);
-  assert.equal(guessFileKindFromText('{"level": "info", "term": 1}\n'), null);
-  assert.equal(guessFileKindFromText(`starting\nlistening\n${log("1:1")}`), null);
-  assert.equal(guessFileKindFromText("?".repeat(10_000_000)), null);
+  assert.equal(kindOf(""), null);
+  assert.equal(kindOf("\n\n"), null);
+  assert.equal(kindOf('{"level": "info", "term": 1}\n'), null);
+  assert.equal(kindOf(`starting\nlistening\n${log("1:1")}`), null);
+  assert.equal(kindOf("?".repeat(10_000_000)), null);
 });
 
 test("a copy beside its file counts as another node's, whichever of the two came first", () => {

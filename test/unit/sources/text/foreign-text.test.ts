@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isLabTerminalText, isNodeLogInNameOnly } from "../../../../src/sources/text/index.ts";
+import { identifyFile } from "../../../../src/sources/text/index.ts";
 import { log, nodeOutput, one } from "../files/lab.ts";
+
+const isNodeLogInNameOnly = (name: string, text: string) =>
+  identifyFile(name, text).basis === "nameOnly";
+const isLabTerminalText = (text: string) => identifyFile("a.txt", text).basis === "excerpt";
 
 test("a web server's log has only the name of a node, but a damaged log has more", () => {
   for (const text of ['::1 "GET /?term=1" 200\n', '{"status": 200}\n']) {

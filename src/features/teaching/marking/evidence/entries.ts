@@ -106,7 +106,7 @@ function entriesOnAll(logs: readonly LogDocument[]) {
   const end = Math.min(...logs.map(endOf));
   let count = 0;
   let areEqual = true;
-  for (let index = 1; index < end; index++) {
+  for (let index = logs.some(({ shape }) => shape.firstIndex === 0) ? 0 : 1; index < end; index++) {
     const entries = logs.flatMap(({ shape }) => shape.entries[index - shape.firstIndex] ?? []);
     const [first, ...others] = entries;
     // If terms are equal but commands differ, somebody edited a file. The entry still counts here, because

@@ -59,21 +59,15 @@ export function checkFilesAgree(view: FolderView, problems: FolderProblems): Req
     return requirementUnchecked("There are fewer than two logs to compare.");
   if (logs.length === 0)
     return requirementUnchecked("All logs are empty, so there is nothing to compare.");
-  return requirementMet("The files of the nodes agree.");
+  return doubtIn(view, problems, "agree") ?? requirementMet("The files of the nodes agree.");
 }
 
 /** Whether the files show that a rule of Raft was broken. */
 export function checkRulesInFiles(view: FolderView, problems: FolderProblems): RequirementEvidence {
   const found = countedIn(view, problems, "rules") ?? unreadableLogFormatEvidence(view);
   if (found !== undefined) return found;
-  const hint = problems.findings.find(({ rule, at }) => {
-    const isOfLabLog = view.labLogs.some(({ file }) => file === at.file);
-    return isOfLabLog && penalizedRules[rule]?.against === "rules";
-  });
-  if (hint !== undefined) {
-    const { file, range } = hint.at;
-    return requirementUnchecked(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
-  }
+  const doubt = doubtIn(view, problems, "rules");
+  if (doubt !== undefined) return doubt;
   if (leaderHistoriesIn(view.labLogs).length > 0)
     return requirementMet("No line shows that a rule was broken.");
   if (view.logs.every(({ shape }) => shape.entries.length === 0)) {
@@ -82,6 +76,25 @@ export function checkRulesInFiles(view: FolderView, problems: FolderProblems): R
     );
   }
   return requirementMet("No file shows that a rule was broken.");
+}
+
+/** A finding in another program's log that is too weak to be an error. It leaves the requirement unchecked. */
+function doubtIn(
+  view: FolderView,
+  { findings }: FolderProblems,
+  against: Counting["against"],
+): RequirementEvidence | undefined {
+  const hint = findings.find(({ rule, at, certainty }) => {
+    if (penalizedRules[rule]?.against !== against) return false;
+    const isHere = ({ file }: { readonly file: string }) => file === at.file;
+    return (
+      (against === "rules" && view.labLogs.some(isHere)) ||
+      (certainty === "likely" && view.logs.some(isHere))
+    );
+  });
+  if (hint === undefined) return undefined;
+  const { file, range } = hint.at;
+  return requirementUnchecked(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
 }
 
 /** Problems that cost no points, but that the teacher may want to know. */

@@ -1,9 +1,5 @@
 import { textOfBytes } from "../../../../cluster/index.ts";
-import {
-  detectReportFormat,
-  guessFileKindFromText,
-  withLineFeeds,
-} from "../../../../sources/text/index.ts";
+import { detectReportFormat, identifyFile, withLineFeeds } from "../../../../sources/text/index.ts";
 import { isReportBackup } from "../file-types.ts";
 import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
 
@@ -18,8 +14,8 @@ export function detectContent(name: string, start: Uint8Array): DetectedContent 
   if (/^\s*\{\s*"rafttrace"/.test(text)) return { contentKind: "run" };
   if (/^\s*\{\s*"version"/.test(text) && text.includes('"puzzles"'))
     return { contentKind: "answers" };
-  const contentKind = guessFileKindFromText(text);
-  return contentKind === null ? {} : { contentKind };
+  const { kind, basis } = identifyFile("", text);
+  return basis === "text" && (kind === "log" || kind === "nodeOutput") ? { contentKind: kind } : {};
 }
 
 /** Word files and many other formats are zips, too, and must stay closed. */

@@ -1,5 +1,10 @@
 import { groupBy } from "../../../../platform/index.ts";
-import { fileKindOfName, nodeOfFileName } from "../../../../sources/text/index.ts";
+import {
+  fileKindOfName,
+  findDuplicateCopies,
+  findNodeInPath,
+  nodeOfFileName,
+} from "../../../../sources/text/index.ts";
 import { isOfEarlierAttempt } from "../group-submissions.ts";
 import { foldersWithNodes, isDiscardedFile } from "./node-folders.ts";
 import {
@@ -21,8 +26,14 @@ export interface GatheredFiles {
  */
 export function gatherNodeFiles(all: readonly SubmissionFile[]): GatheredFiles | undefined {
   const current = all.filter((file) => !isDiscardedFile(file) && !isOfEarlierAttempt(file.path));
+  const cluster = largestClusterOfLogs(current);
+  const nameOf = (file: SubmissionFile) => {
+    if (file.contentKind !== "log" || cluster.length === 0) return restoredName(file);
+    if (!cluster.includes(file)) return undefined;
+    return restoredName(file) ?? `${findNodeInPath(file.path)?.name}.raft.log`;
+  };
   const named = current.flatMap((file) => {
-    const name = restoredName(file);
+    const name = nameOf(file);
     return name === undefined ? [] : { file, name };
   });
   const folder = foldersWithNodes(current)[0]?.path ?? "";
@@ -36,11 +47,26 @@ export function gatherNodeFiles(all: readonly SubmissionFile[]): GatheredFiles |
     moves.flatMap(({ file, path }) => (path === file.path ? [] : [[path, file.path] as const])),
   );
   if (submittedPaths.size === 0 || hasEqualNames(chosen)) return undefined;
-  const others = current.filter((file) => restoredName(file) === undefined);
+  const others = current.filter((file) => nameOf(file) === undefined);
   return {
     files: [...others, ...moves.map(({ file, path }) => ({ ...file, path }))],
     submittedPaths,
   };
+}
+
+/** The logs whose paths differ only in the node. Empty if `restoredName` alone gives as many different logs. */
+function largestClusterOfLogs(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
+  const logs = files.filter(({ contentKind }) => contentKind === "log");
+  const copies = findDuplicateCopies(logs.map(({ path }) => path));
+  const ofNodes = logs.filter(
+    ({ path }) => !copies.has(path) && findNodeInPath(path) !== undefined,
+  );
+  const clusters = groupBy(ofNodes, ({ path }) => findNodeInPath(path)?.pattern);
+  const [largest = []] = [...clusters.values()].toSorted((one, other) => other.length - one.length);
+  const restored = logs.flatMap((file) => restoredName(file) ?? []);
+  const count = new Set(restored).size;
+  const hasBackups = count === largest.length && restored.length > count;
+  return largest.length > count || hasBackups ? largest : [];
 }
 
 function hasEqualNames(files: readonly { readonly name: string }[]): boolean {

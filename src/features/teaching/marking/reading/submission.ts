@@ -2,6 +2,7 @@ import { storyFolderName, textOfBytes, textOfUserFile } from "../../../../cluste
 import {
   fileKindOfName,
   findDuplicateCopies,
+  isLogByText,
   isNamedAsLog,
   withLineFeeds,
 } from "../../../../sources/text/index.ts";
@@ -145,8 +146,7 @@ async function readFolder(folder: NodeFolder, context: ReadContext): Promise<Rea
       `${joinSubmissionPath(folder.path, file)} seems to be from an earlier run, so it was left out.`,
     );
   }
-  const twoRuns = lab?.analysis().twoRuns;
-  if (twoRuns !== undefined) remarks.push(twoRuns.note.text);
+  remarks.push(...(lab?.analysis().groups?.notes ?? []).map(({ text }) => text));
   return { path: folder.path, texts, own, lab, problems, remarks };
 }
 
@@ -292,7 +292,11 @@ async function textsOf(
 function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): LabFolder | null {
   const lab = new LabFolder();
   lab.forms = forms;
-  for (const [name, text] of texts) lab.set(name, text, isLabFileName(name) ? undefined : "labLog");
+  for (const [name, text] of texts) {
+    // Such a log counts only if it earns more points, under the name that `gatherNodeFiles` gives it.
+    if (isLogByText(name, text)) continue;
+    lab.set(name, text, isLabFileName(name) ? undefined : "labLog");
+  }
   for (const log of lab.view().labLogs) if (!isLogOfRaft(log)) lab.delete(log.file);
   return lab.checked.length > 0 ? lab : null;
 }

@@ -297,7 +297,11 @@ async function readFolder(named: string, options: ReadSourceOptions): Promise<Re
         answers,
       );
     }
-    return withAnswers({ ...sourceOfFiles(lab, found.texts, remarks), clusterHistory }, answers);
+    const files = new Map(found.texts);
+    // An embedded file has no folder, and its name must tell the marking what it is.
+    for (const { isDetected, node, text } of lab.view().logs)
+      if (isDetected) files.set(`${node}.raft.log`, text);
+    return withAnswers({ ...sourceOfFiles(lab, files, remarks), clusterHistory }, answers);
   }
   const runs = (await readdir(named)).filter((name) => name.endsWith(".rafttrace")).toSorted();
   return answers === null || runs.length > 0 ? { kind: "noFiles", runs } : sourceOfAnswers(answers);

@@ -13,6 +13,7 @@ import {
 import type { Lab } from "../../../../commands/index.ts";
 import {
   checkFolderRequest,
+  detectedLogNotification,
   extractFirstLookText,
   firstLookRequest,
   highlightsChangedNotification,
@@ -38,6 +39,7 @@ export interface ServerOptions {
   readonly extension: ExtensionContext;
   readonly channel: LogOutputChannel;
   readonly lab: Lab;
+  readonly detection: { isDetected(document: TextDocument): boolean };
   readonly documents: DocumentSelector;
   /** Called when the server has crashed too often and is not started again. */
   readonly onGone: () => void;
@@ -48,6 +50,7 @@ export async function startLanguageServer({
   extension,
   channel,
   lab,
+  detection,
   documents,
   onGone,
 }: ServerOptions): Promise<LanguageServer> {
@@ -69,6 +72,12 @@ export async function startLanguageServer({
       }),
       middleware: {
         async didOpen(document, next) {
+          if (detection.isDetected(document)) {
+            // A server that has crashed gets all documents again when it has restarted.
+            client
+              .sendNotification(detectedLogNotification, { uri: document.uri.toString() })
+              .catch(() => {});
+          }
           const look = firstLook(document);
           if (look !== null) await requestFirstLook(client, look);
           if (look === null || !document.isClosed) return next(document);

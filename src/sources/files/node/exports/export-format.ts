@@ -1,5 +1,6 @@
+import { textOfBytes } from "../../../../cluster/index.ts";
 import { parseTimestampAt, timeInLine } from "../../../logs/index.ts";
-import { beginsAsLog, formatDetectionBytes } from "../../../text/index.ts";
+import { beginsAsLog, formatDetectionBytes, identifyFile } from "../../../text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";
 import type { FileNotice } from "../notice.ts";
 import { hasFields, type ExportRow, type RowSplitter, type RowsReader } from "./export-row.ts";
@@ -57,8 +58,10 @@ export async function detectExportFormat(
   };
 }
 
-/** True if a file that begins with these bytes may be a log, or an export of logs. */
+/** True if a file that begins with these bytes may be a printed log, or an export of logs. */
 export async function mayHoldLogs(name: string, start: Uint8Array): Promise<boolean> {
+  const { kind, basis } = identifyFile(name, textOfBytes(start.subarray(0, formatDetectionBytes)));
+  if (kind === "log" && basis === "text") return false;
   return (
     beginsAsLog(name, start) ||
     (/\.json$/i.test(name) && (await detectExportFormat(name, start)) !== null)

@@ -4,7 +4,7 @@ import { test, type TestContext } from "node:test";
 import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
 import { readNamedFiles } from "../../../../../src/sources/files/node/index.ts";
 import { visibleNamesIn } from "../../../../support/visible-names.ts";
-import { folderWith } from "../../support/class-fixtures.ts";
+import { folderWith, fullMarks } from "../../support/class-fixtures.ts";
 
 const sample = new URL("../../../../../samples/class/blue/", import.meta.url);
 const files = Object.fromEntries(
@@ -65,4 +65,24 @@ test("check reads a node's output with CR line ends as marking does", async (t) 
   const folder = await folderWith(t, { "node3.log": withCr(files["node3.log"] ?? "") });
   const { texts } = await readNamedFiles([`${folder}/node3.log`]);
   assert.equal(texts.get("node3.log"), files["node3.log"]);
+});
+
+test("logs that are known only by their text count if they earn more points", async (t) => {
+  const outputs = Object.fromEntries(
+    Object.entries(fullMarks).filter(([name]) => name.endsWith(".txt")),
+  );
+  const logsAs = (name: string, terms: readonly number[]) =>
+    Object.fromEntries(
+      ["a", "b", "c"].map((node) => [
+        name.replace("@", node),
+        terms.map((term) => `{"term": ${term}, "command": {"x": 1}}\n`).join(""),
+      ]),
+    );
+  for (const contents of [
+    { ...outputs, ...logsAs("replica-@.log", [1]) },
+    { ...outputs, ...logsAs("data/peer-@/raft.log", [1]) },
+    { ...fullMarks, ...logsAs("replica-@.log", [2, 1]) },
+  ]) {
+    assert.equal((await markSubmission(await folderWith(t, contents), defaultTask)).points, 10);
+  }
 });

@@ -38,9 +38,7 @@ function clientIn(t: TestContext, text = "") {
     return Promise.resolve({ stop: () => Promise.resolve() });
   };
   const client: unknown = Reflect.construct(LanguageClient, [
-    {},
-    { warn() {}, error() {} },
-    {},
+    { channel: { warn() {}, error() {} } },
     load,
   ]);
   assert(client instanceof LanguageClient);

@@ -4,7 +4,7 @@ import { log, nodeOutput } from "../../../sources/files/lab.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { detectedLanguage, isLanguageCertain, requestedLanguage } =
+const { detectedLanguage, requestedLanguage } =
   await import("../../../../../src/hosts/vscode/logs/log-language.ts");
 
 function ask(question: (document: never) => unknown, text: string, name = "some.log"): unknown {
@@ -24,30 +24,45 @@ test("a log is recognised if its first election comes after thousands of other l
     (role) => `${time} I | raft: a1a1a1a1a1a1a1a1 became ${role} at term 5\n`,
   );
   const text = `${time} I | mvcc: compact\n`.repeat(3000) + election.join("");
-  assert.equal(await ask(detectedLanguage, text), "raft-output");
+  assert.deepEqual(await ask(detectedLanguage, text), { language: "raft-output", isGuess: false });
   assert.equal(await ask(requestedLanguage, text), "raft-output");
 });
 
-test("only entries of raftos are read as a replicated log, where any other line is an error", async () => {
+test("only entries are read as a replicated log, where any other line is an error", async () => {
   for (const text of [
     "",
     "started\n",
     "GET /election/leader 200\n".repeat(3),
     '{"msg": "Slow query", "attr": {"term": 1, "command": {}}}\n',
-    '{"term": 1, "command": "set x 1"}\n',
   ]) {
     assert.equal(await ask(requestedLanguage, text), "raft-output", text);
     assert.equal(await ask(detectedLanguage, text), undefined, text);
   }
-  for (const text of [log("1:1"), `${log("1:1")}{"ter`, '{"command": {}, "term": 1}\n']) {
+  for (const text of [
+    log("1:1"),
+    `${log("1:1")}{"ter`,
+    '{"command": {}, "term": 1}\n',
+    '{"term": 1, "command": "set x 1"}\n',
+  ]) {
     assert.equal(await ask(requestedLanguage, text), "raft-log", text);
   }
 });
 
-test("a node's output needs no question in any folder, unless its name or its text is another's", () => {
-  const text = nodeOutput("1 follower LEADER => None");
-  assert.equal(ask(isLanguageCertain, text, "node1.log"), true);
-  assert.equal(ask(isLanguageCertain, text, "node1 (1).log"), false);
-  assert.equal(ask(isLanguageCertain, text, "pasted.log"), false);
-  assert.equal(ask(isLanguageCertain, "n1 becomes leader\n", "node1.log"), false);
+test("only guessed wording needs a question, and a copy of a node's output is no further node", async () => {
+  const output = nodeOutput("1 follower LEADER => None");
+  for (const [text, name, language, isGuess] of [
+    [output, "node1.log", "raft-account", false],
+    [output, "node1 (1).log", "raft-output", false],
+    [output, "pasted.log", "raft-output", false],
+    [log("1:1"), "node1.log", "raft-log", false],
+    [log("1:1").trim(), "raft.log", "raft-log", false],
+    [
+      "S1 becomes candidate in term 1\nS1 becomes leader in term 1\n",
+      "node1.log",
+      "raft-output",
+      true,
+    ],
+  ] as const) {
+    assert.deepEqual(await ask(detectedLanguage, text, name), { language, isGuess }, name);
+  }
 });

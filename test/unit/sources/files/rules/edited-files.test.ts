@@ -103,29 +103,6 @@ test("text before a node's first start, a long error and the prints of scripts g
 
 const longer = log("1:1 1:2 1:3 1:4");
 
-function withWalEnd(index: number, term: number, changed: Texts = {}) {
-  const folder = lab({ ...cluster, [two.log]: longer, ...changed });
-  folder.setWalEnd(two.log, longer, { index, term });
-  return folder;
-}
-
-test("entries past the end of the wal get one warning", () => {
-  assert.deepEqual(problemLabelsOfFolder(withWalEnd(2, 1)), [`${two.log}:3 entry-not-in-wal`]);
-});
-
-test("a follower may be ahead of its leader, with its wal or without one", () => {
-  assert.deepEqual(problemLabelsOfFolder(withWalEnd(4, 1)), []);
+test("a follower may be ahead of its leader", () => {
   assert.deepEqual(foundWith({ [two.log]: longer }), []);
-});
-
-test("entries that the wal has just replaced, or that another log has, were not added", () => {
-  assert.deepEqual(problemLabelsOfFolder(withWalEnd(3, 2)), []);
-  assert.deepEqual(problemLabelsOfFolder(withWalEnd(2, 1, { [three.log]: longer })), []);
-});
-
-test("a wal is never held against a newer text of its log", () => {
-  const folder = withWalEnd(4, 1);
-  folder.set(two.log, longer + log("1:5"));
-  folder.setWalEnd(two.log, longer, { index: 4, term: 1 });
-  assert.deepEqual(problemLabelsOfFolder(folder), []);
 });

@@ -115,9 +115,8 @@ for (const set of visibleNamesIn(fixtures).filter((name) => !name.endsWith(".txt
       for (const each of found) left.delete(each);
     }
     assert.deepEqual([...left], []);
-    // The sets e1 and e2 hold only sent messages and copies that a script kept. They have no files of
-    // nodes, so the command ends with 3.
-    const withoutError = /^e[12]_/.test(set) ? 3 : 0;
+    // The set e1 holds only sent messages. It has no entries, so the command ends with 3.
+    const withoutError = set.startsWith("e1_") ? 3 : 0;
     assert.equal(
       ended.code,
       serious.some(({ severity }) => severity === "error") ? 1 : withoutError,

@@ -372,7 +372,8 @@ suite("the logs of nodes", () => {
     const text = "S1 becomes candidate in term 1\nS1 becomes leader in term 1\n";
     const folder = await folderWith({ "asked.log": text, "second.log": text });
     await show(join(folder, "asked.log"));
-    await texts(".notification-toast");
+    await vscode.commands.executeCommand("notifications.showList");
+    await texts(".notifications-center .notification-list-item");
     await show(join(folder, "second.log"));
     await vscode.commands.executeCommand("notifications.showList");
     const shown = await texts(".notifications-center .notification-list-item");

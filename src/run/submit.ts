@@ -13,7 +13,7 @@ import {
   type NodeId,
   type Term,
 } from "../raft/index.ts";
-import { leaderIn, type Refusal } from "../trace/index.ts";
+import { leaderIn, type ClusterView, type Refusal } from "../trace/index.ts";
 import type { ActionOutcome } from "./outcomes.ts";
 import type { RunWatcher } from "./run-watcher.ts";
 
@@ -32,7 +32,7 @@ export interface SubmitRequest {
   readonly command: string;
   /** Cancels the submission. */
   readonly signal: AbortSignal;
-  /** If there is no leader, the submission waits this long for one. */
+  /** The submission waits this long for a leader. A pause does not count, and a slower speed stretches the time. */
   readonly timeoutMillis: number;
 }
 
@@ -67,7 +67,7 @@ export type SubmitResult =
   | { readonly kind: "cancelled" }
   /** No leader was elected within `timeoutMillis`. */
   | { readonly kind: "noLeader" }
-  /** There is no leader, and none can be elected while the cluster is paused. */
+  /** The cluster was already paused without a leader when the command was submitted. */
   | { readonly kind: "noLeaderWhilePaused" }
   | { readonly kind: "refused"; readonly reason: Refusal };
 
@@ -106,15 +106,15 @@ class Client {
   #indeterminateResult: SubmitResult | undefined;
   /** Set when a node has answered that the command was replaced. That matters more than a later refusal. */
   #replaced: SubmitResult | undefined;
-  /** The time at which the wait for a leader ends, on the clock of `performance.now`. */
-  #deadline: number;
+  /** The part of the timeout that is not used up. */
+  #remainingMillis: number;
 
   constructor(target: SubmitTarget, submission: SubmitRequest) {
     this.#target = target;
     this.#submission = submission;
     this.#session = target.sessions.begin();
     this.#node = submission.node;
-    this.#deadline = this.#newDeadline();
+    this.#remainingMillis = submission.timeoutMillis;
   }
 
   end(): void {
@@ -123,6 +123,8 @@ class Client {
 
   async submit(): Promise<SubmitResult> {
     const { watch } = this.#target;
+    if (this.#node === null && watch.view.paused && !hasLeader(watch.view))
+      return { kind: "noLeaderWhilePaused" };
     for (;;) {
       const obstacle = this.#node === null ? await this.#waitForLeader() : undefined;
       if (obstacle !== undefined) return this.#indeterminateResult ?? this.#replaced ?? obstacle;
@@ -164,7 +166,7 @@ class Client {
         this.#indeterminateResult = outcome;
         this.#node = null;
         // First another leader must be elected, so the wait begins anew.
-        this.#deadline = this.#newDeadline();
+        this.#remainingMillis = this.#submission.timeoutMillis;
         return undefined;
       case "answered":
         return await this.#handleResponse(outcome.answer, outcome.node);
@@ -189,57 +191,64 @@ class Client {
     if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
     if (response.kind === "superseded") {
       this.#replaced = { kind: "replaced", node };
-      this.#deadline = this.#newDeadline();
+      this.#remainingMillis = this.#submission.timeoutMillis;
     }
     if (response.kind === "notLeader" && this.#node !== null)
       return this.#replaced ?? { ...response, node };
-    if (next.kind === "end" || this.#isPastDeadline)
+    if (next.kind === "end" || this.#hasGivenUp)
       return this.#indeterminateResult ?? this.#replaced ?? rejectionResult(response);
-    if (next.kind === "again")
-      await this.#withDeadline((signal) => sleep(retryDelayMillis, signal));
+    if (next.kind === "again") await this.#waitBeforeRetry();
     return undefined;
   }
 
   /** Waits for a leader. Returns why there is none. */
   async #waitForLeader(): Promise<SubmitResult | undefined> {
     const { watch } = this.#target;
-    if (leaderIn(watch.view) === undefined) {
-      if (watch.view.paused) return { kind: "noLeaderWhilePaused" };
-      await this.#withDeadline((signal) =>
-        watch.until((view) => leaderIn(view) !== undefined, signal),
-      );
-    }
+    while (!hasLeader(watch.view) && !watch.isEnded && !this.#hasGivenUp)
+      await this.#waitAtCurrentPace();
     if (watch.isEnded) return { kind: "refused", reason: { kind: "stopped" } };
     if (this.#submission.signal.aborted) return { kind: "cancelled" };
-    return this.#isPastDeadline ? { kind: "noLeader" } : undefined;
+    return hasLeader(watch.view) ? undefined : { kind: "noLeader" };
   }
 
   get #canRetry(): boolean {
     return this.#target.history?.isObserved !== true;
   }
 
-  get #isPastDeadline(): boolean {
-    return this.#submission.signal.aborted || performance.now() >= this.#deadline;
+  get #hasGivenUp(): boolean {
+    return this.#submission.signal.aborted || this.#remainingMillis <= 0;
   }
 
-  /** If the cluster's time passes more slowly, an election takes longer, and the wait must be longer, too. */
-  #newDeadline(): number {
-    const { speed } = this.#target.watch.view;
-    return performance.now() + this.#submission.timeoutMillis / Math.min(1, speed);
-  }
-
-  /** Waits until the deadline at most. Most submissions need no wait, and so no timer. */
-  async #withDeadline(wait: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+  /** Waits until a node leads, the timeout is used up, or the user pauses, resumes or changes the speed. */
+  async #waitAtCurrentPace(): Promise<void> {
+    const { watch } = this.#target;
+    const pace = timeoutPace(watch.view);
+    const began = performance.now();
     await withChildSignal(this.#submission.signal, async (signal, stop) => {
-      const timer = setTimeout(() => {
-        // A timer can be a little early on this clock.
-        this.#deadline = Math.min(this.#deadline, performance.now());
-        stop();
-      }, this.#deadline - performance.now());
-      await wait(signal);
+      const timer = pace === 0 ? undefined : setTimeout(stop, this.#remainingMillis / pace);
+      await watch.until((view) => hasLeader(view) || timeoutPace(view) !== pace, signal);
       clearTimeout(timer);
+      if (signal.aborted) this.#remainingMillis = 0;
+      else this.#remainingMillis -= (performance.now() - began) * pace;
     });
   }
+
+  async #waitBeforeRetry(): Promise<void> {
+    const { watch } = this.#target;
+    const { signal } = this.#submission;
+    await sleep(retryDelayMillis, signal);
+    await watch.until(({ paused }) => !paused, signal);
+    this.#remainingMillis -= retryDelayMillis * timeoutPace(watch.view);
+  }
+}
+
+function hasLeader(view: ClusterView): boolean {
+  return leaderIn(view) !== undefined;
+}
+
+/** How fast the timeout is used up. A high speed does not shorten it, because the user needs time to restart a node. */
+function timeoutPace({ paused, speed }: ClusterView): number {
+  return paused ? 0 : Math.min(1, speed);
 }
 
 /**

@@ -11,6 +11,7 @@ import type { ActionOutcome } from "../../run/index.ts";
 import type { Refused } from "../host/command-results.ts";
 import { showOutputAction, type Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
+import { refuseWithoutLeader } from "./refuse-without-leader.ts";
 
 /** The actions that have no response: they are carried out or not. */
 export type ClusterControlAction = Exclude<Action, { readonly kind: "submit" | "read" }>;
@@ -46,13 +47,14 @@ export async function performAll(
 /** If an action has failed, tells the user why and returns the reason. */
 export function reportActionFailure(
   outcome: ActionOutcome,
-  { format, history }: RunningCluster,
+  { format, history, watch }: RunningCluster,
   host: Host,
 ): Refused | undefined {
   switch (outcome.kind) {
     case "done":
       return undefined;
     case "refused":
+      if (outcome.reason.kind === "noLeader") return refuseWithoutLeader(watch.view, host);
       return host.refuse(refusalText(outcome.reason, format));
     case "stopped":
       return host.refuse(refusalText({ kind: "stopped" }, format));

@@ -15,6 +15,7 @@ import type { Panel } from "../lab/panel.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { showsPresentOf } from "../lab/shows-present.ts";
 import { isCrashedNode, isRunningNode, pickNode, resolveNodeId } from "./node-choice.ts";
+import { refuseWithoutLeader } from "./refuse-without-leader.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const timeoutMillis = 10_000;
@@ -83,11 +84,13 @@ async function submitAndWait(
   const ending = new AbortController();
   const end = () => ending.abort();
   void result.then(end, end);
+  const isShown = () => isWatched() && isInSomeLog(command, running);
   if (running.watch.view.paused) await offerResume(ending.signal, running, host);
+  void offerResumeAtEachPause(isShown, ending.signal, running, host);
   do {
     await sleep(progressDelayMillis, ending.signal);
     if (ending.signal.aborted) return result;
-  } while (isWatched() && isInSomeLog(command, running));
+  } while (running.watch.view.paused || isShown());
   return host.withProgress(host.t("Submitting an entry: it is not committed yet"), (signal) => {
     if (signal.aborted) cancelling.abort();
     signal.addEventListener("abort", () => cancelling.abort());
@@ -102,6 +105,21 @@ function isInSomeLog(command: string, { watch }: RunningCluster): boolean {
       (entry) => entry.kind === "command" && entry.command === command,
     ),
   );
+}
+
+/** A user who pauses to look at the entry on the panel needs no notification. */
+async function offerResumeAtEachPause(
+  isShown: () => boolean,
+  ended: AbortSignal,
+  running: RunningCluster,
+  host: Host,
+): Promise<void> {
+  const { watch } = running;
+  // Most submissions end sooner. Thousands of them must not all listen to every event.
+  await sleep(refusalMillis, ended);
+  while (!ended.aborted && (await watch.until(({ paused }) => paused && !isShown(), ended))) {
+    await offerResume(ended, running, host);
+  }
 }
 
 /** Ends when the cluster resumes, or the submission ends. */
@@ -193,7 +211,7 @@ function validate(text: string, host: Host): TextValidation {
   const parsed = parseCommand(entryFromInput(text));
   switch (parsed.kind) {
     case "command": {
-      const message = host.t("Stored as {0}", valueText(parsed.command, 200));
+      const message = host.t("Will be stored as {0}", valueText(parsed.command, 200));
       return { isAcceptable: true, message: { message, severity: "information" } };
     }
     case "empty":
@@ -327,12 +345,8 @@ function reportSubmitResult(
         ),
       );
     case "noLeaderWhilePaused":
-      return host.refuse(
-        host.t("There is no leader, and none will be elected while the cluster is paused."),
-        { label: host.t("Resume"), command: "raftLab.resumeCluster" },
-      );
     case "noLeader":
-      return host.refuse(refusalText(submitted, format), ...restartActions(running, host));
+      return refuseWithoutLeader(running.watch.view, host);
     case "refused":
       return host.refuse(refusalText(submitted.reason, format));
     default:

@@ -42,3 +42,5 @@ export type { LeaderSpan, Mark, MarkKind, RoleSpan, TestSpan, Timeline } from ".
 export { NewestEvents } from "./newest-events.ts";
 export { liveRetention } from "./retention.ts";
 export type { DatedReplacement } from "./replacement-history.ts";
+export { lacksMajority } from "./event-annotations.ts";
+export { canRoundTripToQuorum, hasVoters } from "./reachability.ts";

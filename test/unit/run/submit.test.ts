@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import type { ActionOutcome } from "../../../src/run/outcomes.ts";
 import { submit, type SubmitRequest, type SubmitResult } from "../../../src/run/submit.ts";
 import { RunWatcher } from "../../../src/run/run-watcher.ts";
@@ -93,6 +94,40 @@ test("while time stands still nobody waits for a leader", async () => {
   const { watch, give, seq } = cluster(committed);
   watch.take({ seq: seq(), time: 9, node: null, kind: "paused", action: "a" });
   assert.deepEqual(await give({}), { kind: "noLeaderWhilePaused" });
+});
+
+for (const change of [{ kind: "paused" }, { kind: "speedSet", speed: 0.1 }] as const) {
+  test(`an entry that waits for a leader outlasts its timeout after the event ${change.kind}`, async (context) => {
+    context.mock.timers.enable({ apis: ["setTimeout"] });
+    const { watch, lead, give, seq } = cluster(committed);
+    const given = give({ timeoutMillis: 60_000 });
+    watch.take({ seq: seq(), time: 9, node: null, action: "a", ...change });
+    await setImmediate();
+    context.mock.timers.tick(120_000);
+    await setImmediate();
+    lead("n2");
+    assert.equal((await given).kind, "committed");
+  });
+}
+
+test("after a pause, the timeout goes on", async () => {
+  const { watch, give, seq } = cluster(committed);
+  const given = give({ timeoutMillis: 20 });
+  watch.take({ seq: seq(), time: 9, node: null, kind: "paused", action: "a" });
+  await setImmediate();
+  watch.take({ seq: seq(), time: 9, node: null, kind: "resumed", action: "b" });
+  assert.deepEqual(await given, { kind: "noLeader" });
+});
+
+test("an entry whose leader crashes during a pause waits for the next leader", async () => {
+  const { watch, lead, give, seq } = cluster({ kind: "unanswered", node: "n1" }, committed);
+  lead("n1");
+  const given = give({});
+  watch.take({ seq: seq(), time: 9, node: null, kind: "paused", action: "a" });
+  watch.take({ seq: seq(), time: 9, node: "n1", kind: "crashed", unsaved: 0, action: null });
+  await setImmediate();
+  lead("n2", 2);
+  assert.equal((await given).kind, "committed");
 });
 
 test("who has stopped leading has not taken the entry, so it is given to the next", async () => {

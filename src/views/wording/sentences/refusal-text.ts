@@ -12,9 +12,7 @@ export function refusalText(reason: Refusal, format: FormatContext): string {
     case "alreadyRunning":
       return format.t("{0} is already running.", format.nameOf(reason.node));
     case "noLeader":
-      return format.t(
-        "There is no leader to accept the entry. A leader can be elected once a majority of the nodes is running.",
-      );
+      return format.t("There is no leader to accept the request.");
     case "tooLong":
       return format.t("The entry is too long. The limit is {0} characters.", reason.limit);
     case "badCommand":

@@ -114,6 +114,40 @@ async function withLeader(context: TestContext) {
   return { host, run, stored, follower: leader.id === "n1" ? "n2" : "n1" };
 }
 
+/** A simulation that is too slow to elect a leader during a test. */
+async function withoutLeader(context: TestContext) {
+  const scripted = scriptedContext(context);
+  await scripted.run("raftLab.startSimulation", { size: 3, seed: 7, speed: 0.01 });
+  await until("three nodes", () => scripted.lab.running?.watch.view.nodes.size === 3);
+  return scripted;
+}
+
+test("a pause during an election offers Resume, and the waiting entry is then committed", async (context) => {
+  const { host, run } = await withoutLeader(context);
+  const result = run("raftLab.submitEntry", "y=2");
+  await setImmediate();
+  await run("raftLab.pauseCluster");
+  await until("the offer", () => host.shown.find(({ text }) => text.includes("entry waits")));
+  await run("raftLab.setSpeed", 100);
+  await run("raftLab.resumeCluster");
+  assert.match(JSON.stringify(await result), /"index":2,/);
+});
+
+test("without a leader, a refusal gives the reason that holds at that moment", async (context) => {
+  const { host, run } = await withoutLeader(context);
+  for (const [command, argument, reason, choices] of [
+    ["raftLab.crashNode", "n1", /no leader yet/, []],
+    ["raftLab.pauseCluster", undefined, /while the cluster is paused/, ["Resume"]],
+    ["raftLab.isolateNode", "n2", /no node can reach a majority/, ["Heal Everything"]],
+    ["raftLab.crashNode", "n2", /once a majority of the nodes is running/, ["Restart Node"]],
+  ] as const) {
+    await run(command, argument);
+    await run("raftLab.readValue", { name: "x" });
+    assert.match(host.shown.at(-1)?.text ?? "", reason);
+    assert.deepEqual(host.shown.at(-1)?.choices, choices);
+  }
+});
+
 test("a JSON object in the box is the command, but a program's text stays a string", async (context) => {
   const { host, run, stored } = await withLeader(context);
   for (const text of ['{"data_id": 2}', ' {"a":"b=c","n":1.0} ', "x={}"]) {

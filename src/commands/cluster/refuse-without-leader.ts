@@ -1,0 +1,30 @@
+import { canRoundTripToQuorum, hasVoters, lacksMajority } from "../../run/history/index.ts";
+import type { ClusterView } from "../../trace/index.ts";
+import type { Refused } from "../host/command-results.ts";
+import type { Host } from "../host/host.ts";
+import { isRunningNode } from "./node-choice.ts";
+
+/** Says why the cluster has no leader at this moment, and offers the command that removes the cause. */
+export function refuseWithoutLeader(view: ClusterView, host: Host): Refused {
+  const { t } = host;
+  const running = [...view.nodes.values()].filter(isRunningNode);
+  if (running.every((node) => lacksMajority(node, view))) {
+    return host.refuse(
+      t("There is no leader. A leader can be elected once a majority of the nodes is running."),
+      { label: t("Restart Node"), command: "raftLab.restartNode" },
+    );
+  }
+  if (running.every((node) => hasVoters(node) && !canRoundTripToQuorum(view, node))) {
+    return host.refuse(t("There is no leader, and no node can reach a majority."), {
+      label: t("Heal Everything"),
+      command: "raftLab.healEverything",
+    });
+  }
+  if (view.paused) {
+    return host.refuse(
+      t("There is no leader, and none will be elected while the cluster is paused."),
+      { label: t("Resume"), command: "raftLab.resumeCluster" },
+    );
+  }
+  return host.refuse(t("There is no leader yet. Try again when a node has won an election."));
+}

@@ -165,7 +165,8 @@ function hasCaughtUp(
   const { nodes } = part.history.moment(seq).view;
   const own = nodes.get(node);
   if (own === undefined || lastIndex(own.log) < index) return false;
-  const witness = [...nodes.values()].find(({ commitIndex }) => commitIndex >= index);
+  const { furthest } = part.history.episodesAt(seq);
+  const witness = [...nodes.values(), furthest].find(({ commitIndex }) => commitIndex >= index);
   const theirs = witness
     ? termAt(witness.log, index)
     : index === part.committedBefore

@@ -1,6 +1,6 @@
 import type { Member } from "../../../cluster/index.ts";
 import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
-import { maxCommitIndex, type History } from "../../../run/history/index.ts";
+import { type History } from "../../../run/history/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { timeText, type Translate } from "../../../views/wording/index.ts";
 
@@ -58,10 +58,9 @@ export function toReportedParts(
       namesRun,
     };
     offset += history.count + 1;
-    for (const { commitIndex, log } of history.moment(reported.to).view.nodes.values()) {
-      if (commitIndex <= committedBefore) continue;
+    const { commitIndex, log } = history.episodesAt(reported.to).furthest;
+    if (commitIndex > committedBefore)
       [committedBefore, committedTerm] = [commitIndex, termAt(log, commitIndex)];
-    }
     return reported;
   });
 }
@@ -106,10 +105,10 @@ export interface KnownCommit {
   readonly known: CommitVisibility;
 }
 
-/** The nodes of a cluster that was started again know no commit until they have a leader. The earlier parts show it. */
+/** A node forgets its commit index when it restarts. So the earlier moments and the earlier parts count, too. */
 export function commitAt({ part, seq }: PartMoment): KnownCommit {
   const { history, committedBefore, gaps } = part;
-  const own = maxCommitIndex(history.moment(seq));
+  const own = history.episodesAt(seq).furthest.commitIndex;
   const index = Math.max(own, committedBefore);
   if (history.isObserved) return { index, known: "notAtAll" };
   const mayBeMore = gaps > 0 && (own === 0 || own < committedBefore);

@@ -70,7 +70,7 @@ function submittedUpTo(index: LogIndex, { history, last, to }: ReportDetails): n
   const nodes = [...history.moment(to).view.nodes.values()];
   // After a start of the cluster, no node knows yet what is committed.
   const witness =
-    nodes.find(({ commitIndex }) => commitIndex >= index) ??
+    [...nodes, history.episodesAt(to).furthest].find(({ commitIndex }) => commitIndex >= index) ??
     nodes.find(({ log }) => termAt(log, index) === last.committedTerm);
   return witness === undefined ? null : submittedCount(witness.log, index);
 }

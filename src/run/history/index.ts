@@ -17,7 +17,6 @@ export {
   type WonElection,
 } from "./episodes/episode.ts";
 export type { Episodes } from "./episodes/episodes.ts";
-export { holdsCommitted } from "./episodes/restarts.ts";
 export { firstIndexAfter } from "./sliding-list.ts";
 export { History, type HistoryOptions } from "./history.ts";
 export type { JourneyEnd, MessageJourney } from "./message-journeys.ts";

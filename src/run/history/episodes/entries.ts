@@ -12,7 +12,7 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../../trace/index.ts";
-import { canRoundTripToQuorum } from "../reachability.ts";
+import { canRoundTrip, canRoundTripToQuorum } from "../reachability.ts";
 import {
   createEventGroup,
   eventTimeOf,
@@ -32,7 +32,12 @@ export function episodesAfterSubmit(
   const { first, entries, time, seq } = event;
   const [entry] = entries;
   if (entry === undefined) return episodes;
-  const end = { last: first + entries.length - 1, lastTime: time, committedAt: null };
+  const end = {
+    last: first + entries.length - 1,
+    lastTime: time,
+    committedAt: null,
+    copiesAtCommit: null,
+  };
   const latest = episodes.at(-1);
   const follows =
     latest?.kind === "entries" && latest.entry.term === entry.term && latest.last + 1 === first;
@@ -50,7 +55,8 @@ export function episodesAfterSubmit(
 export function episodesAfterCommit(
   episodes: readonly Episode[],
   event: TraceEvent,
-  { log, commitIndex }: NodeView,
+  { id, log, commitIndex }: NodeView,
+  view: ClusterView,
 ): readonly Episode[] {
   return episodes.map((episode) => {
     if (episode.kind !== "entries" || episode.isSuperseded || countUncommitted(episode) === 0)
@@ -58,8 +64,25 @@ export function episodesAfterCommit(
     const held = Math.min(countHeldEntries(log, episode), commitIndex - episode.first + 1);
     const isSuperseded = (termAt(log, commitIndex) ?? 0) > episode.entry.term;
     const after = { ...episode, committed: Math.max(episode.committed, held), isSuperseded };
-    return countUncommitted(after) === 0 ? { ...after, committedAt: eventTimeOf(event) } : after;
+    if (countUncommitted(after) > 0) return after;
+    return {
+      ...after,
+      committedAt: eventTimeOf(event),
+      copiesAtCommit: copiesAtCommit(after, id, view),
+    };
   });
+}
+
+/** In a healthy cluster, the last copies are on their way. A count would look like a fault. */
+function copiesAtCommit(
+  { last, entry }: EntriesEpisode,
+  leader: NodeId,
+  view: ClusterView,
+): EntriesEpisode["copiesAtCommit"] {
+  const nodes = [...view.nodes.values()];
+  const lacking = nodes.filter(({ log }) => termAt(log, last) !== entry.term);
+  if (lacking.every(({ id }) => canRoundTrip({ view }, leader, id))) return null;
+  return { count: nodes.length - lacking.length, of: nodes.length };
 }
 
 /** Adds an event to the episodes of the entries that `log` has from one index to another. */

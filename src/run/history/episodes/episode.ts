@@ -7,6 +7,7 @@ export type Episode =
   | WonElection
   | ElectionSeries
   | RestartEpisode
+  | CatchUpEpisode
   | SimpleEpisode;
 
 /** The moment after an event, and the time of that event. */
@@ -33,6 +34,8 @@ export interface EntriesEpisode extends EventGroup {
   readonly committed: number;
   /** When the last of them was committed; null until then. */
   readonly committedAt: EventTime | null;
+  /** How many nodes had them at that time. Null unless a fault kept them from a node. */
+  readonly copiesAtCommit: { readonly count: number; readonly of: number } | null;
   /** An entry of a newer term is committed, so no more of these can be. */
   readonly isSuperseded: boolean;
 }
@@ -72,10 +75,18 @@ export interface RestartEpisode extends EventGroup {
   readonly kind: "restart";
   readonly node: NodeId;
   /** The last entry that was committed when the node restarted. */
-  readonly target: { readonly index: LogIndex; readonly term: Term };
-  readonly log: "complete" | "behind" | "caughtUp";
+  readonly target: LogIndex;
+  /** The node lacked that entry. */
+  readonly wasBehind: boolean;
   /** The node has applied the target, or is down again. */
   readonly isOver: boolean;
+}
+
+/** A node that was down or cut off has got all committed entries, which end at `index`. */
+export interface CatchUpEpisode extends EventGroup {
+  readonly kind: "catchUp";
+  readonly node: NodeId;
+  readonly index: LogIndex;
 }
 
 /** One event, or several of one kind that came together, such as the cuts of both directions of a link. */

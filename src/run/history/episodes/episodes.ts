@@ -1,3 +1,4 @@
+import type { NodeId } from "../../../raft/index.ts";
 import {
   unstartedNodeView,
   type ClusterEvent,
@@ -7,6 +8,7 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../../trace/index.ts";
+import { canRoundTrip } from "../reachability.ts";
 import {
   episodesAfterCandidacy,
   episodesAfterElectionEvent,
@@ -20,7 +22,7 @@ import {
   findPendingEntries,
 } from "./entries.ts";
 import { createEventGroup, maxEpisodeEvents, withEventAdded, type Episode } from "./episode.ts";
-import { createRestartEpisode, episodesAfterCatchUp } from "./restarts.ts";
+import { createRestartEpisode, episodesAfterCatchUp, holdsAllCommitted } from "./restarts.ts";
 
 /**
  * The newest episodes at one moment. The value never changes, so it knows nothing of later events. Episodes
@@ -32,6 +34,8 @@ export interface Episodes {
   readonly view: ClusterView;
   /** The node with the highest commit index ever, as it was then. A restart makes a node forget that index. */
   readonly furthest: NodeView;
+  /** The nodes that have missed committed entries because of a fault, and have not caught up. */
+  readonly behind: readonly NodeId[];
 }
 
 /** Older episodes stay only while a log has uncommitted entries of theirs. */
@@ -42,6 +46,7 @@ const mergeWindowMillis = 100;
 export function initialEpisodes(view: ClusterView): Episodes {
   return {
     list: [],
+    behind: [],
     view,
     furthest: [...view.nodes.values()].reduce(maxByCommitIndex, unstartedNodeView("")),
   };
@@ -56,7 +61,33 @@ export function episodesAfter(before: Episodes, event: TraceEvent, view: Cluster
       : afterNodeEvent(before, event, node ?? unstartedNodeView(event.node), view);
   if (all === before.list && view === before.view) return before;
   const list = all.length > before.list.length ? withoutOldest(all, view) : all;
-  return { list, view, furthest: maxByCommitIndex(before.furthest, node) };
+  const after = { ...before, list, view, furthest: maxByCommitIndex(before.furthest, node) };
+  return node === undefined ? after : withCatchUps(after, event, node);
+}
+
+/** Notes the nodes that fall behind, and adds an episode when one of them has caught up. */
+function withCatchUps(episodes: Episodes, event: TraceEvent, node: NodeView): Episodes {
+  const { list, view, furthest, behind } = episodes;
+  const withBehind = (nodes: readonly NodeView[]) => {
+    const added = nodes.filter(
+      (each) => !behind.includes(each.id) && !holdsAllCommitted(each, furthest),
+    );
+    return { ...episodes, behind: [...behind, ...added.map(({ id }) => id)] };
+  };
+  if (event.kind === "started") return withBehind([node]);
+  if (event.kind === "committed" && node === furthest)
+    return withBehind(
+      [...view.nodes.values()].filter(({ id }) => !canRoundTrip({ view }, node.id, id)),
+    );
+  const hasGrown = event.kind === "appended" || event.kind === "restored";
+  if (!hasGrown || !behind.includes(node.id) || !holdsAllCommitted(node, furthest)) return episodes;
+  const catchUp: Episode = {
+    ...createEventGroup(event),
+    kind: "catchUp",
+    node: node.id,
+    index: furthest.commitIndex,
+  };
+  return { ...episodes, list: [...list, catchUp], behind: behind.filter((id) => id !== node.id) };
 }
 
 function maxByCommitIndex(one: NodeView, other: NodeView | undefined): NodeView {
@@ -112,7 +143,7 @@ function afterNodeEvent(
     }
     case "committed": {
       const decided =
-        event.index > furthest.commitIndex ? episodesAfterCommit(list, event, node) : list;
+        event.index > furthest.commitIndex ? episodesAfterCommit(list, event, node, view) : list;
       const from = (old?.commitIndex ?? 0) + 1;
       return episodesAfterLogEvent(
         episodesAfterCatchUp(decided, event, node),

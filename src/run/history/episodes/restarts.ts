@@ -1,4 +1,4 @@
-import { termAt, type Log } from "../../../raft/index.ts";
+import { termAt } from "../../../raft/index.ts";
 import type { NodeView, TraceEvent } from "../../../trace/index.ts";
 import { createEventGroup, withEventAdded, type Episode, type RestartEpisode } from "./episode.ts";
 
@@ -8,16 +8,14 @@ export function createRestartEpisode(
   node: NodeView,
   furthest: NodeView,
 ): RestartEpisode {
-  const index = furthest.commitIndex;
-  const target = { index, term: termAt(furthest.log, index) ?? 0 };
-  const log = holdsCommitted(node.log, target) ? "complete" : "behind";
+  const target = furthest.commitIndex;
   return {
     ...createEventGroup(event),
     kind: "restart",
     node: node.id,
     target,
-    log,
-    isOver: node.lastApplied >= index,
+    wasBehind: !holdsAllCommitted(node, furthest),
+    isOver: node.lastApplied >= target,
   };
 }
 
@@ -31,15 +29,14 @@ export function episodesAfterCatchUp(
   const restart = episodes[at];
   if (restart?.kind !== "restart" || restart.isOver) return episodes;
   if (node.life.kind !== "running") return episodes.with(at, { ...restart, isOver: true });
-  const hasCaughtUp = restart.log === "behind" && holdsCommitted(node.log, restart.target);
   return episodes.with(at, {
     ...withEventAdded(restart, event),
-    log: hasCaughtUp ? "caughtUp" : restart.log,
-    isOver: node.lastApplied >= restart.target.index,
+    isOver: node.lastApplied >= restart.target,
   });
 }
 
-/** Whether a log, or the snapshot before it, has an entry that is committed. */
-export function holdsCommitted(log: Log, { index, term }: RestartEpisode["target"]): boolean {
-  return index <= log.start || termAt(log, index) === term;
+/** Whether a node's log, or the snapshot before it, has all entries that `furthest` has committed. */
+export function holdsAllCommitted({ log }: NodeView, furthest: NodeView): boolean {
+  const index = furthest.commitIndex;
+  return index <= log.start || termAt(log, index) === termAt(furthest.log, index);
 }

@@ -2,21 +2,20 @@ import { namesOrCount, type Translate } from "../../wording/index.ts";
 import type { EntryTally, NodePicture, PanelPicture } from "../protocol/protocol.ts";
 import { nodeNameLookup } from "./node-status.ts";
 
-/** Says what has become of the submitted entries: `x=1 is committed.` Empty if nothing is known. */
-export function submittedEntriesNote(
+/** Says what has become of the submitted entries: `x=1 is committed.` A note is empty if nothing is known. */
+export function submittedEntriesNotes(
   picture: PanelPicture,
   leader: NodePicture | undefined,
   t: Translate,
-): string {
+): { readonly committed: string; readonly uncommitted: string } {
   const tally = picture.entryTally ?? (leader && tallyByLeader(picture, leader));
-  if (tally === undefined) return "";
-  const sentences = [committedText(tally, t), uncommittedText(tally, picture, t)];
-  const note = sentences.filter((each) => each !== "").join(" ");
-  if (note !== "") return note;
+  if (tally === undefined) return { committed: "", uncommitted: "" };
+  const [committed, uncommitted] = [committedText(tally, t), uncommittedText(tally, picture, t)];
   const isEmpty = picture.nodes.every(
     ({ submitted, lastLogIndex }) => (submitted?.held ?? lastLogIndex) === 0,
   );
-  return isEmpty && leader !== undefined ? t("No submitted entries yet.") : "";
+  const hasNone = isEmpty && leader !== undefined && committed + uncommitted === "";
+  return { committed: hasNone ? t("No submitted entries yet.") : committed, uncommitted };
 }
 
 /** A count of the submitted entries would contradict the cells, which include the leaders' no-ops. */

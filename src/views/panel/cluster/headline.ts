@@ -1,5 +1,5 @@
 import { isJoint, type Term } from "../../../raft/index.ts";
-import { submittedEntriesNote } from "./entries-note.ts";
+import { submittedEntriesNotes } from "./entries-note.ts";
 import { momentTime } from "./moment-time.ts";
 import {
   isLagging,
@@ -16,9 +16,11 @@ import {
   type PanelPicture,
 } from "../protocol/protocol.ts";
 import {
+  canLeaderCommit,
   describeCrashTolerance,
   describeIsolatedLeader,
   describeLinkFaults,
+  describeSuccession,
   describeUnreachableNodes,
   withDeadLinksCut,
 } from "./network-notes.ts";
@@ -35,8 +37,10 @@ import {
 export interface ClusterHeadline {
   /** Who leads. */
   readonly title: string;
-  /** The title ends with this term, in its colour. */
+  /** The title goes on with this term, in its colour. */
   readonly term?: Term;
+  /** Follows the term if the leader cannot do its job. */
+  readonly caveat?: string;
   /** The rule that is broken, in whole sentences. */
   readonly alarm?: string;
   /**
@@ -70,8 +74,11 @@ export function currentEventText(
 }
 
 /** The headline as text, for a screen reader. A broken rule comes first. */
-export function headlineText({ title, term, alarm, notes }: ClusterHeadline, t: Translate): string {
-  const who = term === undefined ? title : `${title} ${t("term {0}", term)}.`;
+export function headlineText(
+  { title, term, caveat = "", alarm, notes }: ClusterHeadline,
+  t: Translate,
+): string {
+  const who = term === undefined ? title : `${title} ${t("term {0}", term)}${caveat}.`;
   return [...(alarm === undefined ? [] : [alarm]), who, ...notes].join(" ");
 }
 
@@ -91,22 +98,27 @@ function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
   const stale = picture.nodes.filter((node) => isStaleLeader(node, picture));
   // Nodes that leave out a rule may commit without a majority, or lose entries in one crash.
   const isPredictable = isMajorityKnown(picture) && source.without.length === 0;
+  const isBlocked = leader !== undefined && isPredictable && !canLeaderCommit(leader, picture);
+  const { committed, uncommitted } = submittedEntriesNotes(picture, leader, t);
   const notes = [
     state === "paused" ? t("The cluster is paused.") : "",
     leader === undefined ? electionNote(picture, t) : "",
-    submittedEntriesNote(picture, leader, t),
+    isBlocked ? uncommitted : `${committed} ${uncommitted}`.trim(),
     ...stale.map(({ id, currentTerm }) =>
       t("{0} is a stale leader of term {1}.", nameOf(id), currentTerm),
     ),
     downNote(picture, t),
     ...(leader !== undefined && isPredictable ? majorityNotes(picture, leader, t) : []),
+    // An older commit must not read as the outcome of an entry that is stuck.
+    isBlocked ? committed : "",
     replaced,
     ...stale.map((node) => (node === leader ? "" : describeIsolatedLeader(node, picture, t))),
     ...asidesOf(picture, leader, t).map(withFullStop),
     describeLinkFaults(shown, t),
   ];
   if (leader === undefined) return { title: t("No leader."), notes };
-  return { title: t("{0} leads", nameOf(leader.id)), term: leader.currentTerm, notes };
+  const caveat = isBlocked && { caveat: t(", but cannot commit") };
+  return { title: t("{0} leads", nameOf(leader.id)), term: leader.currentTerm, ...caveat, notes };
 }
 
 /**
@@ -173,7 +185,8 @@ function loggedElectionNote(picture: PanelPicture, term: Term, t: Translate): st
 
 function downNote(picture: PanelPicture, t: Translate): string {
   const down = picture.nodes.filter(({ life }) => life !== "running");
-  if (down.length === 0) return "";
+  // If no node is up, the note about the election has said so.
+  if (down.length === 0 || down.length === picture.nodes.length) return "";
   if (down.length > 2) return t("In all, {0} nodes are down.", down.length);
   const names = joinWithAnd(namesOf(down, picture), t);
   return down.length === 1 ? t("{0} is down.", names) : t("{0} are down.", names);
@@ -191,16 +204,13 @@ function majorityNotes(
     ? t("The membership is changing: majorities of both the old and the new members are needed.")
     : "";
   if (isolation === "") return [describeCrashTolerance(picture, t), joint];
-  const succession =
-    tolerableFailures(picture, configuration) < 0
-      ? t("No other node can reach a majority.")
-      : t("The others can elect another leader.");
-  return [isolation, succession, joint];
+  return [isolation, describeSuccession(leader, picture, t), joint];
 }
 
 /** Names the candidates of the newest term and counts their votes, or says why no node can win. */
 function electionNote(picture: PanelPicture, t: Translate): string {
   const running = picture.nodes.filter(({ life }) => life === "running");
+  if (running.length === 0) return t("No node is running.");
   const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, t) : null;
   if (lacking !== null) return lacking;
   const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));

@@ -4,7 +4,7 @@ import { formatLinkConditions, linkConditionsOf, linkCssClasses } from "./link-s
 import { isLagging, nodeNameLookup } from "./node-status.ts";
 import { partitionSides, tolerableFailures } from "./partition.ts";
 import type { NodePicture, PanelPicture } from "../protocol/protocol.ts";
-import { configurationOf, talliesOf } from "./voting.ts";
+import { configurationOf, hasNewerLog, talliesOf } from "./voting.ts";
 
 // Sentences that say what cut and faulty links mean for the cluster.
 
@@ -106,17 +106,47 @@ export function describeIsolatedLeader(
   const nameOf = nodeNameLookup(picture);
   const name = nameOf(leader.id);
   if (isolation.kind === "reaches") {
-    return t(
-      "{0} reaches only {1} of {2} voters, so it cannot commit.",
-      name,
-      isolation.counted,
-      isolation.of,
-    );
+    return t("{0} reaches only {1} of {2} voters.", name, isolation.counted, isolation.of);
   }
   const others = namesOrCount(isolation.others.map(nameOf), t);
-  return others === ""
-    ? t("{0} is cut off, so it cannot commit.", name)
-    : t("{0} is cut off with {1}, so it cannot commit.", name, others);
+  return others === "" ? t("{0} is cut off.", name) : t("{0} is cut off with {1}.", name, others);
+}
+
+/** The running nodes that can answer a node, including itself. */
+function nodesInReach({ id: own }: NodePicture, picture: PanelPicture): readonly NodePicture[] {
+  const isCut = (from: NodeId, to: NodeId) =>
+    from !== to && linkConditionsOf(picture, { from, to }).isCut;
+  return picture.nodes.filter(
+    ({ id, life }) => life === "running" && !isCut(own, id) && !isCut(id, own),
+  );
+}
+
+function areQuorum(nodes: readonly NodePicture[], picture: PanelPicture): boolean {
+  return isQuorum(configurationOf(picture), (voter) => nodes.some(({ id }) => id === voter));
+}
+
+/** Whether a majority can store the leader's entries. A node in a newer term rejects them (§5.1). */
+export function canLeaderCommit(leader: NodePicture, picture: PanelPicture): boolean {
+  const willing = nodesInReach(leader, picture).filter(
+    ({ currentTerm }) => currentTerm <= leader.currentTerm,
+  );
+  return areQuorum(willing, picture);
+}
+
+/** Says whether another node can replace a leader that cannot commit; empty if that is still open. */
+export function describeSuccession(
+  leader: NodePicture,
+  picture: PanelPicture,
+  t: Translate,
+): string {
+  if (tolerableFailures(picture, configurationOf(picture)) < 0)
+    return t("No other node can reach a majority.");
+  const canWin = (node: NodePicture) => {
+    const missesHeartbeats = linkConditionsOf(picture, { from: leader.id, to: node.id }).isCut;
+    const voters = nodesInReach(node, picture).filter((voter) => !hasNewerLog(voter, node));
+    return node.life === "running" && missesHeartbeats && areQuorum(voters, picture);
+  };
+  return picture.nodes.some(canWin) ? t("The others can elect another leader.") : "";
 }
 
 /** Says what further crashes would do. */
@@ -130,6 +160,9 @@ export function describeCrashTolerance(picture: PanelPicture, t: Translate): str
     return isOneDown
       ? t("One more crash can stop all commits.")
       : t("One crash can stop all commits.");
+  // `survivesAnyCrash` tries only one crash.
+  if (isUneven && tolerableFailures({ ...picture, cutLinks: [] }, configurationOf(picture)) > 1)
+    return t("The cluster can survive at least 1 crash.");
   if (crashes === 1)
     return isOneDown
       ? t("The cluster can survive 1 more crash.")

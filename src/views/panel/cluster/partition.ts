@@ -5,8 +5,9 @@ import {
   type Configuration,
   type NodeId,
 } from "../../../raft/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { PanelPicture } from "../protocol/protocol.ts";
-import { talliesOf } from "./voting.ts";
+import { configurationOf, talliesOf } from "./voting.ts";
 
 /** A group of nodes that can still reach each other after the cluster has split. */
 export interface PartitionSide {
@@ -44,6 +45,28 @@ export function partitionSides(
     sides.push({ nodes, isMajority: isQuorum(configuration, (voter) => side.includes(voter)) });
   }
   return sides.length < 2 ? [] : sides;
+}
+
+/** A side as the ring names it. Only its running nodes count towards a majority. */
+export interface LabelledSide extends PartitionSide {
+  readonly label: string;
+  readonly shortLabel: string;
+}
+
+export function labelledSides(picture: PanelPicture, t: Translate): readonly LabelledSide[] {
+  const all = picture.members.length;
+  const isDown = (node: NodeId) =>
+    picture.nodes.some(({ id, life }) => id === node && life !== "running");
+  return partitionSides(picture).map(({ nodes }) => {
+    const up = nodes.filter((id) => !isDown(id));
+    const isMajority = isQuorum(configurationOf(picture), (id) => up.includes(id));
+    const shortLabel =
+      up.length === nodes.length
+        ? t("{0} of {1}", up.length, all)
+        : t("{0} of {1} up", up.length, all);
+    const label = isMajority ? t("majority: {0}", shortLabel) : t("minority: {0}", shortLabel);
+    return { nodes, isMajority, label, shortLabel };
+  });
 }
 
 /**

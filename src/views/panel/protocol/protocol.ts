@@ -355,6 +355,8 @@ export interface EpisodeRow {
   /** The moment and the time of what `text` says, such as the win of an election. The rows are in this order. */
   readonly saidAt: number;
   readonly time: Millis;
+  /** The episode has no outcome yet. `text` describes the moment shown, so the row shows no time. */
+  readonly isOngoing?: true;
   /** The subject of `text`, if that is an entry. */
   readonly entry?: { readonly text: string; readonly term: Term; readonly isCommitted: boolean };
   readonly text: string;

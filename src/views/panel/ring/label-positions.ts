@@ -61,7 +61,13 @@ export function placeNodeLabels(
       .find(({ box }) => isInside(box, field.box) && !overlapsAny(box, covered));
     if (position === undefined) continue;
     found.set(size.id, position);
-    covered.push(position.box);
+    // Two texts directly above each other would be read as one, such as "leader crashed".
+    const { box } = position;
+    covered.push({
+      ...box,
+      top: box.top - labelLineHeight,
+      height: box.height + 2 * labelLineHeight,
+    });
   }
   return found;
 }
@@ -99,9 +105,9 @@ function candidates(
     ...slides.map((by) => ({ x: node.x + by, top: top(out) })),
     beside,
     { ...beside, top: beside.top + out * 16 },
-    ...(isOutsideOnly ? [] : slides).map((by) => ({ x: node.x + by, top: top(-out) })),
     // At the edge of the space, the text slides inwards.
     ...slides.slice(1).map((by) => ({ x: node.x - by, top: top(out) })),
+    ...(isOutsideOnly ? [] : slides).map((by) => ({ x: node.x + by, top: top(-out) })),
   ].map(({ x, top: upper }) => ({
     at: { x, y: upper + 11 },
     lines,

@@ -124,10 +124,11 @@ export class EpisodeFeed {
     return this.#formatted(history.episodesAt(seq), seq);
   }
 
-  /** An entry that comes after the shown moment must not look committed. */
-  #withoutOutcome(row: FormattedEpisode): FormattedEpisode {
+  /** A row after the shown moment says nothing about the present, and its entry must not look committed. */
+  #withoutOutcome({ isOngoing, ...row }: FormattedEpisode): FormattedEpisode {
     const { history, format } = this.#options;
-    if (row.entry === undefined) return row;
+    if (row.entry === undefined)
+      return isOngoing ? { ...row, text: format.t("An election begins") } : row;
     const entry = { ...row.entry, isCommitted: false };
     const submitted = { saidAt: row.seq, time: history.timeAt(row.seq) };
     return { ...row, ...submitted, entry, text: format.t("is submitted") };

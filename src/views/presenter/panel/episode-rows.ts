@@ -4,7 +4,6 @@ import {
   countUncommitted,
   electionObstacle,
   findPendingEntries,
-  holdsCommitted,
   type DatedReplacement,
   type ElectionObstacle,
   type ElectionSeries,
@@ -55,7 +54,11 @@ export function episodeRows(
       const text = shortened(entryText(entry, format), maxChipLength);
       const chip = { text, term: entry.term, isCommitted: committed > 0 };
       const outcome = episode.committedAt ?? finalReplacement(episode, context);
-      return [{ ...row(episode, entriesText(episode, context), "§5.3", outcome), entry: chip }];
+      const formatted = {
+        ...row(episode, entriesText(episode, context), "§5.3", outcome),
+        entry: chip,
+      };
+      return [outcome === undefined ? ongoing(formatted) : formatted];
     }
     case "won":
       return [row(episode, wonText(episode, format), "§5.2", episode.wonAt)];
@@ -63,6 +66,14 @@ export function episodeRows(
       return seriesRows(episode, context);
     case "restart":
       return [row(episode, restartText(episode, format), "§5.5")];
+    case "catchUp": {
+      const text = format.t(
+        "{0} catches up to index {1}",
+        format.nameOf(episode.node),
+        episode.index,
+      );
+      return [row(episode, text, "§5.3")];
+    }
     case "simple": {
       const [first, ...others] = episode.moments.flatMap((seq) => history.eventBefore(seq) ?? []);
       return first === undefined ? [] : [row(episode, simpleText(first, others, context), "")];
@@ -89,6 +100,10 @@ function row(
   };
 }
 
+function ongoing(formatted: FormattedEpisode): FormattedEpisode {
+  return { ...formatted, isOngoing: true };
+}
+
 function formatNodeNames(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
   return namesOrCount(nodes.map(nameOf), t);
 }
@@ -97,18 +112,14 @@ function formatNodeNames(nodes: readonly NodeId[], { nameOf, t }: FormatContext)
 function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
   const { view, format } = context;
   const { t } = format;
-  const { first, last, entry, committed } = episode;
+  const { first, last, committed, copiesAtCommit } = episode;
   const pending = findPendingEntries(episode, view);
   if (last > first) return burstText(episode, pending, format);
   if (pending !== undefined) return pendingText(pending, episode, context);
   if (committed === 0) return goneText(episode, context);
-  const nodes = [...view.nodes.values()];
-  const copies = nodes.filter(({ log }) =>
-    holdsCommitted(log, { index: first, term: entry.term }),
-  ).length;
-  return copies === nodes.length
-    ? t("is committed, and now on all nodes")
-    : t("is committed, and now on {0} of {1} nodes", copies, nodes.length);
+  return copiesAtCommit === null
+    ? t("is committed")
+    : t("is committed on {0} of {1} nodes", copiesAtCommit.count, copiesAtCommit.of);
 }
 
 function pendingText(
@@ -130,15 +141,15 @@ function pendingText(
   return t("is on {0}, not committed yet", where);
 }
 
-/** The replacement of the last copy of a single entry; undefined while a log has the entry. */
+/** The replacement of the last copy of the uncommitted entries; undefined while a log has one. */
 function finalReplacement(
   episode: EntriesEpisode,
   { view, replacements }: EpisodeContext,
 ): DatedReplacement | undefined {
   const { first, last, entry: own } = episode;
-  if (last > first || findPendingEntries(episode, view) !== undefined) return undefined;
+  if (findPendingEntries(episode, view) !== undefined) return undefined;
   return replacements.findLast(({ commands }) =>
-    commands.some(({ index, entry }) => index === first && entry.term === own.term),
+    commands.some(({ index, entry }) => first <= index && index <= last && entry.term === own.term),
   );
 }
 
@@ -188,7 +199,9 @@ function seriesRows(
   const apart = open.filter(
     (election) => start === undefined || electionObstacle(election, view) === null,
   );
-  const rows = apart.map((election) => row(election, openText(election, view, format), "§5.2"));
+  const rows = apart.map((election) =>
+    ongoing(row(election, openText(election, view, format), "§5.2")),
+  );
   if (start === undefined) return rows;
   const moments = series.newest
     .filter((election) => !apart.includes(election))
@@ -251,15 +264,9 @@ function withObstacle(text: string, obstacle: ElectionObstacle | null, t: Transl
   }
 }
 
-function restartText(
-  { node, log, target, isOver }: RestartEpisode,
-  { t, nameOf }: FormatContext,
-): string {
+function restartText({ node, wasBehind }: RestartEpisode, { t, nameOf }: FormatContext): string {
   const name = nameOf(node);
-  if (log === "caughtUp") return t("{0} restarts, and catches up to index {1}", name, target.index);
-  return log === "behind" && !isOver
-    ? t("{0} restarts, and is behind", name)
-    : t("{0} restarts", name);
+  return wasBehind ? t("{0} restarts, and is behind", name) : t("{0} restarts", name);
 }
 
 function simpleText(

@@ -35,10 +35,11 @@ export interface Checkpoint {
 }
 
 /**
- * Runs a cluster in the weather of a seed, with crashes, cut links and commands, for `turns` of 40
- * ms each. With `meddling`, users also do everything else that they can.
+ * Runs a cluster in the weather of a seed, with crashes, cut links and commands, for `turns` of random
+ * length. With `meddling`, users also do everything else that they can. With `isCalm`, the
+ * cluster has time to settle between the faults, and is often partitioned.
  */
-export function simulateRun(seed: number, turns = 60, meddling = false): Run {
+export function simulateRun(seed: number, turns = 60, meddling = false, isCalm = false): Run {
   const random = new RandomGenerator(seed ^ 0xe49);
   const { options } = randomFuzzConfig(seed, "mixed");
   const size = 3 + 2 * (seed % 2);
@@ -52,7 +53,7 @@ export function simulateRun(seed: number, turns = 60, meddling = false): Run {
   };
   const nodes = simulator.members.map(({ id }) => id);
   for (let turn = 0; turn < turns; turn++) {
-    simulator.runUntil(simulator.now + random.below(80), look);
+    simulator.runUntil(simulator.now + random.below(isCalm ? 600 : 80), look);
     const [node = "n1", other = "n1"] = [random.pick(nodes), random.pick(nodes)];
     const isUp = simulator.stateOf(node) !== undefined;
     const kind = isUp ? (random.happens(0.3) ? "crash" : null) : "restart";
@@ -62,6 +63,12 @@ export function simulateRun(seed: number, turns = 60, meddling = false): Run {
     const message = events.findLast((event) => event.kind === "sent")?.id ?? 0;
     const fault = meddling ? faultOf(turn, node, other, message) : null;
     if (fault !== null) simulator.act(`f${turn}`, fault);
+    const groups = [[...new Set([node, other])]];
+    if (isCalm && turn % 3 === 0)
+      simulator.act(
+        `p${turn}`,
+        turn % 2 === 0 ? { kind: "healAll" } : { kind: "partition", groups },
+      );
     const command = `{"x${random.below(5)}": ${turn}, "y": "${turn}"}`;
     simulator.act(`s${turn}`, { kind: "submit", node: null, command });
     simulator.runUntil(simulator.now, look);

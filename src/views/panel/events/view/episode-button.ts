@@ -1,6 +1,6 @@
 import { html as template, nothing, render } from "lit";
 import { termColourStyle } from "../../../frame/view/index.ts";
-import { minutesText } from "../../../wording/index.ts";
+import { minutesText, type Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import type { EpisodeRow } from "../../protocol/protocol.ts";
 
@@ -15,7 +15,8 @@ export function episodeButton({ seq }: EpisodeRow): HTMLElement {
 
 export function drawEpisode(
   button: HTMLElement,
-  { time, entry, text, section, lines }: EpisodeRow,
+  { time, isOngoing, entry, text, section, lines }: EpisodeRow,
+  t: Translate,
 ): void {
   const isOpen = lines !== undefined;
   const title = entry === undefined ? text : `${entry.text} ${text}`;
@@ -26,7 +27,7 @@ export function drawEpisode(
       ? nothing
       : template`<span class="episode-entry ${entry.isCommitted ? "is-committed" : ""}" .style=${termColourStyle(entry.term)}>${entry.text}</span>`;
   render(
-    template`<span class="episode-time">${minutesText(time)}</span> ${chip}
+    template`<span class="episode-time">${isOngoing ? t("now") : minutesText(time)}</span> ${chip}
       <span class="episode-text">${text}</span> <span class="event-section">${section}</span>
       <i class="codicon codicon-${isOpen ? "chevron-down" : "chevron-right"}" aria-hidden="true"></i>`,
     button,

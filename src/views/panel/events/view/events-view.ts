@@ -240,7 +240,7 @@ export class EventsView implements View {
       const row = this.#rows.get(item.key) ?? { ...this.#newRow(item, source, t), item };
       this.#rows.set(item.key, row);
       if (!this.#isBefore(row.element, next)) this.#lines.insertBefore(row.element, next);
-      if (item.kind === "episode") drawEpisode(row.button, item.episode);
+      if (item.kind === "episode") drawEpisode(row.button, item.episode, t);
       next = row.element;
     }
     const longest = bareMomentTime(source, shown.at(-1)?.time ?? 0).length;

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../../raft/index.ts";
-import { partitionSides, type PartitionSide } from "../../cluster/partition.ts";
+import { labelledSides, type LabelledSide } from "../../cluster/partition.ts";
 import type { PanelPicture, Selection } from "../../protocol/protocol.ts";
 import { linkLaneBetween, type Box, type RingLayout } from "../ring-layout.ts";
 import { cutLines } from "../partition-layout.ts";
@@ -20,7 +20,7 @@ interface Drawn {
   readonly disturbances: PanelPicture["disturbances"];
   readonly layout: RingLayout;
   readonly leader: NodeId | null;
-  /** The voters, who decide which side is a majority; empty while no link is cut. */
+  /** The voters and the running nodes, which decide which side is a majority; empty while no link is cut. */
   readonly voting: string;
   /** The selected link. */
   readonly selected: string | null;
@@ -72,21 +72,23 @@ export class LinkLayer {
   draw(picture: PanelPicture, layout: RingLayout, selection: Selection | null, t: Translate): void {
     const { cutLinks, disturbances } = picture;
     const leader = shownLeaderIn(picture)?.id ?? null;
-    const configuration = configurationOf(picture);
-    const voting = cutLinks.length === 0 ? "" : JSON.stringify(configuration);
+    const voting =
+      cutLinks.length === 0
+        ? ""
+        : JSON.stringify([configurationOf(picture), picture.nodes.map(({ life }) => life)]);
     const selected = selection?.kind === "link" ? `${selection.from} ${selection.to}` : null;
     const drawn = { cutLinks, disturbances, layout, leader, voting, selected };
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
     const ids = picture.members.map(({ id }) => id);
     const { fields } = layout;
-    const sides = partitionSides(picture, configuration).flatMap((side) => {
+    const sides = labelledSides(picture, t).flatMap((side) => {
       const box = fields.get(side.nodes[0] ?? "")?.box;
       return box === undefined ? [] : [[side.nodes.join(" "), { side, box }] as const];
     });
     const taken: Box[] = [];
     this.#hulls.draw(sides, (mark, { side, box }) => {
-      taken.push(mark.draw(side, box, ids.length, t));
+      taken.push(mark.draw(side, box));
     });
     const tears = cutLines(layout).map(([from, to]) => partitionTearPath(from, to));
     setAttributes(this.#tears, { d: tears.join("") });
@@ -174,13 +176,10 @@ class HullMark {
   }
 
   /** Returns the position of the side's name. */
-  draw({ nodes, isMajority }: PartitionSide, field: Box, members: number, t: Translate): Box {
-    const long = isMajority
-      ? t("majority: {0} of {1}", nodes.length, members)
-      : t("minority: {0} of {1}", nodes.length, members);
+  draw({ label, shortLabel, isMajority }: LabelledSide, field: Box): Box {
     const widthOf = (text: string) => textWidth(text, "600 11.5px") + 14;
     // The name may reach a little into the gaps beside a narrow field.
-    const text = widthOf(long) <= field.width + 12 ? long : t("{0} of {1}", nodes.length, members);
+    const text = widthOf(label) <= field.width + 12 ? label : shortLabel;
     const kind = isMajority ? " is-majority" : "";
     const { left, top, ...size } = field;
     setAttributes(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });

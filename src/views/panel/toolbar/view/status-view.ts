@@ -281,12 +281,12 @@ function sourceChip(
   return isRunInProgress(source) ? chip("record", t("Recording")) : chip("archive", t("Recorded"));
 }
 
-function titleLine({ title, term }: ClusterHeadline, t: Translate): TemplateResult {
+function titleLine({ title, term, caveat }: ClusterHeadline, t: Translate): TemplateResult {
   const end =
     term === undefined
       ? null
       : template`<span class="term-chip" .style=${termColourStyle(term)}>${t("term {0}", term)}</span>`;
-  return template`<div class="say-title">${title} ${end}</div>`;
+  return template`<div class="say-title">${title} ${end}${caveat}</div>`;
 }
 
 function notesLine(

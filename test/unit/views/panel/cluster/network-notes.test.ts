@@ -52,11 +52,11 @@ test("a leader that is cut off with one other commits nothing, and the others ca
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
   assert.equal(
     sentence(picture(nodes(), { cutLinks })),
-    "node1 leads term 4. Committed up to index 3. node1 is cut off with node2, so it cannot commit. The others can elect another leader.",
+    "node1 leads term 4, but cannot commit. node1 is cut off with node2. The others can elect another leader. Committed up to index 3.",
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: apart(["n1"], ["n2", "n3", "n4", "n5"]) })),
-    /node1 is cut off, so it cannot commit\./,
+    /node1 is cut off\./,
   );
 });
 
@@ -66,7 +66,7 @@ test("an old leader on the smaller side is called stale, beside the new one", ()
   const shown = nodes({ n1: leading, n3: { ...leading, ...newer }, n4: newer, n5: newer });
   assert.equal(
     sentence(picture(shown, { cutLinks })),
-    "node3 leads term 5. Committed up to index 3. node1 is a stale leader of term 4. One crash can stop all commits. node1 is cut off with node2, so it cannot commit.",
+    "node3 leads term 5. Committed up to index 3. node1 is a stale leader of term 4. One crash can stop all commits. node1 is cut off with node2.",
   );
 });
 
@@ -74,7 +74,7 @@ test("where no side has a majority nobody can be elected", () => {
   const cutLinks = apart(["n1", "n2"], ["n3", "n4"], ["n5"]);
   assert.match(
     sentence(picture(nodes(), { cutLinks })),
-    /cut off with node2, so it cannot commit\. No other node can reach a majority\./,
+    /cut off with node2\. No other node can reach a majority\./,
   );
   assert.equal(
     sentence(picture(nodes({}), { cutLinks })),
@@ -86,14 +86,14 @@ test("a leader that reaches too few, though the cluster is in one piece, is told
   const cutLinks = cuts("n1-n2", "n1-n3", "n1-n4");
   assert.match(
     sentence(picture(nodes(), { cutLinks })),
-    /node1 reaches only 2 of 5 voters, so it cannot commit\. The others can elect/,
+    /node1 reaches only 2 of 5 voters\. The others can elect/,
   );
 });
 
 test("a link that is cut one way is told by who hears whom", () => {
   assert.match(
     sentence(picture(nodes(), { cutLinks: cuts("n1>n2") })),
-    /can survive 1 crash\. node2 gets no messages from node1, so it will time out\.$/,
+    /can survive at least 1 crash\. node2 gets no messages from node1, so it will time out\.$/,
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: cuts("n2>n1") })),
@@ -166,8 +166,5 @@ test("a cluster in which only the leader reaches the others does not survive eve
 
 test("a link that loses every message counts as cut", () => {
   const disturbances = [{ from: null, to: null, delay: { min: 0, max: 0 }, loss: 1 }];
-  assert.match(
-    sentence(picture(nodes(), { disturbances })),
-    /so it cannot commit\..* 100% lost\.$/,
-  );
+  assert.match(sentence(picture(nodes(), { disturbances })), /but cannot commit\..* 100% lost\.$/);
 });

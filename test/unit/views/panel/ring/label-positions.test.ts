@@ -96,3 +96,23 @@ test("a text that fits nowhere is shown in its shorter form, and only then", () 
   assert.equal(placed({ width: 300, titleWidth: 300, shortWidth: 60 })?.isShort, true);
   assert.deepEqual(placed({ shortWidth: 30 }), placed({}));
 });
+
+test("in a low ring, the texts of two nodes never stand directly above each other", () => {
+  for (let height = 150; height <= 300; height += 10) {
+    for (let width = 160; width <= 400; width += 20) {
+      const layout = ringLayout(["n1", "n2", "n3", "n4", "n5"], width, height);
+      if (layout === null) continue;
+      const labels = [...layout.positions.keys()].map((id) => ({
+        id,
+        titleWidth: 48,
+        weight: 1,
+        away: layout.radius + 12,
+      }));
+      const boxes = [...placeNodeLabels(labels, layout, [], { width, height }).values()].map(
+        ({ box }) => ({ ...box, height: box.height + 10 }),
+      );
+      for (const [at, box] of boxes.entries())
+        assert(!boxes.slice(at + 1).some((other) => overlaps(box, other)), `${width} × ${height}`);
+    }
+  }
+});

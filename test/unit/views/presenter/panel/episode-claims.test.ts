@@ -1,196 +1,239 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { emptyLog, lastIndex, majorityOf, slice, termAt } from "../../../../../src/raft/index.ts";
-import { linkName } from "../../../../../src/trace/index.ts";
+import { lastIndex, slice, termAt, type Log } from "../../../../../src/raft/index.ts";
 import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
+import { labelledSides } from "../../../../../src/views/panel/cluster/partition.ts";
 import type { EpisodeRow, PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { runsFewerCases } from "../../../../support/case-count.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
-import { historyOf, simulateRun, type Checkpoint, type Run } from "../../../run/history/runs.ts";
-import { longTest } from "../../../../support/long-test.ts";
+import {
+  fuzzClaims,
+  leadsTerm,
+  type CheckClaim,
+  type SimulatedTruth,
+  type TrueMoment,
+} from "../../../../support/simulated-truth.ts";
+import { historyOf, simulateRun } from "../../../run/history/runs.ts";
 
-// Holds what the rows and the headline say against the states of the simulator's own nodes.
+// Compares the rows, the headline and the sides of a partition with the states of the simulator's own nodes.
 
-/** Each map has the first moment at which its key was true. */
-function truthOf({ stops, simulator, events }: Run) {
-  const [commits, wins, votes] = [
-    new Map<string, number>(),
-    new Map<string, number>(),
-    new Map<string, number>(),
-  ];
-  for (const { seq, states } of stops.toReversed()) {
-    for (const [id, { log, commitIndex, role, currentTerm, votedFor }] of states) {
-      for (const [at, { kind, term }] of slice(log, 1, commitIndex).entries()) {
-        if (kind === "command") commits.set(`${log.start + at + 1} ${term}`, seq);
-      }
-      if (role.kind === "leader") wins.set(`${currentTerm} ${id}`, seq);
-      if (votedFor !== null) votes.set(`${currentTerm} ${votedFor} ${id}`, seq);
-    }
-  }
-  const ids = simulator.members.map(({ id }) => id);
-  return { commits, wins, votes, events, stops, ids, majority: majorityOf(ids.length) };
+interface Context {
+  readonly truth: SimulatedTruth;
+  readonly check: CheckClaim;
+  /** The moment that the panel shows. */
+  readonly now: TrueMoment;
 }
 
-type Truth = ReturnType<typeof truthOf>;
-
-function countUpTo(facts: ReadonlyMap<string, number>, seq: number, prefix = ""): number {
-  return [...facts].filter(([key, since]) => since <= seq && key.startsWith(prefix)).length;
+/** A row with a time must be true at that time, however much later it is shown. */
+function momentOf(row: EpisodeRow, { truth, now }: Context): TrueMoment {
+  return row.isOngoing === true ? now : truth.at(row.saidAt);
 }
 
-const checked = new Set<string>();
-
-/** If the text makes the claim, the claim must be true. It gets the numbers in the text. */
-function check(text: string, claim: RegExp, isTrue: (...numbers: number[]) => boolean): void {
-  const found = claim.exec(text);
-  if (found === null) return;
-  checked.add(claim.source);
-  assert(isTrue(...found.slice(1).map(Number)), `${claim}: ${text}`);
+function votesFor(
+  candidate: string,
+  term: number,
+  { seq }: TrueMoment,
+  truth: SimulatedTruth,
+): number {
+  return truth.ids.filter((id) =>
+    truth.moments.some((moment) => {
+      const voter = moment.states.get(id);
+      return moment.seq <= seq && voter?.currentTerm === term && voter.votedFor === candidate;
+    }),
+  ).length;
 }
 
-/** Whether a node can talk with a majority if only these nodes are up. */
-function reachesMajority(
-  node: string,
-  up: readonly string[],
-  picture: PanelPicture,
-  { majority }: Truth,
-): boolean {
-  const dead = new Set(
-    picture.cutLinks.flatMap(({ from, to }) => [linkName(from, to), linkName(to, from)]),
-  );
-  return (
-    up.filter((other) => other === node || !dead.has(linkName(node, other))).length >= majority
-  );
-}
-
-function checkRow(
-  row: EpisodeRow,
-  picture: PanelPicture,
-  { seq, states }: Checkpoint,
-  truth: Truth,
-): void {
-  const { commits, wins, votes, events, stops, ids, majority } = truth;
-  const { text, entry } = row;
-  const event = events[row.seq - 1] ?? assert.fail();
+function checkNodeRow(row: EpisodeRow, context: Context): void {
+  const { truth, check, now } = context;
+  const { ids, majority, moments, run } = truth;
+  const { text } = row;
+  const then = momentOf(row, context);
   check(
     text,
     /node(\d) wins term (\d+) with (\d) votes/,
     (node, term, count) =>
-      countUpTo(wins, seq, `${term} n${node}`) === 1 &&
-      countUpTo(votes, row.saidAt, `${term} n${node}`) >= count &&
+      leadsTerm(then, node, term) &&
+      votesFor(`n${node}`, term, then, truth) >= count &&
       count === majority,
   );
   check(text, /fails? to win term (\d+)/, (term) => {
     // A candidate that crashes before it has saved its term can stand in that term again.
-    const next = events
+    const candidate = run.events[row.seq - 1]?.node;
+    const next = run.events
       .slice(row.seq)
-      .find(({ kind, node }) => kind === "roleChanged" && node === event.node);
+      .find(({ kind, node }) => kind === "roleChanged" && node === candidate);
     return next?.kind !== "roleChanged" || next.role !== "leader" || next.term !== term;
   });
   check(text, /term (\d+): split vote/, (term) => {
-    const counts = ids.map((id) => countUpTo(votes, seq, `${term} ${id}`));
-    return counts.filter((count) => count > 0).length > 1 && countUpTo(wins, seq, `${term} `) === 0;
+    const isWon = moments.some(
+      (moment) => moment.seq <= now.seq && ids.some((_, at) => leadsTerm(moment, at + 1, term)),
+    );
+    return !isWon && ids.filter((id) => votesFor(id, term, now, truth) > 0).length > 1;
   });
-  check(text, /for votes .*: no majority is up/, () => states.size < majority);
-  check(text, /node(\d) restarts, and catches up to index (\d+)/, (node, index) =>
-    stops.some(
-      (stop) =>
-        row.seq <= stop.seq &&
-        stop.seq <= seq &&
-        lastIndex(stop.states.get(`n${node}`)?.log ?? emptyLog) >= index,
-    ),
-  );
-  if (entry === undefined) return;
-  assert(event.kind === "appended");
-  const keyAt = (offset: number) => `${event.first + offset} ${entry.term}`;
-  const isCommitted = (offset: number) => (commits.get(keyAt(offset)) ?? Infinity) <= seq;
-  const holders = [...states]
-    .filter(([, { log }]) => termAt(log, event.first) === entry.term)
-    .map(([id]) => id);
-  assert.equal(entry.isCommitted, isCommitted(0), text);
-  check(text, /and (\d+) more are committed/, isCommitted);
-  check(text, /committed, and now on all nodes/, () =>
-    [...states].every(([id, { log }]) => holders.includes(id) || log.start >= event.first),
-  );
-  check(text, /is lost/, () => holders.length === 0 && !commits.has(keyAt(0)));
-  check(text, /needs (\d) more/, (count) => holders.length + count <= majority);
-  const newestTerm = Math.max(...[...states.values()].map(({ currentTerm }) => currentTerm));
-  const canCommit = (id: string) =>
-    states.get(id)?.role.kind === "leader" &&
-    states.get(id)?.currentTerm === newestTerm &&
-    reachesMajority(id, [...states.keys()], picture, truth);
-  check(text, /is stuck/, () => !holders.some(canCommit));
-}
-
-function checkHeadline(picture: PanelPicture, { seq, states }: Checkpoint, truth: Truth): void {
-  const text = headlineText(createHeadline(picture, inEnglish), inEnglish);
-  const survives = (crashes: number, up = [...states.keys()]): boolean =>
-    up.some((id) => reachesMajority(id, up, picture, truth)) &&
-    (crashes === 0 ||
-      up.every((id) =>
-        survives(
-          crashes - 1,
-          up.filter((other) => other !== id),
-        ),
-      ));
+  check(text, /for votes .*: no majority is up/, () => then.states.size < majority);
   check(
     text,
-    /node(\d) leads term (\d+)/,
-    (node, term) =>
-      states.get(`n${node}`)?.role.kind === "leader" && truth.wins.has(`${term} n${node}`),
+    /node(\d) asks? for votes .*: no majority in reach/,
+    (node) => !truth.reachesMajority(then, `n${node}`),
   );
-  // The value of `y` is the turn in which the entry was submitted.
-  check(text, /y="(\d+)" is committed/, (turn) => {
-    const indexOf = (key: string) => Number.parseInt(key);
-    const keys = [...truth.commits].filter(([, since]) => since <= seq).map(([key]) => key);
-    const newest = keys.toSorted((one, other) => indexOf(one) - indexOf(other)).at(-1);
-    return truth.events.some(
-      (event) =>
-        event.kind === "appended" &&
-        event.entries.some(
-          (entry, at) =>
-            `${event.first + at} ${entry.term}` === newest &&
-            entry.kind === "command" &&
-            entry.command.includes(`"y": "${turn}"`),
-        ),
-    );
-  });
-  assert.doesNotMatch(text, /\. \d/);
-  check(text, /can survive (\d)/, (crashes) => survives(crashes));
-  check(text, /crash can stop all commits/, () => survives(0) && !survives(1));
-  check(text, /nothing can be committed|none can be elected/, () => !survives(0));
-  const uncommitted = new Set(
-    [...states.values()]
-      .flatMap(({ log }) =>
-        slice(log, 1).flatMap(({ kind, term }, at) =>
-          kind === "command" ? [`${log.start + at + 1} ${term}`] : [],
-        ),
-      )
-      .filter((key) => (truth.commits.get(key) ?? Infinity) > seq),
+  check(text, /node(\d) crashes$/, (node) => !then.states.has(`n${node}`));
+  check(
+    text,
+    /node(\d) restarts, and is behind/,
+    (node) => !truth.holders(then, then.commitIndex).includes(`n${node}`),
   );
-  const { waiting, stuck } = picture.entryTally ?? assert.fail();
-  if (states.size === truth.ids.length) assert.equal(waiting + stuck, uncommitted.size, text);
+  check(text, /node(\d).* catches up to index (\d+)/, (node, index) =>
+    truth.holders(then, index).includes(`n${node}`),
+  );
 }
 
-longTest("under random faults, the rows and the headline are true at past moments", () => {
+function checkEntryRow(row: EpisodeRow, context: Context): void {
+  const { truth, check, now } = context;
+  const { text, entry } = row;
+  const event = truth.run.events[row.seq - 1];
+  assert(entry !== undefined && event?.kind === "appended");
+  const [index, term] = [event.first, entry.term];
+  const then = momentOf(row, context);
+  const holders = truth.holders(then, index, term);
+  assert.equal(entry.isCommitted, truth.isCommitted(now, index, term), text);
+  check(text, /^is committed/, () => truth.isCommitted(then, index, term));
+  check(text, /and (\d+) more are committed/, (more) =>
+    truth.isCommitted(then, index + more, term),
+  );
+  check(text, /more: (\d+) committed/, (count) => truth.isCommitted(then, index + count - 1, term));
+  check(
+    text,
+    /and (\d+) more: .* deleted/,
+    (more) => truth.holders(then, index + more, term).length === 0,
+  );
+  check(
+    text,
+    /on (?:all|(\d) of \d) nodes/,
+    (copies) => holders.length === (copies || truth.ids.length),
+  );
+  check(text, /^is (?:stuck )?on node/, () =>
+    truth.ids.every((id, at) => holders.includes(id) === text.includes(`node${at + 1}`)),
+  );
+  check(text, /is lost/, () => holders.length === 0 && truth.committed.get(index)?.term !== term);
+  check(text, /needs (\d) more/, (count) => holders.length + count === truth.majority);
+  check(text, /is stuck/, () => !holders.some((id) => truth.canCommit(then, id)));
+}
+
+/** A node must miss the leader's heartbeats, and reach a majority whose logs are not newer than its own (§5.4.1). */
+function canReplace(leader: string, { truth, now }: Context): boolean {
+  const rank = (log: Log) => (termAt(log, lastIndex(log)) ?? 0) * 1e6 + lastIndex(log);
+  const term = now.states.get(leader)?.currentTerm ?? 0;
+  return [...now.states].some(([id, { log, currentTerm }]) => {
+    const voters = [...now.states].filter(([, other]) => rank(other.log) <= rank(log));
+    const timesOut = currentTerm > term || now.cuts.has(`${leader} ${id}`);
+    return (
+      timesOut &&
+      truth.reachesMajority(
+        now,
+        id,
+        voters.map(([voter]) => voter),
+      )
+    );
+  });
+}
+
+function checkHeadline(picture: PanelPicture, context: Context): void {
+  const { truth, check, now } = context;
+  const { states } = now;
+  const text = headlineText(createHeadline(picture, inEnglish), inEnglish);
+  const leaders = [...states.values()].filter(({ role }) => role.kind === "leader");
+  assert.doesNotMatch(text, /\. \d/);
+  check(text, /^No leader/, () => leaders.length === 0);
+  check(
+    text,
+    /^node(\d) leads term (\d+)/,
+    (node, term) =>
+      leadsTerm(now, node, term) && leaders.every(({ currentTerm }) => currentTerm <= term),
+  );
+  check(text, /^node(\d) leads term \d+\./, (node) => truth.canCommit(now, `n${node}`));
+  check(
+    text,
+    /^node(\d) leads term \d+, but cannot commit/,
+    (node) => !truth.canCommit(now, `n${node}`),
+  );
+  check(
+    text,
+    /node(\d) (?:is cut off|reaches only)/,
+    (node) => !truth.reachesMajority(now, `n${node}`),
+  );
+  check(
+    text,
+    /node(\d) is a stale leader of term (\d+)/,
+    (node, term) => leadsTerm(now, node, term) && !truth.canCommit(now, `n${node}`),
+  );
+  check(text, /^node(\d) .*The others can elect/, (node) => canReplace(`n${node}`, context));
+  check(text, /node(\d) (?:is|are) down/, (node) => !states.has(`n${node}`));
+  // The value of `y` is the turn in which the entry was submitted.
+  check(text, /y="(\d+)" is committed/, (turn) => {
+    const commands = [...truth.committed].flatMap(([index, entry]) =>
+      index <= now.commitIndex && entry.kind === "command" ? [entry.command] : [],
+    );
+    return commands.at(-1)?.includes(`"y": "${turn}"`) === true;
+  });
+  check(
+    text,
+    /can survive (\d)/,
+    (crashes) => truth.survives(now, crashes) && !truth.survives(now, crashes + 1),
+  );
+  check(text, /can survive at least 1/, () => truth.survives(now, 1));
+  check(
+    text,
+    /crash can stop all commits/,
+    () => truth.survives(now, 0) && !truth.survives(now, 1),
+  );
+  check(
+    text,
+    /nothing can be committed|none can be elected|No other node can reach/,
+    () => !truth.survives(now, 0),
+  );
+  const uncommitted = [...now.logs.values()].flatMap((log) =>
+    slice(log, 1).flatMap(({ kind, term }, at) => {
+      const index = log.start + at + 1;
+      return kind === "command" && !truth.isCommitted(now, index, term) ? [`${index} ${term}`] : [];
+    }),
+  );
+  const { waiting, stuck } = picture.entryTally ?? assert.fail();
+  check(
+    `${waiting + stuck} pending. ${text}`,
+    /^(\d+) pending/,
+    (count) => states.size < truth.ids.length || count === new Set(uncommitted).size,
+  );
+}
+
+function checkSides(picture: PanelPicture, { truth, check, now }: Context): void {
+  for (const { nodes, label } of labelledSides(picture, inEnglish)) {
+    const others = truth.ids.filter((id) => !nodes.includes(id));
+    assert(nodes.every((one) => others.every((other) => now.cuts.has(`${one} ${other}`))));
+    const up = nodes.filter((id) => now.states.has(id)).length;
+    check(label, /^majority: (\d)/, (count) => count === up && up >= truth.majority);
+    check(label, /^minority: (\d)/, (count) => count === up && up < truth.majority);
+  }
+}
+
+test("under random faults, the rows, the headline and the sides of a partition are true", () => {
   // With seed 37, a term is won after its vote had looked split.
-  for (const seed of runsFewerCases ? [1, 2, 3, 4, 5, 6, 7, 37] : Array(100).keys()) {
-    const run = simulateRun(seed, 100, seed % 4 > 1);
-    const [truth, sample] = [truthOf(run), new SampleRun(run.simulator.members)];
-    for (const event of run.events) sample.history.take(event);
-    for (const stop of run.stops.filter((_, at) => at % 40 === 39)) {
-      sample.session.seek(stop.seq);
+  fuzzClaims([3, 4, 5, 8, 11, 37], (truth, check) => {
+    const sample = new SampleRun(truth.run.simulator.members);
+    for (const event of truth.run.events) sample.history.take(event);
+    for (const now of truth.moments.filter((_, at) => at % 40 === 39)) {
+      sample.session.seek(now.seq);
       const update = sample.update();
       assert(update.kind === "opened");
       const { picture } = update;
-      assert.doesNotThrow(() => {
-        checkHeadline(picture, stop, truth);
-        for (const row of picture.episodes ?? [])
-          if (row.seq <= stop.seq) checkRow(row, picture, stop, truth);
-      }, `seed ${seed}, moment ${stop.seq}`);
+      const context = { truth, check, now };
+      checkHeadline(picture, context);
+      checkSides(picture, context);
+      for (const row of picture.episodes?.filter(({ seq }) => seq <= now.seq) ?? []) {
+        if (row.entry === undefined) checkNodeRow(row, context);
+        else checkEntryRow(row, context);
+      }
     }
-  }
-  assert.equal(checked.size, 15, `only these claims were made: ${[...checked].join("; ")}`);
+  });
 });
 
 test("a past moment, a branch and a history that forgets all have the episodes that were shown live", () => {

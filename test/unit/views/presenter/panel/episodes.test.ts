@@ -58,7 +58,7 @@ test("a submit is one row that follows its entry, and opens into eleven events",
   const waiting = [...before, "(x=1) is on node1, and needs 1 more copy"];
   assert.deepEqual(rowsOf(cluster), waiting);
   cluster.run(2000);
-  assert.deepEqual(rowsOf(cluster), [...before, "[x=1] is committed, and now on all nodes"]);
+  assert.deepEqual(rowsOf(cluster), [...before, "[x=1] is committed"]);
   const row = () => pictureOf(cluster).episodes?.at(-1);
   assert.equal(row()?.lines, undefined);
   cluster.session.request({ kind: "openEpisode", seq: row()?.seq, isOpen: true });
@@ -75,7 +75,7 @@ test("the entry of a cut-off leader is stuck, and lost after the heal", () => {
   submit(cluster, "n1", 1);
   cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
   submit(cluster, "n1", 2, 1);
-  assert.equal(notesOf(cluster)[0], "x=1 is committed. Uncommitted entries: 1 stuck on node1.");
+  assert.equal(notesOf(cluster)[0], "Uncommitted entries: 1 stuck on node1.");
   timeOut(cluster, "n2");
   submit(cluster, "n2", 3);
   assert.deepEqual(notesOf(cluster).slice(0, 2), [
@@ -86,17 +86,18 @@ test("the entry of a cut-off leader is stuck, and lost after the heal", () => {
     "A partition cuts node1 off from node2 and node3",
     "(x=2) is stuck on node1",
     "node2 wins term 2 with 2 votes",
-    "[x=3] is committed, and now on 2 of 3 nodes",
+    "[x=3] is committed on 2 of 3 nodes",
   ]);
   cluster.act({ kind: "healAll" });
   cluster.run(30_000);
   assert.equal(notesOf(cluster)[0], "x=3 is committed. Uncommitted entries: 1 lost.");
   assert.deepEqual(rowsOf(cluster).slice(4), [
     "node2 wins term 2 with 2 votes",
-    "[x=3] is committed, and now on all nodes",
+    "[x=3] is committed on 2 of 3 nodes",
     "All links are healed",
     "node1 steps down as leader",
     "(x=2) is lost: it was never committed",
+    "node1 catches up to index 4",
   ]);
 });
 
@@ -114,10 +115,10 @@ test("an entry that its client has resent is not called lost", () => {
   cluster.act({ kind: "healAll" });
   cluster.run(5000);
   assert.equal(notesOf(cluster)[0], "x=1 is committed.");
-  assert.equal(rowsOf(cluster).at(-1), "(x=1) was resent to a newer leader");
+  assert.equal(rowsOf(cluster).at(-2), "(x=1) was resent to a newer leader");
 });
 
-test("elections without a majority are one row, and so is a restart with its catch-up", () => {
+test("elections without a majority are one row, and a catch-up has its own row", () => {
   const cluster = elected();
   cluster.act({ kind: "crash", node: "n3" });
   submit(cluster, "n1", 1);
@@ -133,8 +134,9 @@ test("elections without a majority are one row, and so is a restart with its cat
   assert.equal(rowsOf(cluster).at(-1), "node3 restarts, and is behind");
   timeOut(cluster, "n2");
   assert.deepEqual(rowsOf(cluster).slice(6), [
-    "node3 restarts, and catches up to index 2",
+    "node3 restarts, and is behind",
     `node2 wins term ${term + 1} with 2 votes`,
+    "node3 catches up to index 2",
   ]);
 });
 

@@ -1,0 +1,115 @@
+import { test } from "node:test";
+import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
+import { lastIndex } from "../../../../../src/raft/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import {
+  fuzzClaims,
+  leadsTerm,
+  type CheckClaim,
+  type SimulatedTruth,
+  type TrueMoment,
+} from "../../../../support/simulated-truth.ts";
+import { historyOf } from "../../../../unit/run/history/runs.ts";
+import { blocksOf } from "./reported-run.ts";
+
+/** The summary, the paragraphs, the captions and the rows of a report that is written at this moment. */
+function textsOfReport({ run }: SimulatedTruth, { seq }: TrueMoment): readonly string[] {
+  const history = historyOf(run.events.slice(0, seq));
+  const { members } = run.simulator;
+  const about = { date: 0, run: { kind: "live" } } as const;
+  const report = reportOfRun(
+    { history, members, about, verdicts: new Map(), files: null, problem: null },
+    { t: inEnglish, draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
+  );
+  return [
+    report.summary,
+    ...blocksOf(report, "paragraph").map(({ text }) => text),
+    ...blocksOf(report, "figure").map(({ caption }) => caption),
+    ...blocksOf(report, "table").flatMap(({ caption, rows }) =>
+      rows.map((row) => [caption, ...row].join("; ")),
+    ),
+  ];
+}
+
+/** The report rounds its times to hundredths of a second. */
+function momentsAround({ moments }: SimulatedTruth, seconds: number): readonly TrueMoment[] {
+  const millis = seconds * 1000;
+  return moments.filter(
+    ({ time }, at) => time <= millis + 10 && (moments[at + 1]?.time ?? Infinity) >= millis - 10,
+  );
+}
+
+function checkPast(text: string, truth: SimulatedTruth, check: CheckClaim): void {
+  const wasSo = (seconds: number, isSo: (moment: TrueMoment) => boolean) =>
+    momentsAround(truth, seconds).some(isSo);
+  check(text, /At ([\d.]+) s, node(\d) is the leader of term (\d+)/, (time, node, term) =>
+    wasSo(time, (then) => leadsTerm(then, node, term)),
+  );
+  check(text, /At ([\d.]+) s, there is no leader/, (time) =>
+    wasSo(time, ({ states }) => [...states.values()].every(({ role }) => role.kind !== "leader")),
+  );
+  check(text, /^At ([\d.]+) s.*node(\d) (?:is|are) down/, (time, node) =>
+    wasSo(time, ({ states }) => !states.has(`n${node}`)),
+  );
+  check(text, /^At ([\d.]+) s.*node(\d) cannot reach node(\d)/, (time, one, other) =>
+    wasSo(time, ({ cuts }) => cuts.has(`n${one} n${other}`)),
+  );
+  check(text, /node(\d), the leader of term (\d+), crashes at ([\d.]+) s/, (node, term, time) =>
+    wasSo(time, (then) => leadsTerm(then, node, term)),
+  );
+  check(
+    text,
+    /^Elections; (\d+); [^;]*; node(\d); (\d); [^;]*; ([\d.]+) s/,
+    (term, node, votes, time) =>
+      votes >= truth.majority && wasSo(time, (then) => leadsTerm(then, node, term)),
+  );
+  check(text, /restarts at ([\d.]+) s.*committed entries up to index (\d+)/, (time, index) =>
+    wasSo(time, ({ commitIndex }) => commitIndex === index),
+  );
+  check(
+    text,
+    /at ([\d.]+) s.*up to index (\d+)\. node(\d) catches up in ([\d.]+) s/,
+    (time, index, node, took) =>
+      wasSo(time + took, (then) => truth.holders(then, index).includes(`n${node}`)),
+  );
+  check(
+    text,
+    /^Entries; (\d+); (\d+);.*; ([\d.]+) s;/,
+    (index, term, time) =>
+      wasSo(time, (then) => truth.isCommitted(then, index, term)) &&
+      wasSo(time, (then) => !truth.isCommitted(then, index, term)),
+  );
+}
+
+function checkEnd(text: string, end: TrueMoment, truth: SimulatedTruth, check: CheckClaim): void {
+  const commands = [...truth.committed].filter(
+    ([index, { kind }]) => index <= end.commitIndex && kind === "command",
+  );
+  check(text, /No submitted entry is committed/, () => commands.length === 0);
+  check(text, /(\d+) submitted entries are committed/, (count) => commands.length === count);
+  check(
+    text,
+    /^The longest log ends with entry (\d+).*up to index (\d+) are committed/,
+    (last, index) =>
+      last === Math.max(...[...end.logs.values()].map(lastIndex)) && index === end.commitIndex,
+  );
+  check(text, /^The nodes; node(\d);.* leader; (\d+)/, (node, term) => leadsTerm(end, node, term));
+  check(text, /^Entries; (\d+);.*; no;/, (index) => index > end.commitIndex);
+  check(
+    text,
+    /^Entries; (\d+); (\d+);.*; (\d) of \d$/,
+    (index, term, copies) => truth.holders(end, index, term).length === copies,
+  );
+}
+
+test("under random faults, the report says what the simulator's nodes did", () => {
+  fuzzClaims([0, 1, 2, 3, 5], (truth, check) => {
+    for (const share of [0.2, 0.6, 1]) {
+      const end = truth.at(share * truth.run.events.length);
+      for (const text of textsOfReport(truth, end)) {
+        checkPast(text, truth, check);
+        checkEnd(text, end, truth, check);
+      }
+    }
+  });
+});

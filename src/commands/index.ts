@@ -59,6 +59,7 @@ export type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  PickSomeOptions,
   TextInputOptions,
   TextInputResult,
   TextValidation,

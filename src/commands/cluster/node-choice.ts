@@ -65,6 +65,7 @@ export async function pickNodes(
     title,
     placeholder,
     items: nodePickItems(running, acceptAnyNode),
+    takesHighlighted: true,
   });
   return chosen?.map(({ node }) => node);
 }

@@ -1,11 +1,17 @@
 import type { NodeId } from "../../raft/index.ts";
 import { leaderIn, type NodeView } from "../../trace/index.ts";
 import type { NodeChanged, Refused } from "../host/command-results.ts";
-import { hasReturnedToLive, nodeArgument } from "../host/arguments.ts";
+import { argumentFields, hasReturnedToLive, nodeArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { isCrashedNode, isRunningNode, pickNode, resolveNodeId } from "./node-choice.ts";
-import { performAction } from "./perform-action.ts";
+import {
+  isCrashedNode,
+  isRunningNode,
+  nodePickItems,
+  pickNode,
+  resolveNodeId,
+} from "./node-choice.ts";
+import { performAction, performAll } from "./perform-action.ts";
 
 export async function crashNode(
   raw: unknown,
@@ -28,15 +34,41 @@ export async function restartNode(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
+  const nodes = await nodesToRestart(raw, running, host);
+  if (nodes === undefined || "refused" in nodes) return nodes;
+  const [node] = nodes;
+  if (node === undefined) return undefined;
+  const title = host.t("Restarting {0}", nodes.map(running.format.nameOf).join(", "));
+  const actions = nodes.map((each) => ({ kind: "restart", node: each }) as const);
+  return (
+    (await performAll(running, actions, title, host)) ?? {
+      node,
+      ...(nodes.length > 1 && { nodes }),
+    }
+  );
+}
+
+async function nodesToRestart(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<readonly NodeId[] | Refused | undefined> {
+  const title = host.t("Restart Node");
+  const crashed = nodePickItems(running, isCrashedNode);
+  if (nodeArgument(raw) === null && crashed.length > 1) {
+    const all = { label: host.t("All Crashed Nodes"), nodes: crashed.map(({ node }) => node) };
+    if (argumentFields(raw)["all"] === true) return all.nodes;
+    const items = [...crashed.map((item) => ({ ...item, nodes: [item.node] })), all];
+    const placeholder = host.t("Which node?");
+    return (await host.pickOne({ title, placeholder, items, active: undefined }))?.nodes;
+  }
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Restart Node"),
+    title,
     among: isCrashedNode,
     none: host.t("Every node is running. Crash one first."),
     label: (name) => host.t("Restart {0}", name),
   });
-  if (typeof node !== "string") return node;
-  const title = host.t("Restarting {0}", running.format.nameOf(node));
-  return (await performAction(running, { kind: "restart", node }, title, host)) ?? { node };
+  return typeof node === "string" ? [node] : node;
 }
 
 /** Makes a node crash in the middle of a write, so that only half of it is on the disk. */

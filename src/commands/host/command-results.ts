@@ -85,6 +85,8 @@ export interface ValueRead {
  */
 export interface NodeChanged {
   readonly node: NodeId;
+  /** If several nodes were restarted together, all of them. `node` is the first. */
+  readonly nodes?: readonly NodeId[];
 }
 
 /**

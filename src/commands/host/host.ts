@@ -6,6 +6,7 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  PickSomeOptions,
   TextInputOptions,
   TextInputResult,
 } from "./prompts.ts";
@@ -23,7 +24,7 @@ export interface Host {
   pickOne<Item extends PickItem>(options: PickOptions<Item>): Promise<Item | undefined>;
   /** Lets the user tick several items, or none. */
   pickSome<Item extends PickItem>(
-    options: Omit<PickOptions<Item>, "active">,
+    options: PickSomeOptions<Item>,
   ): Promise<readonly Item[] | undefined>;
   /** Lets the user choose an item or type another text. */
   pickOrType<Item extends PickItem>(options: PickOrTypeOptions<Item>): Promise<Item | undefined>;

@@ -19,6 +19,11 @@ export interface PickOptions<Item extends PickItem> {
   readonly active: Item | undefined;
 }
 
+export interface PickSomeOptions<Item extends PickItem> extends Omit<PickOptions<Item>, "active"> {
+  /** If nothing is ticked, Enter chooses the highlighted item, in a host whose list has one. */
+  readonly takesHighlighted?: boolean;
+}
+
 export interface PickOrTypeOptions<Item extends PickItem> {
   readonly title: string;
   readonly placeholder: string;

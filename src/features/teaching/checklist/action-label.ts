@@ -16,6 +16,8 @@ export function checklistActionLabel(action: ChecklistAction, t: Translate): str
       return t("Open a Folder");
     case "openLogs":
       return t("Open Replicated Log");
+    case "showVotes":
+      return t("Show Terms and Votes");
     case "start":
       return t("Start Raft Cluster");
     case "startOwnNodes":

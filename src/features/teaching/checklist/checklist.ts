@@ -9,11 +9,10 @@ import type {
 import type { Translate } from "../../../views/wording/index.ts";
 import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
-import { catchUpStepStatus } from "./catch-up-step-status.ts";
 import { filesStepStatus, isFindingInFiles } from "./files-step-status.ts";
 import { missingText } from "./missing-text.ts";
 import { nextChecklistAction, type ChecklistAction } from "./next-action.ts";
-import type { LabProgress, LabWindowState } from "./progress.ts";
+import { hasTeachersTask, type LabProgress, type LabWindowState } from "./progress.ts";
 import { createProjectOffer } from "./project-offer.ts";
 import type { StepStatus } from "./step-status.ts";
 import { labStepHint, labStepsOf, labStepTitle, raftosStepHint, type LabStepId } from "./steps.ts";
@@ -47,8 +46,7 @@ export function createChecklist(
   const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
   const isUnderWay = hasBegun || areScriptsStarting || sumOf(progress.requirements, "points") > 0;
   // The tour earns no points, so it does not hold up a student who has begun without it.
-  const isToDo = ({ id, state }: (typeof steps)[number]) =>
-    state === "open" && !(id === "tour" && isUnderWay);
+  const isToDo = ({ id, state }: LabStep) => state === "open" && !(id === "tour" && isUnderWay);
   // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
   const isToUndo = ({ state }: StepStatus) => state === "broken" && !isOwnProgram;
   const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
@@ -68,7 +66,6 @@ export function createChecklist(
   const buttonOf = (action: ChecklistAction | null): ChecklistButton | null => {
     const key = JSON.stringify(action);
     if (action !== null && trust !== undefined && needsTrust(action)) return null;
-    // Two steps often wait for the same action. Only the first offers it.
     if (action === null || actions.has(key)) return null;
     actions.set(key, action);
     return { key, label: checklistActionLabel(action, t), isPrimary: key === JSON.stringify(next) };
@@ -80,7 +77,18 @@ export function createChecklist(
   );
   const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
-  const items = steps.map(({ id, state, text, action }): ChecklistItem => {
+  // The page shows one open step at a time, so such steps may repeat each other's buttons.
+  const stepButtons = new Map<string, ChecklistButton>();
+  const stepButtonOf = (step: LabStep): ChecklistButton | null => {
+    const action = step.action ?? prerequisiteOf(step, steps)?.action ?? null;
+    const repeated = stepButtons.get(JSON.stringify(action));
+    if (repeated !== undefined && step.state === "open") return { ...repeated, isPrimary: false };
+    const button = buttonOf(action);
+    if (button !== null) stepButtons.set(button.key, button);
+    return button;
+  };
+  const items = steps.map((step): ChecklistItem => {
+    const { id, state, text } = step;
     const title = labStepTitle(id, task, t);
     const hint = (scripts && raftosStepHint(id, t)) ?? labStepHint(id, hasLogFiles, t);
     const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, t) };
@@ -90,7 +98,7 @@ export function createChecklist(
       state,
       stateText: stateTexts[state],
       text,
-      button: buttonOf(action),
+      button: stepButtonOf(step),
       ...guide,
     };
   });
@@ -100,6 +108,18 @@ export function createChecklist(
   const lead = projects.length > 0 && { lead: { projects, heading } };
   const labels = { next: t("Next"), answer: t("Your answer, for the report") };
   return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, actions };
+}
+
+interface LabStep extends StepStatus {
+  readonly id: LabStepId;
+}
+
+/** The step that must be done before an open step can be. */
+function prerequisiteOf({ id, state }: LabStep, steps: readonly LabStep[]): LabStep | undefined {
+  if (state !== "open") return undefined;
+  const open = steps.filter((step) => step.state === "open" && step.id !== "tour");
+  if (id === "report") return open[0];
+  return open.find((step) => step.id === "leader" || (step.id === "entries" && id === "agree"));
 }
 
 /** One changed line can break several requirements, but it fails only the step with the files. */
@@ -163,9 +183,7 @@ function statusOf(
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
   const ofFiles = id === "agree" ? filesStepStatus(progress, windowState, t) : undefined;
-  const ofCatchUp =
-    id === "entries" ? catchUpStepStatus(requirement, progress, windowState, t) : undefined;
-  return ofFiles ?? ofCatchUp ?? requirementStatus(requirement, progress, windowState, t);
+  return ofFiles ?? requirementStatus(requirement, progress, windowState, t);
 }
 
 function requirementStatus(
@@ -211,12 +229,16 @@ function practiceText({ practice, place, reason }: MarkedRequirement, t: Transla
   ].join(" ");
 }
 
-function reportStatus({ task, report, requirements }: LabProgress, t: Translate): StepStatus {
+function reportStatus(progress: LabProgress, t: Translate): StepStatus {
+  const { task, report, requirements } = progress;
+  const showsPoints = hasTeachersTask(progress);
   const step = { state: "open" } as const;
   const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
-  if (report === null)
-    return { ...step, text: "", action: points > 0 ? { kind: "writeReport" } : null };
-  if (report.points < points) {
+  if (report === null) {
+    const hasWork = points > 0 || requirements.some(({ verdict }) => verdict === "met");
+    return { ...step, text: "", action: hasWork ? { kind: "writeReport" } : null };
+  }
+  if (showsPoints && report.points < points) {
     const text = t(
       "The report is out of date: it earns {0} of {1} points.",
       report.points,
@@ -224,7 +246,8 @@ function reportStatus({ task, report, requirements }: LabProgress, t: Translate)
     );
     return { ...step, text, action: { kind: "updateReport" } };
   }
-  if (requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))) {
+  const lacking = requirements.filter(({ id }) => !report.met.includes(id));
+  if (report.points < points || lacking.some(({ verdict }) => verdict === "met")) {
     const text = t("The report is out of date: it lacks a step that you have done.");
     return { ...step, text, action: { kind: "updateReport" } };
   }
@@ -232,16 +255,22 @@ function reportStatus({ task, report, requirements }: LabProgress, t: Translate)
     const text = t("Your task has a question that is not in the report yet.");
     return { ...step, text, action: { kind: "updateReport" } };
   }
+  const lacksPoints = report.points < maxPoints;
+  // A step that earns no points here may earn some under the teacher's task.
+  const lacksStep =
+    lacksPoints || (!showsPoints && lacking.some(({ verdict }) => verdict === "missed"));
+  const lackText = showsPoints
+    ? t("So far the report earns {0} of {1} points.", report.points, maxPoints)
+    : t("The report does not show every step yet.");
   const missing = [
     ...(report.hasName ? [] : [t("Your name is missing.")]),
     ...(report.unanswered === 1 ? [t("1 question has no answer.")] : []),
     ...(report.unanswered > 1 ? [t("{0} questions have no answer.", report.unanswered)] : []),
-    ...(report.points < maxPoints
-      ? [t("So far the report earns {0} of {1} points.", report.points, maxPoints)]
-      : []),
+    ...(lacksStep ? [lackText] : []),
   ];
   const action = { kind: "openReport" } as const;
   if (missing.length > 0) return { ...step, text: missing.join(" "), action };
+  if (!showsPoints) return { state: "done", text: t("Hand in {0}.", report.name), action };
   const text =
     task.practice === undefined
       ? t("Hand in {0}. It earns all {1} points for the run.", report.name, maxPoints)

@@ -1,7 +1,7 @@
 import { firstSentence } from "../../../platform/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
-import type { LabProgress, LabWindowState } from "./progress.ts";
+import { hasTeachersTask, type LabProgress, type LabWindowState } from "./progress.ts";
 import type { StepStatus } from "./step-status.ts";
 
 /** Of a larger cluster, the student need not open every log. */
@@ -43,14 +43,19 @@ export function filesStepStatus(
     const costsPoints = requirements.some(isFindingInFiles);
     return {
       state: "broken",
-      text: costsPoints ? found : t("{0} This costs no points.", found),
+      text:
+        costsPoints || !hasTeachersTask(progress) ? found : t("{0} This costs no points.", found),
       action,
     };
   }
   const isAgreed = requirements.some(({ id, verdict }) => id === "agree" && verdict === "met");
   if (!isAgreed || logs.length === 0) return undefined;
   if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", action: null };
-  return seenLogs.length < Math.min(logs.length, enoughLogs)
-    ? { state: "open", text: "", action: { kind: "openLogs" } }
-    : { state: "done", text: t("The files agree."), action: null };
+  if (seenLogs.length < Math.min(logs.length, enoughLogs))
+    return { state: "open", text: "", action: { kind: "openLogs" } };
+  const files = seenLogs
+    .slice(0, enoughLogs)
+    .map((log) => `${log.slice(0, -".log".length)}.storage`);
+  const action = isOwnProgram ? null : ({ kind: "showVotes", files } as const);
+  return { state: "done", text: t("The files agree."), action };
 }

@@ -40,6 +40,8 @@ export type ChecklistAction =
   /** `start` is made once the workspace is trusted. */
   | { readonly kind: "manageTrust"; readonly start: ChecklistAction | null }
   | { readonly kind: "openTask"; readonly path: string }
+  /** `files` are `.storage` files in the folder of the nodes. */
+  | { readonly kind: "showVotes"; readonly files: readonly string[] }
   /** `file` is in the folder of the nodes. */
   | { readonly kind: "showFault"; readonly file: string; readonly line: number | null };
 

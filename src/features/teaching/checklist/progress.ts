@@ -4,7 +4,6 @@ import {
   type RequirementId,
   type Task,
 } from "../marking/index.ts";
-import type { CatchUp } from "./catch-up.ts";
 
 /** How far a student has come, according to the checker of `raft-lab mark`. */
 export interface LabProgress {
@@ -18,8 +17,6 @@ export interface LabProgress {
   /** False if no node has written a file yet. */
   readonly hasBegun: boolean;
   readonly requirements: readonly MarkedRequirement[];
-  /** Null if no run shows it, or if it is no part of the lab: with a teacher's task, or with own nodes. */
-  readonly catchUp: CatchUp | null;
   /** The names of the nodes' replicated logs. */
   readonly logs: readonly string[];
   /** The first error in the nodes' files, as they are saved. */
@@ -30,6 +27,11 @@ export interface LabProgress {
   readonly report: ReportProgress | null;
   /** The answers in the report or its draft. */
   readonly answers: readonly { readonly question: string; readonly answer: string }[];
+}
+
+/** Only the teacher's task tells how a report is marked. Without it, the list speaks of steps and not of points. */
+export function hasTeachersTask({ taskFile }: LabProgress): boolean {
+  return taskFile?.problem === null;
 }
 
 export interface FileError {

@@ -31,7 +31,7 @@ export function labStepTitle(id: LabStepId, { entries, practice }: Task, t: Tran
     case "crash":
       return t("Crash the leader");
     case "majority":
-      return t("Crash the next leader, too");
+      return t("Lose and regain the majority");
     case "partition":
       return t("Partition the network, heal it");
     case "entries":
@@ -64,7 +64,7 @@ export function labStepHint(id: LabStepId, hasLogFiles: boolean, t: Translate): 
     case "crash":
       return t("When the leader crashes, the other nodes elect a new one. Watch the term.");
     case "majority":
-      return t("Without a majority, no node is elected until you restart one.");
+      return t("Crash the next leader, too. No node is elected until you restart one.");
     case "partition":
       return t("Cut the leader off from the other nodes. Then heal the network.");
     case "entries":
@@ -72,7 +72,7 @@ export function labStepHint(id: LabStepId, hasLogFiles: boolean, t: Translate): 
     case "agree":
       return hasLogFiles
         ? t(
-            "Find your entry in each .log file. Then click .storage above a log, to see that node's term and vote.",
+            "Open the .log files, and find your entry in each. A node's .storage file has its term and vote.",
           )
         : t("Raft Lab compares the logs of your nodes.");
     case "rules":

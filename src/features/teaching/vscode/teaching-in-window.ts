@@ -33,7 +33,7 @@ export class TeachingInWindow implements WindowFeature {
     this.checklist = new ChecklistView(context, inWorkspace, walkthrough, (file, write) =>
       this.reports.replace(file, write),
     );
-    this.practice = new Practice(context, course);
+    this.practice = new Practice(context, course, this.checklist);
     const guide = new TourGuide(panel, () => {
       rememberTour(extension);
       this.checklist.refresh();

@@ -33,7 +33,6 @@ import {
   notify,
   refuse,
   reportCommandFailure,
-  showDoneStatus,
   showOutputButton,
   type NotificationButton,
   type Refused,
@@ -55,12 +54,17 @@ export async function startCluster(
 ): Promise<Started | Refused | undefined> {
   const argument = startArgument(raw);
   if (!workspace.isTrusted) return refuseInRestrictedMode(argument);
-  if (context.lab.started.kind !== "idle") return showStarted(argument, context);
+  const replaced = argument.isAgain && argument.size === null ? builtInCluster(context) : undefined;
+  if (context.lab.started.kind !== "idle" && replaced === undefined)
+    return showStarted(argument, context);
   const settings = readSettings(context.extension);
   if (settings.kind === "bad") {
     return refuse(settings.text, openSettingButton(settings.setting));
   }
   const { folder: defaultFolder, preset, extensions, quickElections, snapshotAfter } = settings;
+  const tuning = { preset, extensions, quickElections, snapshotAfter };
+  if (replaced !== undefined)
+    return await startOver(replaced, { folder: defaultFolder, tuning }, context);
   const progressTitle = l10n.t("Reading the folder {0}", defaultFolder.shown);
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
@@ -81,20 +85,65 @@ export async function startCluster(
   if (choice === undefined) return undefined;
   if (!clusterSizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
   await context.extension.globalState.update(lastSizeKey, choice.size);
-  const tuning = { preset, extensions, quickElections, snapshotAfter };
   return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, context);
 }
 
-/** A user who starts the cluster a second time is looking for it. Who asks for another one must stop it first. */
+function builtInCluster({ lab: { started } }: WindowContext): RunningCluster | undefined {
+  return started.kind === "running" && !started.running.isOwnProgram ? started.running : undefined;
+}
+
+/** A user who starts the cluster a second time is looking for it, or for a way on. A program must not wait for that choice. */
 function showStarted({ size, startAnew }: StartArgument, context: WindowContext): Refused {
-  const { started, runs } = context.lab;
-  const isOurs = started.kind === "running" && !started.running.isOwnProgram;
-  const run = isOurs ? runs.of(started.running.run) : undefined;
-  if (run === undefined || size !== null || startAnew) return refuseBusy(context);
+  const running = builtInCluster(context);
+  const run = running && context.lab.runs.of(running.run);
+  if (running === undefined || run === undefined || size !== null || startAnew)
+    return refuseBusy(context);
   context.panel.showRun(run);
+  const isOneDown = [...running.watch.view.nodes.values()].some(
+    ({ life }) => life.kind !== "running",
+  );
+  const restart: NotificationButton = {
+    label: l10n.t("Restart All Crashed Nodes"),
+    command: "raftLab.restartNode",
+    argument: { all: true },
+  };
   const text = l10n.t("Your cluster is already running.");
-  showDoneStatus(text);
+  notify("information", text, [
+    ...(isOneDown ? [restart] : []),
+    { label: l10n.t("Start Over…"), command: "raftLab.startCluster", argument: { isAgain: true } },
+  ]);
   return { refused: text };
+}
+
+/** The old cluster stops only after the user has chosen a size, so Escape loses nothing. */
+async function startOver(
+  old: RunningCluster,
+  defaults: Pick<StartPlan, "folder" | "tuning">,
+  context: WindowContext,
+): Promise<Started | Refused | undefined> {
+  const path = old.files?.folder ?? defaults.folder.path;
+  const folder =
+    path === defaults.folder.path
+      ? defaults.folder
+      : { path, shown: workspace.asRelativePath(path) };
+  const question = { title: l10n.t("Start Over"), placeholder: startOverQuestion(folder) };
+  const choice = await pickSize(
+    { ...question, preferred: old.cluster.members.length },
+    { pickOne, t },
+  );
+  if (choice === undefined) return undefined;
+  if (builtInCluster(context) === old) await context.lab.stopStarted();
+  // The end of the old run must be in the folder before its files move.
+  await context.lastRun.settled();
+  const plan = { ...defaults, folder, size: choice.size, startAnew: true, wasAsked: true };
+  return await startAndShow(plan, context);
+}
+
+function startOverQuestion({ shown }: ClusterFolder): string {
+  return l10n.t(
+    "How many nodes? Your steps and points start over; the files move to {0}",
+    `${shown}/earlier/`,
+  );
 }
 
 /** A start for which all questions are answered. */
@@ -256,12 +305,7 @@ async function resolveStartChoice(
     return { size: sizeIfNew, startAnew: false, folder };
   }
   const preferred = sizeIfNew ?? extension.globalState.get<unknown>(lastSizeKey) ?? 3;
-  const placeholder = hasFiles
-    ? l10n.t(
-        "How many nodes? Your steps and points start over; the files move to {0}",
-        `${folder.shown}/earlier/`,
-      )
-    : l10n.t("How many nodes?");
+  const placeholder = hasFiles ? startOverQuestion(folder) : l10n.t("How many nodes?");
   const choice = await pickSize({ title, placeholder, preferred }, { pickOne, t });
   return choice && { size: choice.size, startAnew: hasFiles, folder };
 }

@@ -9,14 +9,17 @@ export interface StartArgument {
   /** The size if there is no cluster to continue. If there is one, the user is asked as usual. */
   readonly sizeIfNew?: number;
   readonly startAnew: boolean;
+  /** Start Over…: asks for a size, and replaces the running cluster with a new one. */
+  readonly isAgain?: true;
 }
 
 export function startArgument(raw: unknown): StartArgument {
-  const { size, sizeIfNew, startAnew } = argumentFields(raw);
+  const { size, sizeIfNew, startAnew, isAgain } = argumentFields(raw);
   return {
     size: typeof size === "number" ? size : null,
     ...(typeof sizeIfNew === "number" && { sizeIfNew }),
     startAnew: startAnew === true,
+    ...(isAgain === true && { isAgain }),
   };
 }
 

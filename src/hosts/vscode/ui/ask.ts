@@ -12,6 +12,7 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  PickSomeOptions,
   TextInputOptions,
   TextInputResult,
 } from "../../../commands/index.ts";
@@ -35,7 +36,7 @@ export function pickOne<Item extends PickItem>(
 
 /** Lets the user tick several items, or none. */
 export function pickSome<Item extends PickItem>(
-  options: Omit<PickOptions<Item>, "active">,
+  options: PickSomeOptions<Item>,
   ticked: readonly Item[] = [],
 ): Promise<readonly Item[] | undefined> {
   const pick = window.createQuickPick<WrappedItem<Item>>();
@@ -45,7 +46,10 @@ export function pickSome<Item extends PickItem>(
   pick.canSelectMany = true;
   pick.selectedItems = pick.items.filter(({ item }) => ticked.includes(item));
   pick.matchOnDescription = true;
-  return showUntilAccepted(pick, () => pick.selectedItems.map(({ item }) => item));
+  return showUntilAccepted(pick, () => {
+    const takesHighlighted = options.takesHighlighted === true && pick.selectedItems.length === 0;
+    return (takesHighlighted ? pick.activeItems : pick.selectedItems).map(({ item }) => item);
+  });
 }
 
 /** Lets the user choose an item or type another text. */

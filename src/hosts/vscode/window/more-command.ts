@@ -23,6 +23,7 @@ export interface PaletteContributions {
 interface MoreItem extends PickItem {
   /** Missing in a heading. */
   readonly command?: string;
+  readonly args?: readonly unknown[];
 }
 
 /** Lets the user choose one of the commands that would crowd the palette, and runs it as the palette does. */
@@ -41,7 +42,9 @@ export async function showMore(
     items,
     active: undefined,
   });
-  return chosen?.command === undefined ? undefined : await commands.executeCommand(chosen.command);
+  return chosen?.command === undefined
+    ? undefined
+    : await commands.executeCommand(chosen.command, ...(chosen.args ?? []));
 }
 
 /** The palette's entries that have a group, and whose conditions hold once `inMoreKey` is true. */
@@ -51,7 +54,7 @@ export function moreItems(
 ): readonly MoreItem[] {
   const holds = (clause: string) => clauseHolds(clause, { ...contexts, [inMoreKey]: true });
   return Object.entries(groupHeadings()).flatMap(([group, heading]) => {
-    const items = contributions.menus.commandPalette
+    const items: MoreItem[] = contributions.menus.commandPalette
       .filter((entry) => entry.group === group && holds(entry.when))
       .flatMap((entry) => contributions.commands.filter(({ command }) => command === entry.command))
       .filter(({ enablement = "true" }) => holds(enablement))
@@ -59,6 +62,12 @@ export function moreItems(
         command,
         label: typeof title === "string" ? title : title.value,
       }));
+    if (group === "cluster" && holds("raftLab.running && !raftLab.ownNodes && !raftLab.simulation"))
+      items.push({
+        label: l10n.t("Start Over…"),
+        command: "raftLab.startCluster",
+        args: [{ isAgain: true }],
+      });
     return items.length === 0 ? [] : [{ label: heading, isHeading: true }, ...items];
   });
 }

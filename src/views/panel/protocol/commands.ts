@@ -106,7 +106,7 @@ export interface CommandTarget {
   readonly isObject?: boolean;
   /** Acts only on the direction from `from` to `to`. */
   readonly isOneWay?: boolean;
-  /** Starts the nodes that ran last, and does not ask which. */
+  /** Starts the own nodes that ran last, and does not ask which. With `startCluster`, it means Start Over…. */
   readonly isAgain?: boolean;
   /** Starts the lesson in the paper's words, and not the tour. */
   readonly inPapersWords?: boolean;

@@ -121,8 +121,8 @@ export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout 
   };
 }
 
-export function isPrimaryTool({ command }: Tool): boolean {
-  return primary.includes(command);
+export function isPrimaryTool({ command, label }: Tool): boolean {
+  return label !== undefined && primary.includes(command);
 }
 
 /** The fewest essential buttons that must be icons for all of them to fit. */

@@ -60,6 +60,9 @@ export function toolsOf(picture: PanelPicture, node: NodePicture | undefined, t:
       }),
       tool("saveRun", "save", t("Save Run…")),
       tool("exportPicture", "file-media", t("Export Picture…")),
+      ...(hasNodeFiles(source) && isLive(source)
+        ? [tool("startCluster", "discard", t("Start Over…"), { isAgain: true })]
+        : []),
       tool("stopCluster", "debug-stop", t("Stop the Cluster"), { isEnabled: isLive(source) }),
     ]),
   };

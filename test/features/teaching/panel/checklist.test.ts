@@ -128,3 +128,20 @@ test("Undo and Redo work in an answer without the browser's help, which a Mac la
   assert.equal(await box.inputValue(), "node2", "a real key undoes one step, not two");
   await server.release(page);
 });
+
+test("a pressed button is disabled at once, and until the host enables it", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 700 });
+  await post(sample);
+  const button = page.getByRole("button", { name: "Do crash" });
+  await button.dblclick();
+  const requests = await page.evaluate(() =>
+    JSON.stringify(Reflect.get(globalThis, "raftLabRequests")),
+  );
+  assert.equal(requests.match(/"press"/g)?.length, 1);
+  assert(await button.isDisabled());
+  await post({ ...sample, pressed: ["crash"] });
+  assert(await button.isDisabled());
+  await post(sample);
+  assert(await button.isEnabled());
+  await server.release(page);
+});

@@ -118,7 +118,7 @@ async function withLeader(context: TestContext) {
 async function withoutLeader(context: TestContext) {
   const scripted = scriptedContext(context);
   await scripted.run("raftLab.startSimulation", { size: 3, seed: 7, speed: 0.01 });
-  await until("three nodes", () => scripted.lab.running?.watch.view.nodes.size === 3);
+  await until("three nodes", () => scripted.lab.running?.watch.view.nodes.size === 3 || undefined);
   return scripted;
 }
 

@@ -187,10 +187,14 @@ test("before a start, Start Raft Cluster is in sight, whatever the workspace hol
 });
 
 test("while a cluster runs, the commands of the main path are in sight", () => {
-  const main = ["stopCluster", "crashNode", "restartNode", "submitEntry", "openReplicatedLog"];
+  const main = ["stopCluster", "crashNode", "restartNode", "openReplicatedLog"];
   for (const state of ["running", "troubled", "allDown"]) {
-    const inSight = rows(states[state] ?? {}).slice(0, rowsInSight);
-    for (const id of main) assert(inSight.includes(titleOf(id)), `${state}: ${id}`);
+    const all = rows(states[state] ?? {});
+    const inSight = all.slice(0, rowsInSight);
+    // The next row is half visible. The panel has a box for entries.
+    assert(all.slice(0, rowsInSight + 1).includes("Submit Entry"), state);
+    for (const id of [...main, "startCluster", "partition", "markClass"])
+      assert(inSight.includes(titleOf(id)), `${state}: ${id}`);
   }
 });
 
@@ -219,9 +223,19 @@ test("More… lists its commands under headings, and runs the chosen one without
   assert.deepEqual(executed, [["raftLab.closeScenario"]]);
 });
 
+test("More… offers Start Over… only while our own cluster runs", () => {
+  const offering = Object.entries(states).filter(([, contexts]) =>
+    moreItems({ commands, menus }, contexts).some(({ label }) => label === "Start Over…"),
+  );
+  assert.deepEqual(
+    offering.map(([state]) => state),
+    ["running", "troubled", "allDown"],
+  );
+});
+
 test("the conditions under More… name only contexts that it knows", () => {
   for (const { command, when, group } of menus.commandPalette) {
-    assert.equal(group !== undefined, when.includes("raftLab.inMore"), command);
+    assert(group !== undefined || !when.includes("raftLab.inMore"), command);
     if (group === undefined) continue;
     const { enablement } = commands.find((each) => each.command === command) ?? assert.fail();
     const names = `${when} ${enablement}`.replaceAll(/[=!]= \S+/g, "").match(/[\w.]+/g) ?? [];

@@ -28,7 +28,6 @@ import {
   type Task,
 } from "../../marking/index.ts";
 import { isDraftReport, normalizeQuestion, readReportSource, typedIn } from "../../report/index.ts";
-import { findCatchUp } from "../catch-up.ts";
 import { isFindingInFiles } from "../files-step-status.ts";
 import type { FileError, LabProgress } from "../progress.ts";
 import { defaultLabTask } from "../steps.ts";
@@ -81,17 +80,12 @@ export async function checkLabProgress(paths: LabWorkPaths): Promise<LabProgress
   ];
   // raftos rewrites its files in place, so our copies may seem to contradict each other while it runs.
   const doErrorsCount = !isOwnProgram || requirements.some(isFindingInFiles);
-  const runs = [...clusterHistory, ...(run === null ? [] : [run])].flatMap((each) =>
-    each.opened.kind === "run" ? [each.opened] : [],
-  );
-  const needsCatchUp = task === defaultLabTask && !isOwnProgram && runs.length > 0;
   const written = await reportAt(paths.report, task);
   return {
     task,
     taskFile,
     hasBegun: lab !== null || run !== null,
     requirements,
-    catchUp: needsCatchUp ? findCatchUp(runs) : null,
     logs: lab?.view().logs.map(({ file }) => file) ?? [],
     fileError: lab !== null && doErrorsCount ? fileErrorIn(lab, edited) : undefined,
     isRaftosAtFault,

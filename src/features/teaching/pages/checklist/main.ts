@@ -14,7 +14,12 @@ const state = new ListState(Array.isArray(host.savedState) ? host.savedState.map
 let shown: Checklist | undefined;
 
 const actions: ListActions = {
-  press: (key) => host.send({ kind: "press", key }),
+  press(key) {
+    if (shown === undefined || shown.pressed?.includes(key) === true) return;
+    shown = { ...shown, pressed: [...(shown.pressed ?? []), key] };
+    host.send({ kind: "press", key });
+    draw();
+  },
   open(id) {
     state.chosen = id;
     draw();

@@ -7,6 +7,8 @@ export interface Checklist {
   readonly items: readonly ChecklistItem[];
   /** The id of the step that is to be done next. */
   readonly current: string;
+  /** The keys of the buttons that are disabled, because the list does not show their result yet. */
+  readonly pressed?: readonly string[];
   readonly labels: { readonly next: string; readonly answer: string };
 }
 

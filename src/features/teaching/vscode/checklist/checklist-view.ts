@@ -46,6 +46,7 @@ import { currentClusterStatus } from "./cluster-status.ts";
 import { findFirstEditorError } from "./editor-error.ts";
 import { runChecklistAction } from "./run-checklist-action.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
+import { PressedButtons } from "./pressed-buttons.ts";
 import { Refresher } from "./refresher.ts";
 import { ViewedLogs } from "./viewed-logs.ts";
 
@@ -62,6 +63,7 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "restored",
   "linkCut",
   "linkHealed",
+  "disturbed",
   "partitioned",
   "allHealed",
   "paused",
@@ -93,6 +95,7 @@ export class ChecklistView implements Disposable {
   readonly #viewedLogs: ViewedLogs;
   readonly #submitting: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
+  readonly #pressed = new PressedButtons();
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
   #shown: (LabChecklist & CheckedLab) | undefined;
@@ -119,6 +122,11 @@ export class ChecklistView implements Disposable {
       if (what.seq === 0) this.#hasSubmitted = false;
       if (what.kind === "requested") this.#hasSubmitted = true;
     });
+  }
+
+  /** Whether the user sees more steps than fit into half of a laptop's side bar. */
+  get needsRoom(): boolean {
+    return this.#view?.visible === true && (this.#shown?.checklist.items.length ?? 0) > 4;
   }
 
   /** Whether the user sees the list ask for trust in the workspace. */
@@ -210,9 +218,11 @@ export class ChecklistView implements Disposable {
     const action = shown?.actions.get(request.key);
     if (shown === undefined || action === undefined) return;
     try {
-      await this.#answers.save();
-      if (action.kind === "startTask") await this.#context.lab.stopStarted();
-      await runChecklistAction(action, shown.paths);
+      await this.#pressed.press(request.key, async () => {
+        await this.#answers.save();
+        if (action.kind === "startTask") await this.#context.lab.stopStarted();
+        await runChecklistAction(action, shown.paths);
+      });
     } finally {
       this.refresh(true);
     }
@@ -222,6 +232,7 @@ export class ChecklistView implements Disposable {
     const { lab, lastRun, extension, channel } = this.#context;
     // Logs that the student opens during this check must not be forgotten: they may be newer than its result.
     const seenEarlier = this.#viewedLogs.paths;
+    const enableButtons = this.#pressed.beginCheck();
     // The situation is read first. So no button asks for an action whose result the files already show.
     const situation = { ...this.#situation(), ...(await this.#projects()) };
     const settings = readSettings(extension);
@@ -258,6 +269,7 @@ export class ChecklistView implements Disposable {
         return;
       const answers = [...unsaved, ...progress.answers];
       if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
+      enableButtons();
       this.#show({ progress: { ...progress, answers }, situation, paths });
     } catch (error) {
       if (signal.aborted) return;
@@ -328,7 +340,7 @@ export class ChecklistView implements Disposable {
     const { items } = checklist;
     const done = doneIn(checklist).length;
     view.description = done === 0 ? "" : l10n.t("{0} of {1} done", done, items.length);
-    void postToPage(view, checklist);
+    void postToPage(view, { ...checklist, pressed: this.#pressed.keys });
   }
 }
 

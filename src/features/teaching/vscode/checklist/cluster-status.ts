@@ -12,7 +12,7 @@ export function currentClusterStatus(
   const leader = leaderIn(view);
   return {
     isPaused: view.paused,
-    hasCutLinks: view.cutLinks.size > 0,
+    hasCutLinks: view.cutLinks.size > 0 || view.disturbances.some(({ loss }) => loss >= 1),
     hasMajority: nodes.some(({ id, configuration }) => isUp(id) && isQuorum(configuration, isUp)),
     canLoseNode:
       leader !== undefined &&

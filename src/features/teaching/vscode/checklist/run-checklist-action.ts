@@ -32,6 +32,10 @@ export function runChecklistAction(
       return commands.executeCommand("vscode.openFolder");
     case "openLogs":
       return run("raftLab.openReplicatedLog", { folder });
+    case "showVotes": {
+      const files = action.files.map((name) => Uri.joinPath(Uri.file(folder), name).toString());
+      return Promise.all(files.map((file) => run("raftLab.openNodeAccount", { file })));
+    }
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });
     case "startTask":

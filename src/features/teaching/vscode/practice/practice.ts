@@ -43,7 +43,11 @@ export class Practice implements Disposable {
 
   readonly guide: PracticeGuide;
 
-  constructor(context: WindowContext, tree: CourseTree) {
+  constructor(
+    context: WindowContext,
+    tree: CourseTree,
+    checklist: { readonly needsRoom: boolean },
+  ) {
     const { extension, panel, host } = context;
     this.#context = context;
     this.#tree = tree;
@@ -55,7 +59,8 @@ export class Practice implements Disposable {
       look: () => this.#look(),
       show: (outline, screen) => this.#show(outline, screen),
       reveal: () => this.#page.reveal(),
-      select: (row, opens) => void tree.reveal(row, opens),
+      // On a laptop, the unfolded tree would push the last steps of the lab out of sight.
+      select: (row, opens) => void tree.reveal(row, opens && !checklist.needsRoom),
       knownName: () => nameInReport(extension),
       showMistake: () => this.#showMistake(),
       // After a reload, VS Code brings back the page only if its tab is in front.

@@ -337,11 +337,11 @@ longTest(
     const one = await student();
     await one.does("crash n1", 'submit "x=1"');
     await one.writesReport();
-    assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
+    assert.match((await one.sees()).lines.at(-1) ?? "", /The report does not show every step yet/);
     await one.does("crash n1", 'submit "x=1"', "restart n1");
     assert.deepEqual((await one.sees()).lines, [
-      "agree: The files agree.",
-      "report: The report is out of date: it earns 8 of 10 points. [Update the Report]!",
+      "agree: The files agree. [Show Terms and Votes]",
+      "report: The report is out of date: it lacks a step that you have done. [Update the Report]!",
     ]);
     await one.writesReport();
     assert.match(

@@ -61,7 +61,7 @@ export async function labStudent(
       return createChecklist(narrowed(await checkLabProgress(paths)), now, createTranslator({}))
         .checklist;
     },
-    /** The note, and each step that says or offers something. The button that leads on has a `!`. */
+    /** The note, and each step that says or offers something. The button that leads on has a `!`. Only the first step with a button lists it. */
     async sees(windowState: Partial<LabWindowState> = {}) {
       const progress = narrowed(await checkLabProgress(paths));
       const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...windowState };
@@ -75,7 +75,8 @@ export async function labStudent(
         ...offers,
         ...(note ? [{ id: "note", state: "", ...note }] : []),
         ...items,
-      ].flatMap(({ id, state, text, button }) => {
+      ].flatMap(({ id, state, text, button: own }, row, all) => {
+        const button = all.slice(0, row).some((each) => each.button?.key === own?.key) ? null : own;
         const offer = button && `[${button.label}]${button.isPrimary ? "!" : ""}`;
         const said = [text, offer ?? ""].join(" ").trim();
         return said === "" ? [] : `${id}${state === "broken" ? " broken" : ""}: ${said}`;
@@ -85,9 +86,9 @@ export async function labStudent(
   };
 }
 
-/** The default lab without its second crash and its catch-up, for the tests of the other steps. */
+/** The default lab without its second crash, for the tests of the other steps. */
 export function withOneCrash(progress: LabProgress): LabProgress {
   const requirements = progress.requirements.filter(({ id }) => id !== "majority");
   if (progress.taskFile !== null) return progress;
-  return { ...progress, task: defaultTask, requirements, catchUp: null };
+  return { ...progress, task: defaultTask, requirements };
 }

@@ -2,9 +2,6 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
-import { labQuestions, saveAnswers } from "../../../../../src/features/teaching/report/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { labStudent } from "./lab-student.ts";
 
@@ -39,32 +36,31 @@ test("the list leads to the second crash, waits for a failed election, and leads
   assert.deepEqual((await one.sees()).done, ["tour", "leader", "crash", "majority"]);
 });
 
-test("an entry that no node has missed earns its points, but the list leads on to a catch-up", async () => {
-  const one = await labStudent();
-  const steps = [...twoCrashes, "restart n1", "restart n2", 'submit "x=1"'];
-  const lineAfter = async (...more: readonly string[]) => {
-    steps.push(...more);
-    await one.does(...steps);
-    return (await one.sees()).lines[0] ?? "";
-  };
-  assert.match(await lineAfter(), /^entries: No node has had to catch up.* \[Crash node\d\]!$/);
-  assert.equal((await markSubmission(one.paths.folder, defaultTask)).points, 10);
-  assert.match(await lineAfter("crash n1"), /^entries: No node has .* \[Submit Entry\]!$/);
-  assert.match(
-    await lineAfter('submit "x=2"'),
-    /^entries: node1 is still down, so it lacks entry \d\. \[Restart node1\]!$/,
-  );
-  assert.equal(await lineAfter("restart n1"), "agree: The files agree.");
-});
+const readyMadeTask = await readFile(
+  new URL("../../../../../samples/course/lab.jsonc", import.meta.url),
+  "utf8",
+);
 
-test("no catch-up is asked for after its question is answered, or by a teacher's task", async () => {
-  const t = createTranslator({});
-  const [one, other] = [await labStudent(), await labStudent({ "lab.jsonc": "{}" })];
-  for (const each of [one, other]) await each.does('submit "x=1"');
-  assert(!(await one.sees()).done.includes("entries"));
-  await saveAnswers(one.paths.report, new Map([[labQuestions(t)["entries"] ?? "", "So."]]), t);
-  for (const each of [one, other]) assert((await each.sees()).done.includes("entries"));
-});
+for (const [name, files] of Object.entries({ with: { "lab.jsonc": readyMadeTask }, without: {} })) {
+  test(`${name} a task file, an entry on every node ticks its step, and each open step has a button`, async () => {
+    const one = await labStudent(files);
+    const buttons = async () =>
+      (await one.list()).items
+        .filter(({ state }) => state === "open")
+        .map(({ button }) => button?.label);
+    assert.deepEqual(await buttons(), Array(6).fill("Start Raft Cluster"));
+    await one.does();
+    const crashes = ["Crash node1", "Crash node1"];
+    assert.deepEqual(await buttons(), [
+      ...crashes,
+      "Submit Entry",
+      "Submit Entry",
+      "Write Lab Report",
+    ]);
+    await one.does('submit "x=1"');
+    assert.deepEqual(await buttons(), [...crashes, "Open Replicated Log", "Write Lab Report"]);
+  });
+}
 
 test("the logs are ticked only after the student has seen all three", async () => {
   const one = await labStudent();
@@ -74,7 +70,7 @@ test("the logs are ticked only after the student has seen all three", async () =
     "agree: [Open Replicated Log]!",
   );
   assert.deepEqual(await one.sees({ seenLogs: logs }), {
-    lines: ["agree: The files agree.", "report: [Write Lab Report]!"],
+    lines: ["agree: The files agree. [Show Terms and Votes]", "report: [Write Lab Report]!"],
     done: ["tour", "leader", "crash", "majority", "entries", "agree"],
   });
 });
@@ -130,6 +126,7 @@ longTest(
     const one = await labStudent();
     await one.does("crash n1", 'submit "x=1"', "restart n1");
     await one.writesReport();
+    assert.match((await one.sees()).lines.at(-1) ?? "", /does not show every step yet/);
     await one.does(...wholeLab);
     assert.match(
       (await one.sees()).lines.at(-1) ?? "",

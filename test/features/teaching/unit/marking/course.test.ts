@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { defaultLabTask } from "../../../../../src/features/teaching/checklist/steps.ts";
 import {
   answersCsvText,
   defaultTask,
@@ -37,24 +38,27 @@ test("the recipe has the task that we ship, and every question of the lab", asyn
     assert(recipe.includes(text), text);
 });
 
+test("the recipe's task asks for the same work as the lab without a task file", () => {
+  const course = readTask(taskText);
+  assert(course.kind === "task");
+  const [asked, builtIn] = [course.task, defaultLabTask].map((task) => ({
+    ...task,
+    requirements: task.requirements.map(({ id }) => id),
+  }));
+  assert.deepEqual(asked, builtIn);
+});
+
 longTest("in the recipe's task, each point needs an action of the student", async () => {
   const course = readTask(taskText);
   assert(course.kind === "task");
-  const steps = [
-    "crash n1",
-    "crash n2",
-    "restart n1",
-    "restart n2",
-    'submit "x=1"',
-    'submit "y=2"',
-  ];
+  const steps = ["crash n1", "crash n2", "restart n1", "restart n2", 'submit "x=1"'];
   const earned = [];
   for (let done = 0; done <= steps.length; done++) {
     const one = await labStudent();
     await one.does(...steps.slice(0, done));
     earned.push((await markSubmission(one.paths.workspace, course.task)).points);
   }
-  assert.deepEqual(earned, [0, 3, 4, 6, 6, 8, 10]);
+  assert.deepEqual(earned, [0, 3, 4, 6, 6, 10]);
 });
 
 function pageWith(number: string, answers: Readonly<Record<string, string>>): string {

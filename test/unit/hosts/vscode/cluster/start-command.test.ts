@@ -146,8 +146,27 @@ test("a user's second start shows the cluster, and a start of another one is ref
       refused: "A cluster is already running. Stop it first.",
     });
   }
+  assert.deepEqual(await start(), { refused: "Your cluster is already running." });
+  assert.deepEqual(shown, [lab.runs.of(lab.run)]);
+  await lab.running?.perform({ kind: "crash", node: "n1" }, new AbortController().signal);
   await start();
-  assert.deepEqual([shown, calls.shown], [[lab.runs.of(lab.run)], []]);
+  assert.deepEqual(
+    calls.shown.map(({ choices }) => choices),
+    [["Start Over…"], ["Restart All Crashed Nodes", "Start Over…"]],
+  );
+});
+
+test("Start Over… replaces a running cluster, but only after a size is chosen", async (context) => {
+  const { root, calls, lab, start } = await emptyWindow(context);
+  await start({ size: 1 });
+  const old = lab.running;
+  assert.equal(await start({ isAgain: true }), undefined);
+  assert.equal(lab.running, old);
+  calls.press(1);
+  await start({ isAgain: true });
+  assert.equal(lab.running?.cluster.members.length, 3);
+  await lab.stopStarted();
+  assert.equal((await readdir(join(root, "raft-lab", "earlier"))).length, 1);
 });
 
 test("the settings of a new lab hide the bookkeeping files of a cluster, and no others", async (context) => {

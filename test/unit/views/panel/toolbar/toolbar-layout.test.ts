@@ -22,7 +22,15 @@ test("by default, the toolbar has the buttons of the lab, and the menu has the r
   );
   assert.deepEqual(
     menu.flat().map(({ command }) => command),
-    ["readValue", "addNode", "followAccounts", "writeReport", "saveRun", "stopCluster"],
+    [
+      "readValue",
+      "addNode",
+      "followAccounts",
+      "writeReport",
+      "saveRun",
+      "startCluster",
+      "stopCluster",
+    ],
   );
 });
 

@@ -23,7 +23,7 @@ export function checklistView(
   state: ListState,
   actions: ListActions,
 ): TemplateResult {
-  const { lead, note, items } = checklist;
+  const { lead, note, items, pressed } = checklist;
   const { press } = actions;
   const opened = state.openIn(checklist);
   const more = (item: ChecklistItem) => {
@@ -31,17 +31,17 @@ export function checklistView(
     // A fault must not hide behind a click.
     if (item.state !== "broken") return nothing;
     return html`<p class="text">${item.text}</p>
-      ${buttonView(item.button, press)}`;
+      ${buttonView(item.button, press, pressed)}`;
   };
   return html`<h1 class="visually-hidden">${document.title}</h1>
-    ${lead?.projects.map((project) => projectView(project, press))}
+    ${lead?.projects.map((project) => projectView(project, press, pressed))}
     ${lead && html`<h2>${lead.heading}</h2>`}
     ${
       note === null
         ? nothing
         : html`<div class="note ${note.isProblem ? "is-problem" : ""}">
             <p>${note.text}</p>
-            ${buttonView(note.button, press)}
+            ${buttonView(note.button, press, pressed)}
           </div>`
     }
     <ol>
@@ -53,7 +53,11 @@ export function checklistView(
     </ol>`;
 }
 
-function projectView({ title, text, buttons }: ChecklistProject, press: Press) {
+function projectView(
+  { title, text, buttons }: ChecklistProject,
+  press: Press,
+  pressed: Checklist["pressed"],
+) {
   return html`<section class="project">
     <h2>${title}</h2>
     <p class="text">${text}</p>
@@ -61,7 +65,7 @@ function projectView({ title, text, buttons }: ChecklistProject, press: Press) {
       ${repeat(
         buttons,
         ({ key }) => key,
-        (button) => buttonView(button, press),
+        (button) => buttonView(button, press, pressed),
       )}
     </div>
   </section>`;
@@ -93,7 +97,7 @@ function itemView(
 
 function stepView(
   item: ChecklistItem,
-  { lead, current, labels }: Checklist,
+  { lead, current, labels, pressed }: Checklist,
   answer: string,
   actions: ListActions,
 ) {
@@ -105,21 +109,23 @@ function stepView(
   };
   // Only what the step has shown makes its question answerable.
   const isAsked = question !== null && (state === "done" || answer !== "");
+  const hasNext = state === "done" && id !== current && id !== "report";
   return html`${hint === "" ? nothing : html`<p class="text">${hint}</p>`}
   ${text === "" ? nothing : html`<p class="text">${text}</p>`}
-  ${buttonView(button && { ...button, isPrimary }, actions.press)}
+  ${buttonView(button && { ...button, isPrimary: isPrimary && !hasNext }, actions.press, pressed)}
   ${!isAsked ? nothing : html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${isolateTextBoxKeys}></textarea></label>`}
-  ${
-    state === "done" && id !== current && button === null
-      ? buttonView({ key: id, label: labels.next, isPrimary }, actions.pass)
-      : nothing
-  }`;
+  ${hasNext ? buttonView({ key: id, label: labels.next, isPrimary }, actions.pass) : nothing}`;
 }
 
-function buttonView(button: ChecklistButton | null, press: Press) {
+/** Unlike `disabled`, `aria-disabled` lets a pressed button keep the focus. */
+function buttonView(button: ChecklistButton | null, press: Press, pressed: readonly string[] = []) {
   if (button === null) return nothing;
   const { key, label, isPrimary } = button;
-  return html`<button class=${isPrimary ? "button primary" : "link"} @click=${() => press(key)}>
+  return html`<button
+    class=${isPrimary ? "button primary" : "link"}
+    aria-disabled=${pressed.includes(key)}
+    @click=${() => press(key)}
+  >
     ${label}
   </button>`;
 }

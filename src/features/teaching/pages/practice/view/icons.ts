@@ -35,7 +35,7 @@ export function messageIconView(message: BoardMessage): TemplateResult {
   </svg>`;
 }
 
-/** An entry is filled if it is committed, dashed if it is not, and tinted if the board does not tell. */
+/** An entry is filled if it is committed, dashed if it is not, and outlined if the board does not tell. */
 export function entryIconView(
   look: Omit<CellLook, "kind">,
   isCommitted: boolean | null,

@@ -191,12 +191,17 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await allLogsShow('"x": 12');
   });
 
+  test("the step shows the term and the vote of each node", async () => {
+    await press(step("agree").getByRole("button", { name: "Show Terms and Votes" }));
+    await groups().locator(".view-lines", { hasText: "voted_for" }).nth(2).waitFor();
+  });
+
   test("the name and the answers are still in the report after a reload", async () => {
     await fill(step("agree").getByRole("textbox"), answer);
     await goOn("Next");
     await goOn("Write Lab Report");
     const fields = await fieldsOf(await workbench.report());
-    assert.equal(await groups().count(), 4, "the logs stay open beside the report");
+    await groups().nth(1).waitFor({ state: "detached" });
     await step("report").getByText("Your name is missing. 1 question has no answer.").waitFor();
     assert.deepEqual(await Promise.all(fields.answers.map((field) => field.inputValue())), [
       plainAnswer,
@@ -225,6 +230,9 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
       const html = await readFile(join(workbench.workspace, "lab-report.html"), "utf8");
       return typedIn(html)?.answers[1]?.answer === plainAnswer || undefined;
     });
+
+    await workbench.showPanel();
+    await allLogsShow('"x": 12');
 
     await workbench.reload();
     list = await workbench.checklist();

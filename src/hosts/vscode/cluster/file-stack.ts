@@ -76,6 +76,14 @@ class FileStack {
     return files.filter(isLog).map(({ fsPath }) => fsPath);
   }
 
+  /** The log of each group in the stack, even if another file of its node is in front of it. */
+  get logsByGroup(): readonly Uri[] {
+    return this.#groups().flatMap(({ activeTab, tabs }) => {
+      const files = [activeTab, ...tabs].flatMap((tab) => uriOfTab(tab) ?? []);
+      return files.find((file) => isLog(file) && this.#shownPaths.has(file.fsPath)) ?? [];
+    });
+  }
+
   /** Shows the panel, and these logs beside it. The panel gets the focus at the start, and never later. */
   showLogs(logs: readonly FileLocation[], panel: PanelTab): Promise<void> {
     return this.#show(logs, async () => {

@@ -1,11 +1,11 @@
-import { Uri, window, type Disposable } from "vscode";
+import { window, type Disposable } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
-import { allTabs, isPanelTab, isTabOf, tabsSettled } from "../ui/tabs.ts";
+import { allTabs, isPanelTab, isReportTab, isTabOf, tabsSettled } from "../ui/tabs.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { fileStack, type FileLocation } from "./file-stack.ts";
 import { replaceOldLogs } from "./open-logs.ts";
 
-/** The cases in which our tabs change without a click on Log Files: a new cluster, a new panel, and a lesson. */
+/** The cases in which our tabs change without a click on Log Files: a new cluster, a new panel, a lesson and a report. */
 export function followClusterWithLogs({
   lab,
   panel,
@@ -24,36 +24,46 @@ export function followClusterWithLogs({
       if (panel.isOpen && !hadPanel) makeRoomForPanel().catch(onError);
       hadPanel = panel.isOpen;
     }),
-    hideLogsDuringLessons({ lab, panel }, onError),
+    ...hideLogsForPages({ lab, panel }, onError),
   ];
 }
 
-/** A lesson or the tour gets the room of our tabs. The logs come back when the panel shows their cluster again. */
-function hideLogsDuringLessons(
+/** A lesson, the tour or a report gets the room of our tabs. The logs come back when the panel shows their cluster again. */
+function hideLogsForPages(
   { lab, panel }: Pick<WindowContext, "lab" | "panel">,
   onError: (error: unknown) => void,
-): Disposable {
+): readonly Disposable[] {
+  let hadReport = isReportInFront();
   let lastLesson: object | undefined;
   let hidden:
     | { readonly cluster: RunningCluster | undefined; readonly logs: readonly FileLocation[] }
     | undefined;
-  return panel.onDidChange(() => {
+  const update = () => {
     // The tour has several runs, and one guide.
     const lesson = panel.showsLesson ? (panel.guide ?? panel.otherRun) : undefined;
     const hasLessonBegun = lesson !== undefined && lesson !== lastLesson;
     lastLesson = lesson;
-    if (hasLessonBegun && fileStack.ownFiles.length > 0) {
-      const logs = fileStack.logPaths.map((path) => ({ uri: Uri.file(path), line: null }));
+    const hasReport = isReportInFront();
+    const hasReportAppeared = hasReport && !hadReport;
+    hadReport = hasReport;
+    if ((hasLessonBegun || hasReportAppeared) && fileStack.ownFiles.length > 0) {
+      const logs = fileStack.logsByGroup.map((uri) => ({ uri, line: null }));
       hidden = { cluster: lab.latestStarted, logs };
       fileStack.close().catch(onError);
     }
     if (hidden === undefined || panel.otherRun !== undefined || lab.front !== undefined) return;
+    if (hasReport || (panel.isOpen && !panel.isVisible)) return;
     const { cluster, logs } = hidden;
     hidden = undefined;
     // Files that the user has asked for meanwhile stay.
     if (cluster === lab.latestStarted && panel.isVisible && fileStack.ownFiles.length === 0)
       fileStack.replaceLogs(logs).catch(onError);
-  });
+  };
+  return [panel.onDidChange(update), window.tabGroups.onDidChangeTabs(update)];
+}
+
+function isReportInFront(): boolean {
+  return window.tabGroups.all.some(({ activeTab }) => isReportTab(activeTab));
 }
 
 /** A panel that was closed opens again in the active group, which may be the small group of one of our files. */

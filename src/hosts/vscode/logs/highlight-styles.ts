@@ -5,7 +5,7 @@ import { entryMarks, type EntryMark, type LineHighlight } from "../../../sources
 import type { TermColours } from "../../../trace/index.ts";
 
 /** Each state of an entry has its own sign and its own outline, so none depends on colour. */
-type Shape = "text" | "note" | "filled" | "outlined" | "dashed" | "boxed" | EntryMark;
+type Shape = "text" | "note" | "tinted" | "filled" | "outlined" | "dashed" | "boxed" | EntryMark;
 
 /** A part of a line, with the way in which it is drawn. */
 export interface StyledSpan {
@@ -42,8 +42,7 @@ export function styledSpansOf(
 
   const { mark, commandAt, length, note } = entry;
   const colour = mark === "differs" ? differing : ofTerm;
-  if (commandAt !== null)
-    spans.push({ shape: chipOf(mark, isSelected), colour, line, ...commandAt });
+  if (commandAt !== null) spans.push({ shape: chipOf(mark), colour, line, ...commandAt });
   spans.push(...mutedAround(spans, line, length), { shape: mark, colour, line, start: 0, end: 1 });
   return note === "" ? spans : [...spans, noteSpan(line, length, note)];
 }
@@ -63,8 +62,8 @@ export function noteSpan(line: number, column: number, text: string): StyledSpan
   return { shape: "note", colour: muted, line, start: column, end: column, text };
 }
 
-function chipOf(mark: EntryMark, isSelected: boolean): Shape {
-  if (mark === "committed") return filledChip(isSelected);
+function chipOf(mark: EntryMark): Shape {
+  if (mark === "committed") return "tinted";
   return mark === "open" ? "dashed" : "boxed";
 }
 
@@ -90,6 +89,12 @@ export function renderOptionsOf({ shape, colour }: StyledSpan): DecorationRender
       return {
         after: { color, fontStyle: "italic", margin: "0 0 0 1ch", textDecoration: narrowFont },
       };
+    case "tinted": {
+      // If the lines wrap, solid chips break into blocks that look like a chessboard. A ThemeColor cannot be made
+      // translucent, but the editor has each one as a CSS variable.
+      const variable = `var(--vscode-${colour.replaceAll(".", "-")})`;
+      return { ...hollow, backgroundColor: `color-mix(in srgb, ${variable} 14%, transparent)` };
+    }
     case "filled": {
       const background = new ThemeColor("editor.background");
       // The border keeps the chips of neighbouring lines apart.

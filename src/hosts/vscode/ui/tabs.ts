@@ -1,5 +1,6 @@
 import {
   commands,
+  TabInputCustom,
   TabInputText,
   TabInputWebview,
   ViewColumn,
@@ -8,7 +9,7 @@ import {
   type Uri,
 } from "vscode";
 import { fileKindOfName } from "../../../sources/text/index.ts";
-import { panelView } from "./manifest.ts";
+import { panelView, reportEditorViewType } from "./manifest.ts";
 import { fileNameOf } from "./parse-uri-or-path.ts";
 
 /**
@@ -35,6 +36,10 @@ export function isTabOf(tab: Tab | undefined, file: Uri): boolean {
 
 export function isPanelTab({ input }: Tab): boolean {
   return input instanceof TabInputWebview && input.viewType.endsWith(panelView);
+}
+
+export function isReportTab(tab: Tab | undefined): boolean {
+  return tab?.input instanceof TabInputCustom && tab.input.viewType === reportEditorViewType;
 }
 
 /** The group in which a page opens: the active one, but the panel's instead of the small group of a node's file. */

@@ -32,10 +32,10 @@ function drawn(files: Texts, file = one.log, isSelected = false): readonly strin
 
 const committed = { [one.log]: log("2:1"), [one.state]: '{"x": 1}' };
 
-test("a committed command is a filled chip in its term's colour, and the punctuation recedes", () => {
+test("a committed command is a tinted chip in its term's colour, and the punctuation recedes", () => {
   assert.deepEqual(drawn(committed), [
     'text term2 "term": 2',
-    'filled term2 {"x": 1}',
+    'tinted term2 {"x": 1}',
     "text logMuted {",
     'text logMuted , "command": ',
     "text logMuted }",
@@ -43,11 +43,16 @@ test("a committed command is a filled chip in its term's colour, and the punctua
   ]);
 });
 
-test("an entry that is open, differs or is selected has a chip of another shape", () => {
+test("an entry that is open or differs has a chip of another shape", () => {
   assert.equal(drawn({ [one.log]: log("2:1") })[1], 'dashed term2 {"x": 1}');
   const forged = { ...committed, [two.log]: log("2:9") };
   assert.equal(drawn(forged, two.log)[1], 'boxed editorError.foreground {"x": 9}');
-  assert.equal(drawn(committed, one.log, true)[1], 'outlined term2 {"x": 1}');
+});
+
+test("no chip hides the selection", () => {
+  assert.equal(drawn(committed, one.log, true)[1], 'tinted term2 {"x": 1}');
+  const output = { "node1.log": nodeOutput("2 leader LEADER IS NOW NODE 1") };
+  assert.equal(drawn(output, "node1.log", true)[1], "outlined term2 leader");
 });
 
 test("a no-op has no chip, in any order of its fields", () => {

@@ -71,6 +71,14 @@ export class SimulatedTruth {
     return [...moment.logs].filter(([, log]) => holds(log)).map(([id]) => id);
   }
 
+  /** Whether no node has an entry. Only its restart shows whether a crashed node had saved its copy. */
+  isGone(moment: TrueMoment, index: number, term: number): boolean {
+    return this.holders(moment, index, term).every((id) => {
+      const running = this.moments.find(({ seq, states }) => seq >= moment.seq && states.has(id));
+      return running !== undefined && !this.holders(running, index, term).includes(id);
+    });
+  }
+
   /** Whether a node can talk with a majority if only these nodes answer. */
   reachesMajority({ cuts, states }: TrueMoment, node: string, up = [...states.keys()]): boolean {
     const talks = (other: string) =>

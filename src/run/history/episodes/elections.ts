@@ -109,7 +109,7 @@ export function episodesAfterWin(
 
 /** Why none of the candidates can win in this view; null if one can, or if the reason is another. */
 export function electionObstacle(
-  { candidates, votes }: TermElection,
+  { candidates, votes, term }: TermElection,
   view: ClusterView,
 ): ElectionObstacle | null {
   const nodes = candidates.flatMap((id) => view.nodes.get(id) ?? []);
@@ -121,7 +121,11 @@ export function electionObstacle(
   if (nodes.every((node) => lacksMajority(node, view))) return "noMajorityUp";
   const connected = nodes.filter((node) => canRoundTripToQuorum(view, node));
   if (connected.length === 0) return "noMajorityReached";
-  return connected.length > 1 ? "splitVote" : null;
+  // These candidates may not have heard yet that a third one has won.
+  const isWon = [...view.nodes.values()].some(
+    ({ currentTerm, role }) => currentTerm === term && role === "leader",
+  );
+  return connected.length > 1 && !isWon ? "splitVote" : null;
 }
 
 function electionFrom(event: EventOf<"roleChanged">): TermElection {

@@ -139,6 +139,13 @@ export function findPendingEntries(
   };
 }
 
+/** A node that crashes before it has saved a deletion gets the deleted entries back. */
+export function mayReturn(episode: EntriesEpisode, { nodes }: ClusterView): boolean {
+  const mayLackDeletion = ({ currentTerm, savedIndex }: NodeView) =>
+    currentTerm > episode.entry.term && savedIndex < episode.last;
+  return countUncommitted(episode) > 0 && [...nodes.values()].some(mayLackDeletion);
+}
+
 /** How many entries of the episode a log has, from the first on. */
 function countHeldEntries(log: Log, { entry, first, last }: EntriesEpisode): number {
   const end = Math.min(last, firstIndexFromTerm(log, entry.term + 1) - 1);

@@ -20,6 +20,7 @@ import {
   episodesAfterLogEvent,
   episodesAfterSubmit,
   findPendingEntries,
+  mayReturn,
 } from "./entries.ts";
 import { createEventGroup, maxEpisodeEvents, withEventAdded, type Episode } from "./episode.ts";
 import { createRestartEpisode, episodesAfterCatchUp, holdsAllCommitted } from "./restarts.ts";
@@ -38,7 +39,7 @@ export interface Episodes {
   readonly behind: readonly NodeId[];
 }
 
-/** Older episodes stay only while a log has uncommitted entries of theirs. */
+/** Older episodes stay only while a log has uncommitted entries of theirs, or may get them back. */
 const maxEpisodes = 60;
 /** The events of one command come within this time. */
 const mergeWindowMillis = 100;
@@ -96,7 +97,8 @@ function maxByCommitIndex(one: NodeView, other: NodeView | undefined): NodeView 
 
 function withoutOldest(list: readonly Episode[], view: ClusterView): readonly Episode[] {
   const isPending = (episode: Episode) =>
-    episode.kind === "entries" && findPendingEntries(episode, view) !== undefined;
+    episode.kind === "entries" &&
+    (findPendingEntries(episode, view) !== undefined || mayReturn(episode, view));
   return list.filter((episode, at) => at >= list.length - maxEpisodes || isPending(episode));
 }
 

@@ -101,11 +101,7 @@ function checkEntryRow(row: EpisodeRow, context: Context): void {
     truth.isCommitted(then, index + more, term),
   );
   check(text, /more: (\d+) committed/, (count) => truth.isCommitted(then, index + count - 1, term));
-  check(
-    text,
-    /and (\d+) more: .* deleted/,
-    (more) => truth.holders(then, index + more, term).length === 0,
-  );
+  check(text, /and (\d+) more: .* deleted/, (more) => truth.isGone(then, index + more, term));
   check(
     text,
     /on (?:all|(\d) of \d) nodes/,
@@ -114,7 +110,11 @@ function checkEntryRow(row: EpisodeRow, context: Context): void {
   check(text, /^is (?:stuck )?on node/, () =>
     truth.ids.every((id, at) => holders.includes(id) === text.includes(`node${at + 1}`)),
   );
-  check(text, /is lost/, () => holders.length === 0 && truth.committed.get(index)?.term !== term);
+  check(
+    text,
+    /is lost/,
+    () => truth.isGone(then, index, term) && truth.committed.get(index)?.term !== term,
+  );
   check(text, /needs (\d) more/, (count) => holders.length + count === truth.majority);
   check(text, /is stuck/, () => !holders.some((id) => truth.canCommit(then, id)));
 }
@@ -216,10 +216,11 @@ function checkSides(picture: PanelPicture, { truth, check, now }: Context): void
 }
 
 test("under random faults, the rows, the headline and the sides of a partition are true", () => {
-  // With seed 37, a term is won after its vote had looked split.
-  fuzzClaims([3, 4, 5, 8, 11, 37], (truth, check) => {
+  // With seeds 37 and 1737, a term is won although its vote looks split. With 535, deleted entries come back.
+  fuzzClaims([3, 4, 5, 8, 11, 37, 535, 1737], (truth, check) => {
     const sample = new SampleRun(truth.run.simulator.members);
     for (const event of truth.run.events) sample.history.take(event);
+    const checked = new Set<string>();
     for (const now of truth.moments.filter((_, at) => at % 40 === 39)) {
       sample.session.seek(now.seq);
       const update = sample.update();
@@ -229,6 +230,10 @@ test("under random faults, the rows, the headline and the sides of a partition a
       checkHeadline(picture, context);
       checkSides(picture, context);
       for (const row of picture.episodes?.filter(({ seq }) => seq <= now.seq) ?? []) {
+        const key = JSON.stringify(row);
+        if (checked.has(key)) continue;
+        // Only the truth of these rows depends on the moment shown.
+        if (row.isOngoing !== true && !row.text.includes("split vote")) checked.add(key);
         if (row.entry === undefined) checkNodeRow(row, context);
         else checkEntryRow(row, context);
       }

@@ -9,7 +9,7 @@ import { commonestForm, type UnrecognisedForm } from "./lines/unrecognised-lines
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { inputDoubtsOf, isOfSupportedProgram, lineCountsOf, type LabLog } from "./runs/lab-log.ts";
 import { findUnattributedLines } from "./runs/unattributed-lines.ts";
-import { isAboutProcess } from "./lines/statement.ts";
+import { isAboutProcess, type Statement } from "./lines/statement.ts";
 import { isNodeStatement, type LineCounts } from "./lines/line-counts.ts";
 
 /** How much Raft Lab has understood of printed logs. Without it, "0 errors" could mean that nothing was read. */
@@ -39,6 +39,8 @@ export interface LogReadStatistics extends Readonly<LineCounts> {
   readonly unreadForm: UnrecognisedForm | null;
   /** The lines that were not used, because they name no node in a file that mixes several. */
   readonly ofNobody: number;
+  /** The systems in these logs whose readers were checked only against published lines. */
+  readonly untriedSystems: readonly string[];
   /** The lines of the tester. */
   readonly ofTester: number;
   readonly failedTests: TesterLines;
@@ -71,6 +73,7 @@ export const emptyReadStatistics: LogReadStatistics = {
   guesses: 0,
   missed: 0,
   ofNobody: 0,
+  untriedSystems: [],
   ofTester: 0,
   failedTests: noLines,
   complaints: noLines,
@@ -141,6 +144,7 @@ export function mergeReadStatistics(
     guesses: one.guesses + other.guesses,
     missed: one.missed + other.missed,
     ofNobody: one.ofNobody + other.ofNobody,
+    untriedSystems: [...new Set([...one.untriedSystems, ...other.untriedSystems])],
     ofTester: one.ofTester + other.ofTester,
     failedTests: bothLines(one.failedTests, other.failedTests),
     complaints: bothLines(one.complaints, other.complaints),
@@ -161,6 +165,7 @@ function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): LogReadS
     first: { file: log.file, line: line + 1, text },
   });
   let unused = 0;
+  const untried = new Set<string | null>();
   for (const { line, statement, repeats = 0 } of log.statements) {
     const { said, isGuess } = statement;
     if (isGuess && ofLeaders.has(said.kind) && used?.has(line) === false) unused += 1 + repeats;
@@ -176,6 +181,7 @@ function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): LogReadS
       failedTests = bothLines(failedTests, at(line, said.name ?? ""));
     }
     if (!isNodeStatement(statement)) ofTester++;
+    untried.add(untriedSystemOf(statement));
   }
   const all = lineCountsOf(log);
   // A line is understood only if its meaning is used. If the guesses made no sense together, none of them is.
@@ -198,10 +204,19 @@ function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): LogReadS
     logs,
     dropped,
     isTeachable,
+    untriedSystems: [...untried].filter((system) => system !== null),
     ofTester,
     failedTests,
     complaints,
   };
+}
+
+/** See the table of systems in docs/logs.md. */
+function untriedSystemOf({ program, group, isOfStudent }: Statement): string | null {
+  if (program === "Kafka" || program === "rqlite") return program;
+  if (isOfStudent) return null;
+  if (group.startsWith("region ")) return "TiKV";
+  return group.startsWith("range ") ? "CockroachDB" : null;
 }
 
 function readOfCluster(cluster: LoggedCluster): LogReadStatistics {

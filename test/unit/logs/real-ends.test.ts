@@ -61,6 +61,53 @@ for (const [program, [kinds, longest]] of Object.entries(runs)) {
   );
 }
 
+// Here `truth.txt` has a time of day for each signal, and for each moment at which a node said that it leads.
+const polledRuns = {
+  consul: [
+    "n3 2 crashed, n2 4 silent, n3 6 stopped, n2 8 crashed, n3 13 lostMajority, n3 17 leads",
+  ],
+  rabbitmq: [
+    "n2 1 silent, n3 2 stopped, n1 5 crashed, n3 7 crashed, n1 8 leads",
+    "n1 1 crashed, n2 2 silent, n3 4 stopped, n1 6 crashed, n1 7 leads",
+  ],
+};
+
+for (const [program, expected] of Object.entries(polledRuns)) {
+  test(`the leaders of a real cluster of ${program} are right from its start, and each span has its fault`, async (t) => {
+    const folder = unpacked(t, program);
+    const truth = readFileSync(join(folder, "truth.txt"), "utf8");
+    rmSync(join(folder, "truth.txt"));
+    const timesOf = (event: string) =>
+      [...truth.matchAll(new RegExp(`^(\\S+) ${event}$`, "gm"))].map(([, time]) =>
+        Date.parse(`2027-01-01T${time}Z`),
+      );
+    const { analyses } = await runLeadersCommand(folder);
+    const found = analyses.map(({ history, endings }) =>
+      history.leaderships.map(({ leader, term, from }, row) => {
+        const [node, ending] = [leader.replace("@localhost", ""), endings[row]];
+        const wins = timesOf(`seen: ${node} \\S+ leader ${term}`);
+        assert(
+          wins.some((time) => Math.abs(time - (from ?? NaN)) < 1000),
+          `the win of ${node} in term ${term}`,
+        );
+        if (ending == null) return `${node} ${term} leads`;
+        const faults = timesOf(
+          `did: SIG(?:KILL|STOP|TERM) to ${ending.kind === "lostMajority" ? "n." : node}`,
+        );
+        assert(
+          faults.some((time) => time >= (ending.earliest ?? NaN) && time <= ending.latest),
+          `the end of ${node} in term ${term}`,
+        );
+        return `${node} ${term} ${ending.kind}`;
+      }),
+    );
+    assert.deepEqual(
+      found.map((rows) => rows.join(", ")),
+      expected,
+    );
+  });
+}
+
 const lossyCases = [
   ["nomad", "sort", "lines without a node"],
   ["vault", "sort", "a node with an id and an address"],

@@ -23,7 +23,7 @@ import { alignColumns } from "../../../views/wording/index.ts";
 
 type Remarks = Pick<
   LeaderAnalysis,
-  "clues" | "endings" | "intervals" | "failedCandidacies" | "notableFact"
+  "clues" | "endings" | "intervals" | "failedCandidacies" | "isolatedLeaders" | "notableFact"
 >;
 
 /**
@@ -45,6 +45,7 @@ export function leaderHistoryText(
     ...(name === "" ? [] : [oneLine(name)]),
     ...(leaderships.length === 0 ? ["No recognised line shows a leader."] : []),
     ...tableOf(history, remarks, maxRows),
+    ...remarks.isolatedLeaders.slice(0, maxRows).map(({ text }) => `${text}.`),
     ...remarks.failedCandidacies.map(({ text }) => `${text}.`),
     ...guessText(leaderships),
     elections === 0

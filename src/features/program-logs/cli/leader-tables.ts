@@ -81,7 +81,8 @@ function tableText(analysis: LeaderAnalysis, maxRows: number): string {
   ) {
     return leaderHistoryText(analysis.history, analysis, maxRows);
   }
-  return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No recognised line shows a candidate or a leader.\n`;
+  const fact = analysis.notableFact?.text ?? "A node asked whether it would get votes";
+  return `${name === "" ? "" : `${oneLine(name)}\n`}${fact}. No recognised line shows a candidate or a leader.\n`;
 }
 
 /** `others` has the most important one first. Their lines are printed in the order of `all`. */

@@ -64,6 +64,8 @@ function printedLogsText({ read, skipped }: LogReadSummary): string {
   const isTeachable = read.isTeachable || unknown.length > 0;
   const lines = [
     logs > 0 && `${countsText(read)} ${linesText({ ...read, missed })}`,
+    read.untriedSystems.length > 0 &&
+      `Support for ${formatLimitedList(read.untriedSystems, 4)} was checked only against published log lines, not against a real cluster.`,
     read.ofNobody > 0 &&
       `Not used: ${counted(read.ofNobody, "line")} without a node, in a file that mixes several nodes. Give each node its own file, or keep the host in front of each line.`,
     read.unreadForm !== null && unreadFormText(read.unreadForm),

@@ -1,4 +1,5 @@
 import { lineBoundsOf, type ParsedLines } from "../../text/index.ts";
+import { isAccessLogLine } from "./access-log.ts";
 import { isAboutProcess, type Statement } from "./statement.ts";
 import {
   looksLikeElectionWin,
@@ -32,7 +33,9 @@ export function countLine(
   line: number,
   statement: Statement | null,
 ): void {
-  if (statement === null ? raftWords.test(text) : hidesWin(statement, text)) {
+  if (
+    statement === null ? raftWords.test(text) && !isAccessLogLine(text) : hidesWin(statement, text)
+  ) {
     counts.missed++;
     recordUnrecognisedLine(counts.unread, text, line);
   } else if (statement !== null && isNodeStatement(statement) && !isAboutProcess(statement.said)) {

@@ -27,6 +27,7 @@ const ofElections: ReadonlySet<string> = new Set([
   "knowsLeader",
   "seesNotLeading",
 ]);
+const day: Millis = 86_400_000;
 const minSilenceMillis: Millis = 500;
 /** If all nodes are silent for this long, their machine may have slept. */
 export const minSleepMillis: Millis = 60_000;
@@ -50,7 +51,7 @@ export class SilentPeriodFinder {
     if (time === null || isOfStudent) return;
     this.#firstTime = Math.min(this.#firstTime ?? time, time);
     const goesBack = time < this.#lastTime - reorderToleranceMillis;
-    const isAfterPause = time - this.#lastTime >= minSleepMillis && time > this.#firstTime;
+    const isAfterPause = time - this.#lastTime >= minSleepMillis;
     this.#lastTime = time;
     const givesUp = said.kind === "losesQuorum" || (this.#hasLeader && said.kind === "follows");
     if (said.kind === "leads" || said.kind === "actsAsLeader") this.#hasLeader = true;
@@ -84,7 +85,7 @@ export class SilentPeriodFinder {
       const from = (timeInLine(printed.slice(own)) ?? time)?.time;
       const after = next.get(source) ?? until;
       // A line without a time may have another date, such as the day on which the program was built.
-      if (from === undefined || from < (this.#firstTime ?? Infinity)) continue;
+      if (from === undefined || from < (this.#firstTime ?? Infinity) - day) continue;
       // If the time goes back, the log of another node was appended to this one.
       const to = from > after + reorderToleranceMillis ? Infinity : after;
       if (to - from >= minSilenceMillis) this.#found.push({ source, line, from, to });

@@ -46,7 +46,8 @@ export class StatementCollector {
     this.#time = statement.time ?? this.#time;
     if (statement.said.kind === "hasTrouble") return this.#addHealthWarning(placed, statement.said);
     const { kind } = statement.said;
-    if (kind === "isConfigured") return void this.healthWarnings.push(placed);
+    if (kind === "isConfigured" || kind === "reconnects")
+      return void this.healthWarnings.push(placed);
     if (kind === "namesPeer") return this.#addPeerNames(placed);
     if (statement.isOfStudent && this.#isKnownCandidacy(statement)) return;
     if ("isOfLeader" in statement.said) {

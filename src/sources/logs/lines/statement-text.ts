@@ -48,7 +48,11 @@ export function statementText(
         ? `${node} does not know of a leader${inTerm}.`
         : `${node} follows ${sanitizeForDisplay(said.leader)}${inTerm}.`;
     case "names":
-      return `${node} knows these members of its cluster: ${formatLimitedList(said.nodes.map((each) => sanitizeForDisplay(each)))}.`;
+      return `${node} ${said.areSilent ? "gets no answer from" : "knows these members of its cluster:"} ${formatLimitedList(said.nodes.map((each) => sanitizeForDisplay(each)))}.`;
+    case "isNonVoter":
+      return `${node} starts no election, because it is not a voter.`;
+    case "reconnects":
+      return `${node} has contact with ${sanitizeForDisplay(said.peer)}.`;
     case "losesQuorum":
       return `${node} does not hear from a majority any more.`;
     case "asks":

@@ -50,7 +50,7 @@ export interface Statement {
   readonly said: StatementContent | PartialContent;
 }
 
-export const knownPrograms = ["etcd", "Consul", "Nomad", "Vault", "Kafka"] as const;
+export const knownPrograms = ["etcd", "Consul", "Nomad", "Vault", "Kafka", "rqlite"] as const;
 export type KnownProgram = (typeof knownPrograms)[number];
 
 export interface StatementAtLine {
@@ -71,7 +71,12 @@ export function isAboutWriter({ kind }: Statement["said"]): boolean {
 
 /** True for a line about a process, which belongs to none of its clusters. */
 export function isAboutProcess({ kind }: Statement["said"]): boolean {
-  return kind === "hasTrouble" || kind === "isConfigured" || kind === "namesPeer";
+  return (
+    kind === "hasTrouble" ||
+    kind === "isConfigured" ||
+    kind === "namesPeer" ||
+    kind === "reconnects"
+  );
 }
 
 /** What a line may say besides its event. */
@@ -189,14 +194,22 @@ type Event =
   | { readonly kind: "isCalled"; readonly name: string }
   /**
    * The node's process ends. One that is killed prints nothing, but systemd may say that its end `isAbrupt`. Our own
-   * nodes print their crash or the stop of their cluster, so its time `isExact`.
+   * nodes print their crash or the stop of their cluster, so its time `isExact`. With `deletesData`, only its member of this
+   * group ends, for good.
    */
-  | { readonly kind: "stops"; readonly isAbrupt?: true; readonly isExact?: true }
+  | {
+      readonly kind: "stops";
+      readonly isAbrupt?: true;
+      readonly isExact?: true;
+      readonly deletesData?: true;
+    }
   /** `leader` is set if the line names the leader that the node follows from now on. */
   | { readonly kind: "follows"; readonly term: Term | null; readonly leader?: string }
   | { readonly kind: "knowsLeader"; readonly leader: string | null; readonly term: Term | null }
-  /** The line names members of the cluster, and says nothing else that we need. */
-  | { readonly kind: "names"; readonly nodes: readonly string[] }
+  /** The line names members of the cluster. If they `areSilent`, they have not answered a request for votes. */
+  | { readonly kind: "names"; readonly nodes: readonly string[]; readonly areSilent?: true }
+  /** The node has timed out, but starts no election, because its configuration does not list it as a voter. */
+  | { readonly kind: "isNonVoter" }
   /** A leader does not hear from a majority of the nodes any more. */
   | { readonly kind: "losesQuorum" }
   /**
@@ -216,6 +229,8 @@ type Event =
   | { readonly kind: "isConfigured" }
   /** The line has only `aliases`. It belongs to no cluster either. */
   | { readonly kind: "namesPeer" }
+  /** The process has a connection to this peer, which it may have lost before. The line belongs to no cluster. */
+  | { readonly kind: "reconnects"; readonly peer: string }
   /** The clocks of this node and the other one differ. */
   | { readonly kind: "differsInTime"; readonly other: string; readonly seconds: number }
   | {

@@ -10,7 +10,7 @@ import {
 import { parseTimestampAt, timeAtStart } from "../lines/timestamps.ts";
 
 export const hashicorpKeywords =
-  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
+  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|stable conf|added peer|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
 
 /** A line of a program that uses the library. */
 interface Frame {
@@ -60,6 +60,7 @@ function addressesIn(text: string): readonly (readonly [string, string])[] {
 
 /** Before 2019, the library's module is `raft` in every program. Then only the journal names the program. */
 function programOf(module: string, source: string): KnownProgram | null {
+  if (module === "rqlited" || module === "store") return "rqlite";
   const name = /^(agent\.server|consul|nomad|storage|ha|core)(?:\.raft)?$/.exec(module)?.[1];
   switch (name ?? / (consul|nomad|vault)\[/.exec(source)?.[1]) {
     case undefined:
@@ -232,6 +233,7 @@ function saidByLibrary(text: string): StatementContent | null {
   if (/^election won\b/i.test(text))
     return { kind: "counts", voter: null, term, context: "precedesWin" };
   if (/^failed to contact quorum/i.test(text)) return { kind: "losesQuorum" };
+  if (/\bnot part of (?:a )?stable configuration/.test(text)) return { kind: "isNonVoter" };
   if (/^rejecting (?:pre-)?vote\b/i.test(text)) return refusalIn(text);
   return endIn(text) ?? membersNamedIn(text) ?? peerIn(text);
 }
@@ -271,7 +273,8 @@ function endIn(text: string): StatementContent | null {
       text,
     )?.[1];
     const former = { leader: null, term: null, ...newerTermReason(peer ?? "another node") };
-    return { kind: "follows", term: null, former };
+    // Each follower has a thread of its own, which may print this after the leader has stepped down.
+    return { kind: "follows", term: null, former, context: "announcesEnd" };
   }
   if (/^new leader elected, stepping down/i.test(text)) return stepsDown();
   if (/^removed ourself, /i.test(text)) return stepsDown("it was removed from the cluster");

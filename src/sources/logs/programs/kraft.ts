@@ -73,6 +73,11 @@ function saidIn(text: string, id: string): StatementContent | null {
   if (text.startsWith("Did not receive fetch request from the majority")) {
     return { kind: "losesQuorum" };
   }
+  if (text.startsWith("Election timed out before receiving sufficient vote responses")) {
+    const voters = text.matchAll(/\(id=(\d{1,10}), [^()]{1,80}\), state=UNRECORDED/g);
+    const nodes = [...voters].map(([, voter = ""]) => nodeOf(voter));
+    return nodes.length === 0 ? null : { kind: "names", nodes, areSilent: true };
+  }
   if (!text.startsWith("Vote request ") || !/ is rejected\b/.test(text)) return null;
   const candidate = /\b(?:candidate|replica)Id=(\d{1,10})/.exec(text)?.[1];
   return {

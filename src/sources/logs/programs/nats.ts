@@ -15,6 +15,11 @@ const lines = /\bRAFT \[(\w{1,40}) - ([^\]]{1,80})\] (.{1,400})/;
  */
 export const metaGroup = "group _meta_";
 
+/** True for the group of a stream or a consumer, by the name that its operator has given it. */
+export function isNamedNatsGroup(group: string): boolean {
+  return /^(?:stream|consumer) /.test(group);
+}
+
 /**
  * Reads a line that the server of NATS wrote about one of its Raft groups: `_meta_`, or that of a stream or a
  * consumer. At its default level the server says only who leads; elections are at the level "debug".

@@ -10,7 +10,9 @@ import {
 import { timeAtStart } from "../lines/timestamps.ts";
 
 export const rabbitKeywords =
-  /eader|ote|ollow|lect|starting system|sked to stop|hutting|terminating with|-> terminating_|recovered -> /;
+  /eader|ote|ollow|lect|starting system|sked to stop|hutting|terminating with|-> terminating_|recovered -> |Deleting server|> node |>  node |"node |rabbit on node/;
+
+export const metadataStore = "RabbitMQ metadata store";
 
 /** What a line of RabbitMQ begins with: `2025-03-02 10:15:04.110427+00:00 [info] <0.189.0> `. */
 const begins =
@@ -45,16 +47,39 @@ function groupIn(line: string): { group: string; node: string | null; text: stri
   return queue === undefined ? null : { group: `queue ${queue}`, node, text: rest };
 }
 
-/** The system "coordination" starts before every group. The banner of RabbitMQ may come after the first election. */
+/** Reads a line that does not begin with the name of a group. */
 function readProcessLine(line: string): Statement | null {
+  const isDeleted = line.includes("Deleting server rabbitmq_metadata and its data");
+  const said = isDeleted ? ({ kind: "stops", deletesData: true } as const) : saidByProcess(line);
+  const group = isDeleted ? metadataStore : everyGroup;
+  return said && { ...statementDefaults, ...frameOf(line), group, said };
+}
+
+/** The system "coordination" starts before every group. The banner with the name may come after the first election. */
+function saidByProcess(line: string): StatementContent | null {
   const [whole, starts] =
     /(?:> |"msg":")(?:(ra: starting system coordination)|RabbitMQ is asked to stop|SIGTERM received - shutting down)/.exec(
       line,
     ) ?? [];
-  if (whole === undefined) return null;
-  const said: StatementContent =
-    starts === undefined ? { kind: "stops" } : { kind: "starts", term: null };
-  return { ...statementDefaults, ...frameOf(line), group: everyGroup, said };
+  if (whole !== undefined)
+    return starts === undefined ? { kind: "stops" } : { kind: "starts", term: null };
+  const name = /\d> {2}node {11}: ([\w.-]{1,100}@[\w.-]{1,255})/.exec(line)?.[1];
+  if (name !== undefined) return { kind: "isCalled", name };
+  // "rabbit on node … down" has no reason. It is also printed of a node that is starting, and whose groups work.
+  const [, peer, reason] =
+    /(?:\d> |"msg":")(?:rabbit on )?node '?([\w.-]{1,100}@[\w.-]{1,255})'? (?:up\b|down: (\w{1,40}))/.exec(
+      line,
+    ) ?? [];
+  if (peer === undefined) return null;
+  if (reason === undefined) return { kind: "reconnects", peer };
+  const isClosed = reason === "connection_closed";
+  return {
+    kind: "hasTrouble",
+    symptom: "lostConnection",
+    peer,
+    seconds: null,
+    ...(isClosed && { isClosed }),
+  };
 }
 
 /** True if this is the name of a Raft group of RabbitMQ. */
@@ -92,7 +117,14 @@ function saidIn(text: string): StatementContent | null {
     return { kind: "follows", term: Number(newer), former };
   }
   if (text.includes("Leader monitor down")) {
-    return { kind: "knowsLeader", leader: null, term: null, context: "endsLeader" };
+    // Pre-votes are not logged, so a node without a majority prints nothing more.
+    return {
+      kind: "knowsLeader",
+      leader: null,
+      term: null,
+      context: "endsLeader",
+      lastsUntilLeader: true,
+    };
   }
   const lost = /\bLeader node '?([^\s']{1,255})'? m(?:ay|ight) be down/.exec(text)?.[1];
   if (lost !== undefined) {

@@ -1,4 +1,5 @@
 import type { Millis, Term } from "../../../raft/index.ts";
+import { isAccessLogLine } from "../lines/access-log.ts";
 import { parsePrintedLine } from "../lines/printed-line.ts";
 import { statementDefaults, type Statement } from "../lines/statement.ts";
 import { guessStudentLineMeaning } from "./student-line-meaning.ts";
@@ -18,7 +19,7 @@ export const studentKeywords = [
  * differently, but most of them name a node, a term and an event in a few words.
  */
 export function readStudentLine(line: string): Statement | null {
-  if (marksOfPrograms.test(line)) return null;
+  if (marksOfPrograms.test(line) || isAccessLogLine(line)) return null;
   const { time, offset, source, ownTerm, message } = parsePrintedLine(line);
   const read = guessStudentLineMeaning(message);
   // hashicorp/raft has this logger, and so have some students. Only they name the node.

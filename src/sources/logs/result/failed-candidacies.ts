@@ -43,7 +43,10 @@ export function findFailedCandidacies(
     (at) => at.said.kind !== "refuses" && leaderNamedIn(at) !== null,
   );
   const byCandidate = new Map<string, NodeStatement[]>();
+  const nonVoters = new Map<string, NodeStatement>();
   for (const at of statements.slice(led + 1)) {
+    if (at.said.kind === "isNonVoter") nonVoters.set(at.node, at);
+    else if (at.said.kind === "stands" || at.said.kind === "asks") nonVoters.delete(at.node);
     const candidate = at.isGuess ? null : candidateIn(at);
     if (candidate !== null) addToGroup(byCandidate, candidate, at);
   }
@@ -63,6 +66,10 @@ export function findFailedCandidacies(
         triesText(node, lines, tries, locate),
         ...refusalTexts(voteRefusalsIn(lines), locate),
         ...unreachedTexts(unreached, locate),
+        ...silentVoterTexts(lines, locate),
+        ...[...nonVoters.values()]
+          .slice(0, maxReasons)
+          .map((at) => `${sanitizeForDisplay(at.node)} is not a voter ${locate(at)}`),
       ];
       return { tries: tries.length, text: clauses.join("; ") };
     });
@@ -87,6 +94,7 @@ export function voteRefusalsIn(statements: readonly NodeStatement[]): readonly R
 function candidateIn({ node, said }: NodeStatement): string | null {
   // A member that was removed is refused whatever it sends.
   if (said.kind === "refuses") return said.why === removedMemberReason ? null : said.candidate;
+  if (said.kind === "names") return said.areSilent ? node : null;
   return said.kind === "asks" || said.kind === "stands" || said.kind === "isRefused" ? node : null;
 }
 
@@ -128,6 +136,11 @@ function refusalTexts(refusals: readonly Refusal[], locate: Locate): readonly st
       const why = reason === "" ? "" : ` ${sanitizeForDisplay(reason, 120)}`;
       return `${nodeNamesText(voters)} ${voters.length === 1 ? "refuses" : "refuse"}${why} ${locate(first)}`;
     });
+}
+
+function silentVoterTexts(lines: readonly NodeStatement[], locate: Locate): readonly string[] {
+  const last = lines.findLast((at) => isStatementOf(at, "names"));
+  return last ? [`it gets no answer from ${nodeNamesText(last.said.nodes)} ${locate(last)}`] : [];
 }
 
 function unreachedTexts(

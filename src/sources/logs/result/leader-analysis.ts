@@ -14,12 +14,19 @@ import {
   logTimeText,
   periodText,
 } from "../lines/format-time.ts";
+import { isNamedNatsGroup } from "../programs/nats.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { statementAtLine } from "../runs/lab-log.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
-import { hasOnlyWarnings, isFreshStart, type NodeStatement } from "../runs/node-statement.ts";
+import {
+  hasOnlyWarnings,
+  isFreshStart,
+  showsNoLeader,
+  type NodeStatement,
+} from "../runs/node-statement.ts";
 import { maxInitialTerm } from "../runs/term-continuity.ts";
 import { findFailedCandidacies, type FailedCandidacy } from "./failed-candidacies.ts";
+import { findIsolatedLeaders, type IsolatedLeader } from "./isolated-leaders.ts";
 import { leadershipEndingOf, type LeadershipEnding } from "./leadership-endings.ts";
 import {
   findLeaderlessIntervals,
@@ -60,6 +67,7 @@ export interface LeaderAnalysis {
   readonly mayHideIntervals: boolean;
   /** The nodes of a supported program that ask for votes at the end of the logs, and do not win. */
   readonly failedCandidacies: readonly FailedCandidacy[];
+  readonly isolatedLeaders: readonly IsolatedLeader[];
   /** The most important thing to say about the leaders; null if nothing stands out. */
   readonly notableFact: NotableFact | null;
   /** Set if the wording is guessed. Then the analysis has only leaders and terms, a storm, and the tester's verdict. */
@@ -130,6 +138,7 @@ export function* analyseLeadersInSteps(
     const isInformative =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
       analysis.failedCandidacies.length > 0 ||
+      stallOf(cluster) !== undefined ||
       analysis.intervals.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
     if (isInformative)
@@ -162,6 +171,7 @@ function* guessedAnalysisOf(
     intervals: [],
     mayHideIntervals: true,
     failedCandidacies: [],
+    isolatedLeaders: [],
     notableFact: failureOf(cluster) ?? (guessed.doubt === null ? guessedStorm(cluster) : null),
     guess: { doubt: guessed.doubt, quotes: yield* quotedLinesOf(cluster, guessed) },
   };
@@ -212,9 +222,13 @@ function* analysisOf(
     // A leader that is known only from the line of its loss has led before that line.
     const start = leadership.from === null || leadership.from === end ? -Infinity : leadership.from;
     const own = succession.claims[row]?.end;
-    const silence = own?.how === "lostMajority" ? finder.commonSilenceAt(own.at) : null;
+    const near = end === null ? [] : finder.at(leadership, start, end);
+    const isUnexplained =
+      own?.how === "steppedDown" && ending?.isHandover === false && near.length === 0;
+    const silence =
+      own?.how === "lostMajority" || isUnexplained ? finder.commonSilenceAt(own.at) : null;
     // After a silence of all nodes, their lost connections are only its result.
-    const found = silence ? [silence] : end === null ? [] : finder.at(leadership, start, end);
+    const found = silence ? [silence] : near;
     clues.push(found.length === 0 ? noClues : found.map(named));
   }
   yield;
@@ -238,7 +252,7 @@ function* analysisOf(
     (interval) => !spans.overlap(interval) && !(isShutDown && interval.endsWith === "log"),
   );
   const seen = searchIntervals(searches, cluster, history, finder.nodeCount);
-  const intervals = [...changes, ...seen]
+  const intervals = [...changes, ...fromLastEnding(seen, endings.at(-1))]
     // Beside the time in which the only node was down, a short interval says nothing.
     .filter(({ millis }) => restart === undefined || millis >= notableLeaderlessMillis)
     .toSorted((one, other) => one.from - other.from);
@@ -261,6 +275,7 @@ function* analysisOf(
     intervals,
     mayHideIntervals,
     failedCandidacies,
+    isolatedLeaders: findIsolatedLeaders(cluster, history, endings, finder, pathOf),
   };
   const { ofNodes } = leaderless;
   return {
@@ -293,6 +308,25 @@ function searchIntervals(
     return { nodes, from, millis, max: null, endsWith, mayHaveHadLeader, isListed };
   });
 }
+
+/** The followers notice only after a timeout that the last leader is gone. Its own line shows it earlier. */
+function fromLastEnding(
+  searches: readonly ReportedLeaderlessInterval[],
+  ending: LeadershipEnding | null | undefined,
+): readonly ReportedLeaderlessInterval[] {
+  if (ending?.kind !== "stopped") return searches;
+  const from = ending.latest;
+  const next = searches.find((search) => search.from + search.millis >= from);
+  const delay = (next?.from ?? from) - from;
+  // In a longer time, a node whose log is missing may have led.
+  if (next?.mayHaveHadLeader !== false || delay <= 0 || delay > maxTimeoutMillis) return searches;
+  const millis = next.millis + delay;
+  const whole = { ...next, from, millis, isListed: millis >= notableLeaderlessMillis };
+  return searches.map((search) => (search === next ? whole : search));
+}
+
+/** By default, no follower of a supported program waits longer for its leader. */
+const maxTimeoutMillis: Millis = 20_000;
 
 /** An excerpt may begin after a leader was lost. The first election of a cluster follows no such loss. */
 function beginsInChange(
@@ -331,7 +365,7 @@ function isLedToEnd(last: Leadership | undefined): boolean {
 
 interface Facts extends Pick<
   LeaderAnalysis,
-  "history" | "clues" | "endings" | "intervals" | "failedCandidacies"
+  "history" | "clues" | "endings" | "intervals" | "failedCandidacies" | "isolatedLeaders"
 > {
   readonly cluster: LoggedCluster;
   readonly isOfStudent: boolean;
@@ -349,6 +383,8 @@ const remarks: readonly ((facts: Facts) => UnrankedFact)[] = [
   twoLeaders,
   longWithoutLeader,
   storm,
+  isolatedLeader,
+  stalledStream,
   nobodyWins,
   frequentChanges,
   changeOfLeader,
@@ -482,6 +518,23 @@ function storm(facts: Facts): UnrankedFact {
   const from = claims[0]?.first.at.time ?? 0;
   const text = `a leader is elected ${formatStormRate(found)}, ${claims.length} times ${periodText(from, from + millis, facts.history.offset)}`;
   return { text: `${text}${commonClueText(facts)}`, size: claims.length, row: null };
+}
+
+function isolatedLeader({ isolatedLeaders }: Facts): UnrankedFact {
+  const longest = longestByDuration(isolatedLeaders);
+  return longest ? { text: longest.text, size: longest.millis, row: longest.row } : null;
+}
+
+/** The first line in which NATS says that this stream or consumer has no quorum. */
+function stallOf({ raftGroup = "", statements }: LoggedCluster): NodeStatement | undefined {
+  return isNamedNatsGroup(raftGroup) ? statements.find(showsNoLeader) : undefined;
+}
+
+function stalledStream({ cluster, history, pathOf }: Facts): UnrankedFact {
+  const at = history.leaderships.length === 0 ? stallOf(cluster) : undefined;
+  if (at === undefined) return null;
+  const text = `${sanitizeForDisplay(at.node)} reports that there is no quorum (${formatLogLocation(pathOf(at.log.file), at.line)})`;
+  return { text, size: 0, row: null };
 }
 
 /** An excerpt may end before an election does. So after a leader, only this many tries stand out. */

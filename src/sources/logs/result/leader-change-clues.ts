@@ -88,8 +88,8 @@ interface Source {
 /** Finds what the logs of a cluster say at a change of leader. */
 export class LeaderChangeClueFinder {
   readonly #sources: Source[] = [];
-  /** The lines about calls that fail. They are no clues, and are so many that they would crowd the clues out. */
-  readonly #failedCalls: Source[] = [];
+  /** The lines about failed calls and new connections. They are so many that they would crowd the clues out. */
+  readonly #nonClues: Source[] = [];
   /** The cluster's names for the ids that its lines have. */
   readonly #names: NodeRenames;
   readonly #byNode: ReadonlyMap<string, readonly NodeStatement[]>;
@@ -117,10 +117,10 @@ export class LeaderChangeClueFinder {
     if (own.length > 0)
       this.#sources.push({ lines: own.toSorted(byTime), shift: 0, writers: null });
     for (const [log, ofLog] of this.#firsts) {
-      const { clues, failedCalls } = healthWarningsOf(log);
+      const { clues, nonClues } = healthWarningsOf(log);
       const source = { ...sourceOf(log, [...ofLog.values()]), lines: clues };
       if (clues.length > 0) this.#sources.push(source);
-      if (failedCalls.length > 0) this.#failedCalls.push({ ...source, lines: failedCalls });
+      if (nonClues.length > 0) this.#nonClues.push({ ...source, lines: nonClues });
       for (const at of source.lines) {
         if (at.said.timeout !== undefined)
           this.#settings.push({ ...at, time: at.time + source.shift });
@@ -177,7 +177,7 @@ export class LeaderChangeClueFinder {
   /** The first line about each peer that the node fails to reach between two times. */
   unreachedBy(node: string, from: Millis, to: Millis): ReadonlyMap<string, LabLogLine> {
     const peers = new Map<string, LabLogLine>();
-    for (const source of [...this.#sources, ...this.#failedCalls]) {
+    for (const source of [...this.#sources, ...this.#nonClues]) {
       const next = countWhile(source.lines, (each) => each.time < from - source.shift);
       for (const printed of source.lines.slice(next, next + 10 * maxLinesPerSide)) {
         const at = this.#inCluster(printed, source);
@@ -190,7 +190,15 @@ export class LeaderChangeClueFinder {
     return peers;
   }
 
-  /** A clue if all nodes were silent before this line, in which a leader has lost its majority. */
+  /** The lines in which a node loses or regains contact with a peer, in order. */
+  contactChanges(): readonly ClueLine[] {
+    return [...this.#sources, ...this.#nonClues]
+      .flatMap((source) => source.lines.map((at) => this.#inCluster(at, source)))
+      .filter(({ said }) => said.kind === "reconnects" || kindOf(said) === "lostConnection")
+      .toSorted(byTime);
+  }
+
+  /** A clue if all nodes were silent before this line, in which a leader gives up. */
   commonSilenceAt(loss: NodeStatement): LeaderChangeClue | null {
     const silence = findCommonSilence(this.#byNode, loss);
     if (silence === null) return null;
@@ -282,9 +290,9 @@ export class LeaderChangeClueFinder {
 
   /** The line with the cluster's names and clock. */
   #inCluster(at: ClueLine, { shift, writers, onlyNode }: Source): ClueLine {
-    if (writers === null || at.said.kind !== "hasTrouble") return at;
+    if (writers === null || !("peer" in at.said)) return at;
     const { peer } = at.said;
-    const said = { ...at.said, peer: peer === null ? null : (this.#names.get(peer) ?? peer) };
+    const said = peer === null ? at.said : { ...at.said, peer: this.#names.get(peer) ?? peer };
     const node = this.#names.get(at.node) ?? writers.get(at.node) ?? onlyNode ?? "a node";
     return { log: at.log, line: at.line, time: at.time + shift, node, said };
   }
@@ -319,7 +327,7 @@ function nearLine(at: ClueLine, leadership: Leadership, end: Millis): NearLine |
 /** All Raft groups of a process share its health warnings. `node` is the id or the process that the line names. */
 const knownHealthWarnings = new WeakMap<LabLog, HealthWarnings>();
 
-type HealthWarnings = Readonly<Record<"clues" | "failedCalls", readonly ClueLine[]>>;
+type HealthWarnings = Readonly<Record<"clues" | "nonClues", readonly ClueLine[]>>;
 
 function healthWarningsOf(log: LabLog): HealthWarnings {
   const known = knownHealthWarnings.get(log);
@@ -327,15 +335,17 @@ function healthWarningsOf(log: LabLog): HealthWarnings {
   const lines: readonly ClueLine[] = [log, ...(log.quietParts ?? [])]
     .flatMap((part) => part.healthWarnings.map((placed) => ({ part, ...placed })))
     .flatMap(({ part, line, statement: { time, node, source, said } }) =>
-      time === null || (said.kind !== "hasTrouble" && said.kind !== "isConfigured")
+      time === null ||
+      (said.kind !== "hasTrouble" && said.kind !== "isConfigured" && said.kind !== "reconnects")
         ? []
         : { log: part, line, time, said, node: node ?? nodeOfSource(source) },
     )
     .toSorted(byTime);
-  const isFailedCall = ({ said }: ClueLine) => "symptom" in said && said.symptom === "unreachable";
+  const isNoClue = ({ said }: ClueLine) =>
+    said.kind === "reconnects" || ("symptom" in said && said.symptom === "unreachable");
   const found = {
-    clues: lines.filter((at) => !isFailedCall(at)),
-    failedCalls: lines.filter(isFailedCall),
+    clues: lines.filter((at) => !isNoClue(at)),
+    nonClues: lines.filter(isNoClue),
   };
   knownHealthWarnings.set(log, found);
   return found;

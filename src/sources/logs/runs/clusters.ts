@@ -34,9 +34,10 @@ import { LogSectionSplitter, type LoggedTest, type LogSection } from "./log-sect
 import { aliasesIn, distinctFileLabels, namesByFile, withMemberNames } from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
-import { isRabbitGroup } from "../programs/rabbitmq.ts";
+import { isRabbitGroup, metadataStore } from "../programs/rabbitmq.ts";
 import { hasTermWonTwice, mayContainNewRun, splitByNewRuns } from "./new-runs.ts";
 import type { NodeStatement } from "./node-statement.ts";
+import { withoutStoresBeforeJoin } from "./rabbitmq-joins.ts";
 import { inferRabbitNodeNames } from "./rabbitmq-node-names.ts";
 import { joinTestPhases } from "./phases.ts";
 import { hasSeveralPrograms, isProgram } from "./processes.ts";
@@ -133,8 +134,9 @@ export function* clustersInSteps(
   const ofRabbit = inferRabbitNodeNames(outside);
   for (const [title, printed] of outside) {
     const aliases = isRabbitGroup(title) ? ofRabbit : aliasesIn(printed);
-    const ofLogs: Statements[] = [];
-    for (const log of printed) ofLogs.push(yield* renameNodes(log, aliases));
+    const renamed: Statements[] = [];
+    for (const log of printed) renamed.push(yield* renameNodes(log, aliases));
+    const ofLogs = title === metadataStore ? withoutStoresBeforeJoin(renamed) : renamed;
     const group = isProgram(title) ? "" : title;
     const areSplit = group === "" || ofLogs.some(isOfStudent);
     const sets = areSplit ? splitByRuns(ofLogs, isOfStudent) : [ofLogs];

@@ -164,6 +164,7 @@ const notOfRaft: ReadonlySet<string> = new Set([
   "hasTrouble",
   "isConfigured",
   "namesPeer",
+  "reconnects",
 ]);
 
 /** True if a file that was found in a folder is a log about Raft. */

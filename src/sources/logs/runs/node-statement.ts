@@ -97,6 +97,7 @@ const warnings: ReadonlySet<string> = new Set([
   "losesQuorum",
   "refuses",
   "names",
+  "isNonVoter",
   "isSlow",
   "differsInTime",
 ]);

@@ -164,7 +164,8 @@ export function readReceivedVote(clause: Clause): ParsedEvent | null {
 export function readVote(clause: Clause): ParsedEvent | null {
   const { phrase, before, sentence } = clause;
   const isResponse = containsAnyWord(phrase, "requestvote");
-  if (isResponse && !/^(?:grant|accept)/.test(phrase[0]?.text ?? "")) return null;
+  // `accepts RequestVote` may say only that the request has arrived.
+  if (isResponse && phrase[0]?.text.startsWith("grant") !== true) return null;
   if (
     (!isResponse && isRequest(clause)) ||
     isDenied(clause) ||

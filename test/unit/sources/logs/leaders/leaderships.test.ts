@@ -52,6 +52,7 @@ function printed(statements: readonly NodeStatement[]): readonly string[] {
     endings: [],
     intervals: [],
     failedCandidacies: [],
+    isolatedLeaders: [],
     notableFact: null,
   });
   return text

@@ -29,7 +29,7 @@ const details: Readonly<Record<string, readonly string[]>> = {
   ],
   "kraft.ts": ["RaftManager|QuorumController"],
   "mongodb.ts": [" than mine/", "/healthy primary/", "received an invalid/", "codeName"],
-  "nats.ts": ["JetStream cluster .{", "/^(?:Shutdown|Deleted)"],
+  "nats.ts": ["JetStream cluster .{", "/^(?:Shutdown|Deleted)", "/^(?:stream|consumer) /"],
   "health-warnings.ts": ["RaftManager|QuorumController", "by peer|"],
   "rabbitmq.ts": ["rabbit_", "previous term was", "}) -> (["],
   "etcd-server.ts": ["exceeded-duration"],

@@ -101,6 +101,7 @@ function rowsOf(files: Readonly<Record<string, readonly string[]>>): readonly st
         endings: [],
         intervals: [],
         failedCandidacies: [],
+        isolatedLeaders: [],
         notableFact: null,
       }).split("\n"),
     )

@@ -39,13 +39,15 @@ export class OpenDocument {
   #areEventsMissing = false;
   /** True once the file has had the size of the text in UTF-8. With another encoding, it never has. */
   #isSizeComparable = false;
-  /** The size of the file at the first scan after the editor has loaded it. */
+  /** The size of the file at the first scan after the editor has loaded it again. */
   #loadedBytes: number | undefined;
 
   constructor(text: string, kind: GivenKind | undefined, isDirty: boolean, settleMillis: number) {
     this.kind = kind;
     this.#text = text;
     this.#previousText = text;
+    // The file may have grown before its first scan. In another encoding, this costs one needless reload.
+    this.#loadedBytes = Buffer.byteLength(text);
     this.#isDirty = isDirty;
     this.#inEditor = new TextDebouncer(text, settleMillis);
     this.onDisk = new TextDebouncer(null, settleMillis);
@@ -131,7 +133,8 @@ export class OpenDocument {
   #hasOtherSize({ bytes }: FileVersion): boolean {
     const textBytes = Buffer.byteLength(this.#text);
     this.#isSizeComparable ||= bytes === textBytes;
-    this.#loadedBytes ??= bytes;
+    const hasByteOrderMark = bytes === textBytes + Buffer.byteLength("\uFEFF");
+    if (this.#loadedBytes === undefined || hasByteOrderMark) this.#loadedBytes = bytes;
     return bytes !== (this.#isSizeComparable ? textBytes : this.#loadedBytes);
   }
 

@@ -215,3 +215,13 @@ test("the highlights of a new line are ready before the editor has the line", as
   await editor.change(uri, { text: second });
   assert.deepEqual(appended, { from: 2, text: log("2:x=2"), lines: (await ask()).lines });
 });
+
+test("a line that another program wrote just before the first scan is reloaded", async (t) => {
+  const text = await readFile("test/fixtures/dialects/op-3-hashicorp.log", "utf8");
+  const lab = await openLog(t);
+  await lab.write("server.log", `${text}one more line\n`);
+  const uri = uriOf(lab.path("server.log"));
+  await lab.editor.setDirty(uri, false);
+  await lab.editor.show(uri, text, "raft-output");
+  await lab.reloads(1);
+});

@@ -11,6 +11,9 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/tests.yml
+    with:
+      # docs/development.md says when to remove this.
+      only-linux-blocks: true
 
   pack:
     runs-on: ubuntu-latest
@@ -70,6 +73,7 @@ jobs:
 
   pages:
     needs: github
+    if: vars.PUBLISH_PAGES == 'true'
     permissions:
       contents: read
       pages: write

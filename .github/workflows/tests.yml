@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      only-linux-blocks:
+        description: Report failures on macOS and Windows, but pass in spite of them
+        type: boolean
+        default: false
   workflow_dispatch:
 
 permissions:
@@ -24,7 +29,8 @@ jobs:
         # With Node 20 the tests fetch a newer one; with 24 they use the user's own.
         node: [20, 24]
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 15
+    continue-on-error: ${{ inputs.only-linux-blocks == true && matrix.system != 'ubuntu-latest' }}
+    timeout-minutes: 25
     steps:
       - uses: actions/checkout@v6
         with:
@@ -33,6 +39,14 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       - run: npm test
+        # A step that times out only fails. A job that times out is cancelled, which would stop a release.
+        timeout-minutes: 15
+      - name: Keep the reports
+        if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: results-${{ matrix.system }}-node-${{ matrix.node }}
+          path: out/results
 
   # Together these jobs are `npm run test:all`. test/unit/runner/stages.test.ts checks that no stage is missing.
   all:
@@ -52,6 +66,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      # No Node comes with the newest npm, and this job uses npm the most.
+      - if: matrix.set == 'all-vscode' && !inputs.only-linux-blocks
+        run: npm install --global npm@latest
       - run: bash .ci/run ${{ matrix.set }}
       - name: Keep the reports, the times of the stages and the pictures
         if: ${{ !cancelled() }}

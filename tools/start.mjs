@@ -20,27 +20,51 @@ import { unlessUpToDate } from "./source-stamp.mjs";
 import { startDesktop } from "./start-desktop.mjs";
 import { installExtension, prepareServer, startServer } from "./vscode-server.mjs";
 
-const { values: flags } = parseArgs({
-  options: {
-    server: { type: "boolean", default: false },
-    port: { type: "string", default: "0" },
-    check: { type: "boolean", default: false },
-  },
-});
+const vsixAdvice = `If you use Cursor, VSCodium, a Flatpak or VS Code Insiders, run npm run package instead.
+Then choose "Extensions: Install from VSIX…" in your editor, with the file raft-lab.vsix.`;
 
+const flags = readFlags();
 const desktop = flags.server || flags.check ? undefined : findDesktop();
 if (desktop === undefined && process.platform === "win32") {
   console.error(`On Windows, npm start needs desktop VS Code, and did not find it.
 Install it from https://code.visualstudio.com, then run npm start again.
 
-If you use Cursor, VSCodium or VS Code Insiders, run npm run package instead.
-Then choose "Extensions: Install from VSIX…" in your editor, with the file raft-lab.vsix.`);
+${vsixAdvice}`);
   process.exit(1);
 }
+if (desktop !== undefined) console.log(`Using the editor that "${desktop.program}" starts.`);
+else if (!flags.server && !flags.check)
+  console.log(
+    `No desktop VS Code can open a window here, so Raft Lab will run in your browser.\n${vsixAdvice}\n`,
+  );
 
-const node = await bootstrap();
-if (flags.check) await check();
-else {
+const node = await bootstrap().catch(fail);
+await (flags.check ? check() : openLab()).catch(fail);
+
+function readFlags() {
+  try {
+    return parseArgs({
+      options: {
+        server: { type: "boolean", default: false },
+        port: { type: "string", default: "0" },
+        check: { type: "boolean", default: false },
+      },
+    }).values;
+  } catch (error) {
+    return fail(error, "The options are --server, --port N and --check.");
+  }
+}
+
+/** @param {unknown} error */
+function fail(
+  error,
+  advice = "If a download has failed, check your network and proxy with npm ping. Then run npm start again.",
+) {
+  console.error(`\n${error instanceof Error ? error.message : String(error)}\n\n${advice}`);
+  return process.exit(1);
+}
+
+async function openLab() {
   await prepareLab(labFolder);
   if (desktop === undefined) await openServer(labFolder);
   else process.exitCode = await startDesktop(desktop, { project: root, lab: labFolder, pack });

@@ -119,6 +119,9 @@ async function fetchServer(release, folder) {
   await unpack(release, folder);
   const vscode = join(folder, "lib", "vscode");
   for (const each of [vscode, join(vscode, "extensions")]) {
+    // npm 12 no longer reads npm-shrinkwrap.json.
+    const lock = join(each, "npm-shrinkwrap.json");
+    if (existsSync(lock)) await copyFile(lock, join(each, "package-lock.json"));
     await npm(["install", "--omit=dev", "--ignore-scripts"], each);
   }
   for (const [native, standIn] of Object.entries(standIns)) {

@@ -2,8 +2,8 @@
  * Runs the stages of test/runner/stages.mjs, also in a fresh checkout.
  *
  *   --set test|all|release   those of `npm test`, `npm run test:all` or `npm run test:release`
- *   FEATURE…                 only the tests of these features, at every level; `main` is the main path
- *   STAGE…                   only these stages, and the stages that they need
+ *   FEATURE…                 only the tests of these features and their dependants; `main` is the main path
+ *   STAGE…, SET…             only these stages, and the stages that they need
  *   --without PROGRAM,…      leaves out the stages that need these programs, and counts them as skipped
  *
  * If a stage fails, only the stages that need it are left out. The last line is `N passed, N failed`.

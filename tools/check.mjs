@@ -2,11 +2,13 @@
  * `npm run check [-- COMMIT]`: checks the format, lint and types of what has changed since the last commit
  * or since COMMIT, and runs the unit tests beside it. `npm run check:all` does the same for all files.
  *
- * Prints one line for each step when it ends, and its output only if it failed.
+ * Prints one line for each step when it ends, and its output only if it failed. The last line has the command for
+ * the slower tests of the change.
  */
 import { availableParallelism } from "node:os";
 import { changeSince } from "../test/runner/changed-files.mjs";
 import { relaxedGoGcEnvironment, stepsFor, stepsForAll } from "../test/runner/check-steps.mjs";
+import { coveringNames } from "../test/runner/covering-tests.mjs";
 import { cleanEnvironment, compileCache, runQuietly } from "./npm.mjs";
 
 /** @typedef {import("../test/runner/check-steps.mjs").Step} Step */
@@ -20,7 +22,7 @@ const env = {
 };
 
 const start = performance.now();
-const checkSteps = await stepsAskedFor(process.argv[2]);
+const { checkSteps, rest } = await stepsAskedFor(process.argv[2]);
 /** @type {string[]} */
 const failed = [];
 const computing = checkSteps.filter(({ isWaiting }) => !isWaiting);
@@ -34,6 +36,8 @@ await Promise.all([
 console.log(
   `check: ${failed.length === 0 ? "passed" : `failed: ${failed.join(", ")}`}, ${since(start)}`,
 );
+if (rest.length > 0)
+  console.log(`To run the other tests that cover this: npm test -- ${rest.join(" ")}`);
 if (failed.length > 0) process.exitCode = 1;
 
 /** @param {string | undefined} word a commit, or `--all` */
@@ -41,13 +45,13 @@ async function stepsAskedFor(word) {
   const leftOut = "long tests are left out";
   if (word === "--all") {
     console.log(`check: all files; ${leftOut}`);
-    return stepsForAll();
+    return { checkSteps: stepsForAll(), rest: ["test", "all"] };
   }
   try {
     const change = await changeSince(word);
     const files = change.files.length === 1 ? "1 file" : `${change.files.length} files`;
     console.log(`check: ${files} changed since ${change.since}; ${leftOut}`);
-    return stepsFor(change.files);
+    return { checkSteps: stepsFor(change.files), rest: coveringNames(change.files) };
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
     console.error(

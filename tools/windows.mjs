@@ -1,5 +1,5 @@
 /**
- * `npm run trial -- windows`: all unit tests and the tests of the commands, on Node for Windows under Wine.
+ * `npm run trial -- windows`: the unit tests and the tests of the commands, on Node for Windows under Wine.
  * `npm run trial -- windows FILE…` runs these test files only.
  *
  * out/windows has what each process printed. How long it takes depends on what else the computer
@@ -19,6 +19,10 @@ const timeoutMillis = 900_000;
 
 /** So many files of tests that only compute share a process. Starting one takes seconds. */
 const filesTogether = 40;
+
+/** The code of these tests is deterministic and does no I/O, so it is the same on every system. */
+const onlyComputing =
+  /\/unit\/(?:raft|trace|cluster|driver|rules|fuzz|run\/history|sources\/simulator|observed)\//;
 
 /** @typedef {import("./tap.mjs").TestResult} TestResult */
 
@@ -51,7 +55,9 @@ if (typeof opened === "string") {
 function chosenRuns() {
   const named = process.argv.slice(2);
   if (named.length > 0) return named.map((file) => [file]);
-  const { runtime, editor, pure } = unitTests();
+  const { runtime, editor, pure } = unitTests(
+    testsAt("unit").filter((file) => !onlyComputing.test(file)),
+  );
   const alone = [...runtime, ...testsAt("commands")].map((file) => [file]);
   const together = Array.from({ length: Math.ceil(pure.length / filesTogether) }, (_, at) =>
     pure.slice(at * filesTogether, (at + 1) * filesTogether),

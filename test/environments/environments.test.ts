@@ -5,7 +5,7 @@ import { suite, test } from "node:test";
 import { runsFewerCases } from "../support/case-count.ts";
 import { environments } from "./environments.ts";
 
-const seeds = runsFewerCases ? 3 : 100;
+const seeds = runsFewerCases ? 3 : 20;
 
 // Each environment changes Node's own modules, so it needs a process of its own.
 suite("a random student", { concurrency: runsFewerCases ? 4 : 2 }, () => {

@@ -32,7 +32,9 @@ export function sourcePatterns(
     const sources = new Map<string, SourceFile>();
     for (const { program } of snapshot.getProjects()) {
       for (const name of program.getSourceFileNames()) {
-        const file = name.startsWith(`${folder}/`) ? program.getSourceFile(name) : undefined;
+        const file = name.startsWith(`${folder.replaceAll("\\", "/")}/`)
+          ? program.getSourceFile(name)
+          : undefined;
         if (file !== undefined) sources.set(name, file);
       }
     }

@@ -1,3 +1,4 @@
+import { dependantsOf } from "./covering-tests.mjs";
 import { forAll, forRelease, forTest, whole } from "./stages.mjs";
 import { featureNames, featureOf } from "./test-files.mjs";
 
@@ -22,7 +23,7 @@ const sets = new Map([
  * The stages of a run, with the stages that they need.
  *
  * @param {string} set in the set `release`, the stages include their repetitions
- * @param {readonly string[]} names of stages and features, or `main`; they replace the stages of the set
+ * @param {readonly string[]} names of stages, sets and features, or `main`; they replace the stages of the set
  * @returns {readonly Stage[]}
  */
 export function chooseStages(set, names = []) {
@@ -71,10 +72,13 @@ function jobOf({ needs }) {
 }
 
 /**
- * @param {readonly string[]} names
+ * @param {readonly string[]} asked
  * @returns {readonly Stage[]}
  */
-function namedStages(names) {
+function namedStages(asked) {
+  const names = asked.flatMap(
+    (word) => sets.get(word)?.map(({ name }) => name) ?? [word, ...(dependantsOf[word] ?? [])],
+  );
   const features = ["main", ...featureNames];
   const stages = everyStage.map(({ name }) => name);
   const unknown = names.find((name) => !features.includes(name) && !stages.includes(name));

@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { setPriority } from "node:os";
 import { delimiter, dirname } from "node:path";
+import { createInterface } from "node:readline";
 import { cleanEnvironment, compileCache, root } from "../../tools/npm.mjs";
 import { lowPriority, setSessionPriority } from "../../tools/priority.mjs";
 
@@ -37,12 +38,27 @@ export function execute({ name, kind, parameters, files = [], processes = 1, env
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding("utf8").on("data", (text) => (printed += text));
   }
+  if (child.stdout !== null) announceFirstFailure(name, child.stdout);
   return new Promise((resolve) => {
     child.on("error", (error) => resolve(error.message));
     child.on("close", (code, signal) => {
       if (isBuffered) console.log(`\n── ${name}\n${printed}── end of ${name}\n`);
       resolve(code ?? String(signal));
     });
+  });
+}
+
+/**
+ * A test that has timed out may keep its process alive. So its name must not wait for the end of the stage.
+ *
+ * @param {string} name of the stage
+ * @param {import("node:stream").Readable} input
+ */
+function announceFirstFailure(name, input) {
+  const lines = createInterface({ input }).on("line", (line) => {
+    if (!line.trimStart().startsWith("✖")) return;
+    console.log(`${name}: ${line.trim()}`);
+    lines.removeAllListeners("line");
   });
 }
 

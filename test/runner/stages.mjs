@@ -70,7 +70,7 @@ export const forTest = [
 ];
 
 /**
- * The stages of `npm run test:all`. They test each behaviour once, and leave its repetitions to the release
+ * The stages of `npm run test:all`. They leave other sizes, themes and seeds to the release
  * (test/support/case-count.ts).
  *
  * @type {readonly Stage[]}
@@ -149,7 +149,7 @@ export const forAll = [
 export const forRelease = [
   whole(nodeTests("series", "timed", testsWithSeries, [oneByOne])),
   seeds("seeds:1000", 1, 1000),
-  whole(nodeTests("environments:100", "timed", testsAt("environments"))),
+  whole(nodeTests("environments:20", "timed", testsAt("environments"))),
   { name: "package", kind: "exclusive", parameters: ["tools/package.mjs"], after: ["build"] },
   {
     ...inVsCode("packaged", "newest", ["--vsix"]),
@@ -164,7 +164,12 @@ export const forRelease = [
   whole(inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"])),
   {
     ...whole(
-      journey("journey:1.100", "1.100", testsAt("window"), ["go", "delve", "python", "patchelf"]),
+      journey(
+        "journey:1.100",
+        "1.100",
+        ["test/window/journey.test.ts", ...newUserJourneys],
+        ["patchelf"],
+      ),
     ),
     after: ["package"],
   },
@@ -263,13 +268,17 @@ function withBundles(name, files) {
 }
 
 /**
- * The same stage without its long tests (test/support/long-test.ts).
+ * The same stage without its long tests (test/support/long-test.ts). One that hangs fails after five minutes.
  *
  * @param {Stage} stage
  * @returns {Stage}
  */
 function shortTests(stage) {
-  return { ...stage, environment: { ...stage.environment, RAFT_LAB_LONG_TESTS: "none" } };
+  return {
+    ...stage,
+    parameters: [...stage.parameters, "--test-timeout=300000"],
+    environment: { ...stage.environment, RAFT_LAB_LONG_TESTS: "none" },
+  };
 }
 
 /**

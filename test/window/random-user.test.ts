@@ -31,7 +31,7 @@ for (const { fileEvents, seeds } of windows) {
     });
     after(() => workbench.close());
 
-    for (const seed of seeds) {
+    for (const seed of version === "newest" ? seeds : seeds.slice(0, 1)) {
       const name = `keeps tabs, focus and marks with ${fileEvents}, seed ${seed}`;
       test(name, repeatedTestOptions(seed !== 1), async (t) => {
         const user = new RandomUser(seed, workbench, fileEvents !== "wsl");

@@ -5,6 +5,8 @@ import { stepsForAll } from "../../runner/check-steps.mjs";
 import type { Need } from "../../runner/needs.mjs";
 import { chooseStages } from "../../runner/choose-stages.mjs";
 import type { Stage } from "../../runner/stages.mjs";
+import { coveringNames } from "../../runner/covering-tests.mjs";
+import { layerTable } from "../layer-table.ts";
 import {
   featureNames,
   featureOf,
@@ -62,12 +64,42 @@ test("the jobs on GitHub together run each stage of test:all once", () => {
   assert.match(workflow, /- run: npm test$[^]*- run: bash \.ci\/run \$\{\{ matrix\.set \}\}$/m);
 });
 
-test("the name of a feature runs its tests at every level, and no others", () => {
+function withDependants(feature: string): ReadonlySet<string> {
+  const found = new Set([feature]);
+  for (const name of found) {
+    for (const { folder, imports } of layerTable) {
+      const [top, importer = ""] = folder.split("/");
+      if (top === "features" && imports.includes(`features/${name}`)) found.add(importer);
+    }
+  }
+  return found;
+}
+
+test("the command for the rest of a change runs the tests of other layers and levels", () => {
+  for (const [source, covering] of [
+    [
+      "src/sources/files/rules/wal-rule.ts",
+      "test/unit/hosts/language-server/restore-action.test.ts",
+    ],
+    ["src/features/message-checks/index.ts", "test/features/go-lab/recorder/virtual.test.ts"],
+    ["src/hosts/vscode/logs/log-detection.ts", "test/vscode/suite/logs.test.ts"],
+    ["build.ts", "test/window/new-user.test.ts"],
+  ] as const)
+    assert(filesIn(chooseStages("test", coveringNames([source]))).includes(covering), source);
+  assert.deepEqual(coveringNames(["README.md", "docs/lab.md"]), []);
+  assert.deepEqual(coveringNames(["src/raft/node.ts", "media/a.css"]), [
+    "test",
+    "all-node",
+    "all-pages",
+  ]);
+});
+
+test("the name of a feature runs its tests and those of its dependants at every level, and no others", () => {
   for (const name of ["main", ...featureNames]) {
     const stages = chooseStages("test", [name]);
     assert.deepEqual(
       filesIn(stages),
-      filesIn(inCi).filter((file) => featureOf(file) === name),
+      filesIn(inCi).filter((file) => withDependants(name).has(featureOf(file))),
     );
     assert(
       stages.every(({ files }) => files?.length !== 0),
@@ -107,7 +139,7 @@ test("a release runs the stages of npm test, those of test:all, and eleven more 
   const added = [
     "series",
     "seeds:1000",
-    "environments:100",
+    "environments:20",
     "package",
     "packaged",
     "regexes:all",

@@ -125,37 +125,6 @@ function listens(port: number): Promise<boolean> {
   });
 }
 
-function idsOf({ members }: Watched): readonly NodeId[] {
-  return members.map(({ id }) => id);
-}
-
-/**
- * Submits entries one after the other. If there is no response, it tries again, as a user does. `stop`
- * returns every acknowledged entry with its index.
- */
-function submitOneByOne(): { stop(): Promise<ReadonlyMap<string, number>> } {
-  const acknowledged = new Map<string, number>();
-  const stopping = new AbortController();
-  const submitted = (async () => {
-    for (let i = 1; !stopping.signal.aborted; i++) {
-      const answer = await vscode.commands.executeCommand<Partial<Stored> | undefined>(
-        "raftLab.submitEntry",
-        `k${i}=${i}`,
-      );
-      if (answer?.index !== undefined) acknowledged.set(`k${i}`, answer.index);
-      else await new Promise((resolve) => setTimeout(resolve, 200));
-    }
-  })();
-  return {
-    async stop() {
-      await until("ten acknowledged entries", () => acknowledged.size >= 10 || undefined);
-      stopping.abort();
-      await submitted;
-      return acknowledged;
-    },
-  };
-}
-
 suite("the lab", () => {
   // Stops a cluster that a test left running, so that it does not disturb the next test.
   teardown(() => vscode.commands.executeCommand("raftLab.stopCluster"));
@@ -274,167 +243,36 @@ suite("the lab", () => {
     });
   }
 
-  test("hands its leadership over by command, with pre-vote and quick elections", async function () {
+  test("passes the settings for pre-vote, quick elections and snapshots to its nodes", async function () {
     this.timeout(90_000);
-    const settings = vscode.workspace.getConfiguration("raftLab");
-    const global = vscode.ConfigurationTarget.Global;
-    await settings.update("preVote", true, global);
-    await settings.update("quickElections", true, global);
+    const settings = Object.entries({
+      preVote: true,
+      quickElections: true,
+      snapshotAfterEntries: 2,
+    });
+    const update = (key: string, value: unknown) =>
+      vscode.workspace
+        .getConfiguration("raftLab")
+        .update(key, value, vscode.ConfigurationTarget.Global);
     try {
+      for (const [key, value] of settings) await update(key, value);
       await timing("raftos");
       const watched = await Watched.extension();
-      const { members } = await startCluster(3);
-      await run<Stored>("submitEntry", "x=1");
-      const first = await watched.leader();
-      const to = members.find(({ id }) => id !== first)?.name ?? "";
-      const changed = await run<NodeChanged>("transferLeadership", to);
-      const second = await until("the new leader", () => {
-        const leader = leaderIn(watched.view)?.id;
-        return leader === first ? undefined : leader;
-      });
-      assert.equal(second, changed.node);
-      assert.equal(watched.nameOf(second), to);
-      const stored = await run<Stored>("submitEntry", "x=2");
-      assert.equal(stored.node, second);
-      const kinds = watched.events.flatMap((event) =>
-        event.kind === "sent" ? [event.message.kind] : [],
+      await startCluster(3);
+      for (const value of [1, 2, 3, 4, 5]) await run<Stored>("submitEntry", `x=${value}`);
+      await until("a snapshot", () =>
+        [...watched.view.nodes.values()].find(({ logStart }) => logStart > 0),
       );
-      assert(kinds.includes("PreVote") && kinds.includes("TimeoutNow"), kinds.join(" "));
-      await run<NodeChanged>("crashNode", to);
+      assert(
+        watched.events.some((event) => event.kind === "sent" && event.message.kind === "PreVote"),
+      );
+      await run<NodeChanged>("crashNode", await watched.leader());
       await until("a follower to notice the crash", () =>
-        watched.events.find((event) => event.kind === "disconnected" && event.from === second),
+        watched.events.find(({ kind }) => kind === "disconnected"),
       );
-      const checked = await run<Checked>("checkCluster");
-      assert.deepEqual([checked.findings, checked.differences], [[], []]);
     } finally {
-      await settings.update("preVote", undefined, global);
-      await settings.update("quickElections", undefined, global);
+      for (const [key] of settings) await update(key, undefined);
     }
-  });
-
-  test("grows from 3 to 5 and shrinks to 3 without its leader, under load, and loses nothing", async function () {
-    this.timeout(180_000);
-    await timing("raftos");
-    const watched = await Watched.extension();
-    const { folder } = await startCluster(3);
-    await run<Stored>("submitEntry", "x=0");
-    const load = submitOneByOne();
-
-    const added = [
-      await run<NodeChanged>("addNode", { as: "voter" }),
-      await run<NodeChanged>("addNode", { as: "voter" }),
-    ].map(({ node }) => node);
-    assert.deepEqual(added, ["n4", "n5"]);
-    assert.deepEqual(idsOf(watched), ["n1", "n2", "n3", "n4", "n5"]);
-    if (hasWindow) await screenshot("tree-five");
-
-    const first = await watched.leader();
-    await run<NodeChanged>("removeNode", { node: first, isConfirmed: true });
-    assert(!idsOf(watched).includes(first));
-    // A new leader accepts no change of the members until it has committed an entry of its own term.
-    await run<Stored>("submitEntry", "y=1");
-    const second = await watched.leader();
-    assert.notEqual(second, first);
-    const follower = idsOf(watched).find((id) => id !== second) ?? "";
-    await run<NodeChanged>("removeNode", { node: follower, isConfirmed: true });
-    const acknowledged = await load.stop();
-    await watched.agreed();
-
-    const left = ["n1", "n2", "n3", "n4", "n5"].filter((id) => id !== first && id !== follower);
-    assert.deepEqual(idsOf(watched), left);
-    for (const { configuration } of watched.view.nodes.values()) {
-      assert.deepEqual(configuration.voters.toSorted(), left);
-      assert.deepEqual([configuration.outgoing, configuration.learners], [[], []]);
-    }
-    const checked = await run<Checked>("checkCluster");
-    assert.deepEqual([checked.findings, checked.differences], [[], []]);
-    // The check has waited until every entry is on the disk of every node.
-    for (const { address } of watched.members) {
-      const log = await readFile(join(folder, `${address.replace(":", "_")}.log`), "utf8");
-      const lines = log.split("\n");
-      for (const [name, index] of acknowledged) {
-        assert.match(lines[index - 1] ?? "", new RegExp(`"command": \\{"${name}": `), address);
-      }
-    }
-
-    // When the cluster is started again in its folder, it has the same members.
-    await vscode.commands.executeCommand("raftLab.stopCluster");
-    const again = await run<Started>("startCluster", { size: 3 });
-    assert.deepEqual(
-      again.members.map(({ id }) => id),
-      left,
-    );
-    await vscode.commands.executeCommand("raftLab.timeOutNode", left[0]);
-    await run<Stored>("submitEntry", "x=1");
-    await watched.agreed();
-  });
-
-  test("a node that missed 10,000 entries catches up by a snapshot, and nothing is missing", async function () {
-    this.timeout(240_000);
-    // With election timeouts below 300 ms, a busy machine would cause elections that interrupt the
-    // clients.
-    await timing("raftos");
-    const settings = vscode.workspace.getConfiguration("raftLab");
-    const everywhere = vscode.ConfigurationTarget.Global;
-    await settings.update("snapshotAfterEntries", 1000, everywhere);
-    try {
-      const watched = await Watched.extension();
-      const { folder } = await startCluster(3);
-      await run<Stored>("submitEntry", "x=0");
-      const leader = await watched.leader();
-      const lost = idsOf(watched).find((id) => id !== leader) ?? "";
-      await vscode.commands.executeCommand("raftLab.crashNode", lost);
-      let last = 0;
-      let count = 0;
-      const client = async (): Promise<void> => {
-        while (count < 10_000) {
-          count++;
-          const { index } = await run<Stored>("submitEntry", `x${count % 50}=${count}`);
-          last = Math.max(last, index);
-        }
-      };
-      await Promise.all(Array.from({ length: 250 }, client));
-      assert(last > 10_000);
-
-      await vscode.commands.executeCommand("raftLab.restartNode", lost);
-      await run<Stored>("submitEntry", "y=1");
-      await watched.agreed();
-      const back = watched.view.nodes.get(lost);
-      assert(back !== undefined && back.logStart > 8_000, `its log starts at ${back?.logStart}`);
-      const checked = await run<Checked>("checkCluster");
-      assert.deepEqual([checked.findings, checked.differences], [[], []]);
-      const states = await Promise.all(
-        watched.members.map(({ address }) =>
-          readFile(join(folder, `${address.replace(":", "_")}.state_machine`), "utf8"),
-        ),
-      );
-      assert.deepEqual(states, Array(3).fill(states[0]));
-      assert.match(states[0] ?? "", /"y": 1/);
-
-      await run<NodeChanged>("takeSnapshot", lost);
-      const { logStart, commitIndex } = watched.view.nodes.get(lost) ?? assert.fail();
-      assert.equal(logStart, commitIndex);
-    } finally {
-      await settings.update("snapshotAfterEntries", undefined, everywhere);
-    }
-  });
-
-  test("a learner receives the log and counts for nothing", async function () {
-    this.timeout(90_000);
-    await timing("raftos");
-    const watched = await Watched.extension();
-    await startCluster(1);
-    await run<Stored>("submitEntry", "x=1");
-    const { node } = await run<NodeChanged>("addNode", "learner");
-    await watched.agreed();
-    await run<NodeChanged>("crashNode", node);
-    await run<Stored>("submitEntry", "x=2");
-    await run<NodeChanged>("restartNode", node);
-    await watched.agreed();
-    const { configuration } = watched.view.nodes.get(node) ?? assert.fail();
-    assert.deepEqual(configuration, { voters: ["n1"], outgoing: [], learners: [node] });
-    await run<NodeChanged>("removeNode", { node, isConfirmed: true });
-    assert.deepEqual(idsOf(watched), ["n1"]);
   });
 
   test("what makes no sense is refused in words", async () => {

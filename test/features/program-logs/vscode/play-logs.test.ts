@@ -24,6 +24,9 @@ async function sized(path: string, bytes: number): Promise<void> {
   await truncate(path, bytes);
 }
 
+/** On Windows, VS Code writes the drive letter in lower case. */
+const temporaryFolder = vscode.Uri.file(tmpdir()).fsPath;
+
 suite("logs of other programs", () => {
   teardown(async () => {
     await vscode.commands.executeCommand("raftLab.closeRun");
@@ -32,7 +35,7 @@ suite("logs of other programs", () => {
 
   test("the output of a test that failed is played on the panel, up to its fault", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-play-"));
     const file = join(folder, "output.log");
     await writeFile(file, `${lines.join("\n")}\n`);
     const uri = vscode.Uri.file(file);
@@ -67,7 +70,7 @@ suite("logs of other programs", () => {
 
   test("a log that cannot be read with certainty gets no all-clear", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-play-"));
     await writeFile(
       join(folder, "output.log"),
       "S1 becomes leader in T0\nS0 becomes leader in T2\n",
@@ -85,7 +88,7 @@ suite("logs of other programs", () => {
 
   test("a line that the summary quotes is opened, and no line of another file", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-play-"));
     const file = join(folder, "output.log");
     await writeFile(file, `${lines.join("\n")}\n`);
     await vscode.commands.executeCommand("raftLab.playLogs", vscode.Uri.file(folder));
@@ -99,7 +102,7 @@ suite("logs of other programs", () => {
 
   test("from a line that receives a vote one goes to the line that gives it, and back", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-messages-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-messages-"));
     const [one, other] = [join(folder, "node1.log"), join(folder, "node0.log")];
     await writeFile(
       other,
@@ -144,7 +147,7 @@ suite("logs of other programs", () => {
 
   test("a long log is checked, and an edit of it is, too", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-long-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-long-"));
     const file = join(folder, "output.log");
     const quiet = "000100 TIMR S1 resets its timer\n".repeat(40_000);
     await writeFile(file, `S0 becomes leader T1\nS1 becomes leader T1\n${quiet}`);
@@ -162,7 +165,7 @@ suite("logs of other programs", () => {
   });
 
   test("logs that are too large are refused before any of them is read", async () => {
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-play-"));
     const logs = join(folder, "logs");
     await mkdir(logs);
     // These files have a size but no content. Nobody can read 6 GB, so the command must refuse them by

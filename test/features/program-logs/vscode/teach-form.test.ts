@@ -14,6 +14,9 @@ func (rf *Raft) win() {
 }
 `;
 
+/** On Windows, VS Code writes the drive letter in lower case. */
+const temporaryFolder = vscode.Uri.file(tmpdir()).fsPath;
+
 suite("the form of the user's own logs", () => {
   teardown(async () => {
     await vscode.commands.executeCommand("raftLab.closeRun");
@@ -23,7 +26,7 @@ suite("the form of the user's own logs", () => {
 
   test("is taken from the Go source; then the log is checked and played, and leads to its print", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-teach-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-teach-"));
     const [code, log] = [join(folder, "raft.go"), join(folder, "output.log")];
     await writeFile(code, source);
     await writeFile(log, "peer 1 成为本届领导 term=2\npeer 2 成为本届领导 term=2\n");
@@ -65,7 +68,7 @@ suite("the form of the user's own logs", () => {
 
   test("is learned from the open log if there is no Go source", async function () {
     this.timeout(60_000);
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-teach-"));
+    const folder = await mkdtemp(join(temporaryFolder, "raft-lab-teach-"));
     const log = join(folder, "output.log");
     await writeFile(log, "nodo 1 ganó, mandato 1\nnodo 2 ganó, mandato 2\n");
     await vscode.window.showTextDocument(vscode.Uri.file(log));
@@ -81,7 +84,7 @@ suite("the form of the user's own logs", () => {
   test("is written by hand from an example if there is no Go source, and counts when it is saved", async function () {
     this.timeout(60_000);
     const top = vscode.workspace.workspaceFolders?.[0]?.uri.fsPath;
-    const folder = await mkdtemp(join(top ?? tmpdir(), "raft-lab-teach-"));
+    const folder = await mkdtemp(join(top ?? temporaryFolder, "raft-lab-teach-"));
     await writeFile(join(folder, "output.log"), "x\n");
     await vscode.window.showTextDocument(vscode.Uri.file(join(folder, "output.log")));
     const taught = await vscode.commands.executeCommand<FormTaught>("raftLab.teachForm");

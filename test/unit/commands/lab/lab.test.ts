@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { newLab, timeoutSignal } from "./live-lab.ts";
 
 test("events are told from the first on, in order, with the cluster they belong to", async (context) => {
@@ -92,7 +93,7 @@ test("closing in the middle of a start ends what was started", async (context) =
   assert.equal(lab.running, undefined);
 });
 
-test("closing takes less than half a second", async (context) => {
+longTest("closing takes less than half a second", async (context) => {
   const { lab, start } = await newLab(context);
   await start();
   const before = performance.now();

@@ -13,7 +13,10 @@ const never = new AbortController().signal;
 export const timeoutSignal = () => AbortSignal.timeout(20_000);
 
 /** A lab, and a function that starts a fast cluster of three in a new folder. */
-export async function newLab(context: TestContext) {
+export async function newLab(
+  context: TestContext,
+  options: Partial<Parameters<typeof openLiveSource>[0]> = {},
+) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
   const commandContext = scriptedContext(context);
   const { lab } = commandContext;
@@ -30,10 +33,11 @@ export async function newLab(context: TestContext) {
           preset: "paper",
           signal: closing,
           fileFailed: (_node, _file, error) => assert.fail(String(error)),
+          ...options,
         });
         opened.push(source.control);
         return runningCluster(source, source.control, inEnglish);
       },
     });
-  return { lab, parts: commandContext, start, opened };
+  return { lab, parts: commandContext, start, opened, folder };
 }

@@ -425,7 +425,12 @@ longTest(
     await lab.write('{"x": 1}');
     await lab.agreed();
     const mark = join(folder, ".running.json");
-    const other = { ...JSON.parse(await readFile(mark, "utf8")), id: "0".repeat(16), host: "desk" };
+    const other = {
+      ...JSON.parse(await readFile(mark, "utf8")),
+      id: "0".repeat(16),
+      host: "desk",
+      bootId: "another",
+    };
     await writeFile(mark, JSON.stringify(other));
     const wals = (): Promise<string[]> =>
       Promise.all(

@@ -129,7 +129,7 @@ test("ten million characters are written and read without holding anybody up", a
     `the longest wait: ${delay.max / 1e6} ms, of a hundredth: ${delay.percentile(99) / 1e6}`,
   );
   // On a busy machine everything takes longer, so the time of a piece is compared with the whole
-  // time.
+  // time. A timer of Windows alone takes 16 ms.
   const piece = delay.percentile(95) / 1e6;
-  assert(piece < millis / 20, `a piece took ${piece} of ${millis} ms`);
+  assert(piece < Math.max(50, millis / 20), `a piece took ${piece} of ${millis} ms`);
 });

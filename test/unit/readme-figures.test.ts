@@ -53,6 +53,10 @@ const ties: readonly Tie[] = [
     phrase: (_, [silent]) => `named no leader for ${silent}`,
   },
   {
+    row: "a fresh run each of RabbitMQ",
+    phrase: (_, [wrong]) => `made ${wrong} false statements`,
+  },
+  {
     row: "our write was seen in an entry",
     phrase: (_, [seen, all]) => `without an edit in ${seen} of ${all} projects`,
   },
@@ -60,6 +64,7 @@ const ties: readonly Tie[] = [
     row: "projects with a false error",
     phrase: (_, [wrong, all]) => `a false error in ${wrong} of those ${all}`,
   },
+  { row: "with a current WAL", phrase: (_, [found, all]) => `found ${found} of ${all} edits` },
   {
     row: "edits that are detected",
     phrase: (_, [detected, all]) => `detected ${detected} of ${all} random edits`,

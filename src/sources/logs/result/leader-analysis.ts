@@ -225,8 +225,12 @@ function* analysisOf(
     const near = end === null ? [] : finder.at(leadership, start, end);
     const isUnexplained =
       own?.how === "steppedDown" && ending?.isHandover === false && near.length === 0;
+    // Nodes that print nothing once the election is over are only quiet.
+    const printedAt = isUnexplained ? start + maxTimeoutMillis : -Infinity;
     const silence =
-      own?.how === "lostMajority" || isUnexplained ? finder.commonSilenceAt(own.at) : null;
+      own?.how === "lostMajority" || isUnexplained
+        ? finder.commonSilenceAt(own.at, printedAt)
+        : null;
     // After a silence of all nodes, their lost connections are only its result.
     const found = silence ? [silence] : near;
     clues.push(found.length === 0 ? noClues : found.map(named));

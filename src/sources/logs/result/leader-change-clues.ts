@@ -198,10 +198,10 @@ export class LeaderChangeClueFinder {
       .toSorted(byTime);
   }
 
-  /** A clue if all nodes were silent before this line, in which a leader gives up. */
-  commonSilenceAt(loss: NodeStatement): LeaderChangeClue | null {
+  /** A clue if all nodes were silent before this line, in which a leader gives up, but printed after `printedAt`. */
+  commonSilenceAt(loss: NodeStatement, printedAt = -Infinity): LeaderChangeClue | null {
     const silence = findCommonSilence(this.#byNode, loss);
-    if (silence === null) return null;
+    if (silence === null || silence.from < printedAt) return null;
     const text = `no node prints a line for ${formatLogDuration(silence.millis)}`;
     return { kind: "commonSilence", isBefore: true, text, file: loss.log.file, line: loss.line };
   }

@@ -2,11 +2,13 @@
  * `npm run trial -- compare COMMIT FOLDER…`: runs `check`, `leaders` and `mark` of that commit and of this checkout on
  * these folders and all below them. It prints each changed exit code, total and point. The exit code is 1 if there is one.
  *
- * The commit is built with the packages of this checkout, and is kept in `out/compare`.
+ * The commit is kept in `out/compare`. Its sources run in this process, with the packages of this checkout.
  */
-import { execFile, execFileSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { runCommandLine } from "../src/hosts/cli/command-line.ts";
 import { listFoldersRecursively } from "../src/hosts/cli/folders.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -24,7 +26,7 @@ const subcommands = [
   [["mark"], /\d+\/\d+$|by hand$/gm],
 ] as const;
 
-const checkouts = [builtCheckoutOf(commit), root];
+const versions = [await commandLineOf(commit), runCommandLine];
 let [runs, changes] = [0, 0];
 for (const top of tops) {
   const { folders, unreadable } = await listFoldersRecursively(top);
@@ -34,7 +36,7 @@ for (const top of tops) {
     for (const [words, pattern] of subcommands) {
       const args = [...words, join(top, folder)];
       const [before, now] = await Promise.all(
-        checkouts.map((each) => outcomeOf(each, args, pattern)),
+        versions.map((each) => outcomeOf(each, args, pattern)),
       );
       runs++;
       if (before === now) continue;
@@ -46,7 +48,7 @@ for (const top of tops) {
 console.log(`${changes} of ${runs} results have changed.`);
 process.exitCode = changes === 0 ? 0 : 1;
 
-function builtCheckoutOf(name: string): string {
+async function commandLineOf(name: string): Promise<typeof runCommandLine> {
   const hash = execFileSync("git", ["rev-parse", "--short", name], {
     cwd: root,
     encoding: "utf8",
@@ -58,23 +60,22 @@ function builtCheckoutOf(name: string): string {
     execFileSync("tar", ["-xf", "-"], { cwd: checkout, input });
     symlinkSync(join(root, "node_modules"), join(checkout, "node_modules"), "junction");
   }
-  execFileSync(process.execPath, ["build.ts", "--command"], { cwd: checkout });
-  return checkout;
+  const folder = existsSync(join(checkout, "src", "entries")) ? "entries" : "hosts";
+  const file = join(checkout, "src", folder, "cli", "command-line.ts");
+  const loaded: { runCommandLine: typeof runCommandLine } = await import(pathToFileURL(file).href);
+  return loaded.runCommandLine;
 }
 
-function outcomeOf(checkout: string, args: readonly string[], pattern: RegExp): Promise<string> {
-  const env = { ...process.env, NODE_COMPILE_CACHE: join(root, "out", "compare", "cache") };
-  return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [join(checkout, "dist", "raft-lab.cjs"), ...args],
-      { env, maxBuffer: Infinity },
-      (error, stdout) =>
-        resolve(
-          [`exit ${error?.code ?? error?.signal ?? 0}`, ...(stdout.match(pattern) ?? [])].join(
-            "; ",
-          ),
-        ),
-    );
+async function outcomeOf(
+  run: typeof runCommandLine,
+  args: readonly string[],
+  pattern: RegExp,
+): Promise<string> {
+  let printed = "";
+  const code = await run(args, {
+    out: (text) => (printed += text),
+    err: () => {},
+    version: () => Promise.resolve(""),
   });
+  return [`exit ${code}`, ...(printed.match(pattern) ?? [])].join("; ");
 }

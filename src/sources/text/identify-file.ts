@@ -17,6 +17,8 @@ export interface FileIdentity {
 
 const maxLines = 100;
 const maxCharacters = 20_000;
+/** Each entry and each line of node output has one of these. Most files have none, and need no closer look. */
+const keywords = ['ommand"', " | term ", "LEADER ", "Leader is now", "one writing", "Check the"];
 
 /** Says what a file is, by the beginning of its text. Its base name counts only where the text cannot tell. */
 export function identifyFile(name: string, text: string): FileIdentity {
@@ -26,6 +28,7 @@ export function identifyFile(name: string, text: string): FileIdentity {
     return { kind: named, basis: "name" };
   const start = withLineFeeds(text.slice(0, maxCharacters));
   if (named === "log") return { kind: "log", basis: basisOfNamedLog(name, start) };
+  if (!keywords.some((word) => start.includes(word))) return { kind: named, basis: "name" };
   const all = start.split("\n", maxLines).map((line) => line.trim());
   const lines = all.filter((line) => line !== "");
   // A last line without a newline may be incomplete, so it counts against no kind.
@@ -61,11 +64,9 @@ function basisOfNamedLog(name: string, start: string): FileIdentity["basis"] {
 
 /** True for JSON in any form that has terms, but no printed events. */
 export function looksLikeStoredEntries(start: string): boolean {
-  const keys = Array.from(start.matchAll(/"(@?\w{1,20})"\s{0,9}:/g), ([, key = ""]) => key);
   const isJson = /^(?:\[\s{0,9})?\{/.test(start.trimStart());
-  return (
-    isJson && /"[tT]erm"\s{0,9}:\s{0,9}\d/.test(start) && !keys.some((key) => eventKey.test(key))
-  );
+  if (!isJson || !/"[tT]erm"\s{0,9}:\s{0,9}\d/.test(start)) return false;
+  return ![...start.matchAll(/"(@?\w{1,20})"\s{0,9}:/g)].some(([, key = ""]) => eventKey.test(key));
 }
 
 /** A program also prints events and messages that have a term and a command. */

@@ -97,18 +97,41 @@ function sharedOwners(entries: readonly ClassFolderEntry[]): ReadonlyMap<string,
   return owners;
 }
 
+const genericWord = /^(?:raft|lab|report|logs?|runs?|files|output|practice|answers|)$/i;
+
+/**
+ * Whether anybody could have given this name to an upload: `lab-report.html`, `raft-lab (2).zip`, `lab4.pdf`. A longer
+ * number, or a number alone, may be a student's.
+ */
+export function isGenericName(name: string): boolean {
+  const words = stemOf(name)
+    .replaceAll(/\(\d{1,4}\)/g, "")
+    .split(/[ _-]|(?<=lab)(?=\d)/i)
+    .filter((word) => word !== "");
+  const others = words.filter((word) => !genericWord.test(word));
+  return (
+    others.length < words.length &&
+    others.every((word) => /^(?:\d{1,2}|copy|of|final)$/i.test(word))
+  );
+}
+
+/** The submission that consists of just these entries. */
+export function submissionOfEntries(entries: readonly ClassFolderEntry[]): SubmissionInput {
+  const uploads = uploadsOf(entries.map((entry) => ({ ...entry, site: undefined })));
+  const folder = uploads[0]?.name ?? "";
+  return { name: stemOf(folder), folder, uploads };
+}
+
 function ownerOf(entry: ClassFolderEntry): string {
   return stemOfEntry(entry)
     .normalize("NFC")
     .replace(/screenshots?[ _-]?\d{0,2}$/i, "")
     .split(/[ _-]|(?<=lab)(?=\d)/i)
-    .filter(
-      (word) => !/^(?:raft|lab|report|logs?|runs?|files|output|practice|answers|)$/i.test(word),
-    )
+    .filter((word) => !genericWord.test(word))
     .join(" ");
 }
 
-/** Raft Lab writes these folders beside `lab-report.html` in a student's workspace. They are one person's work. */
+/** Raft Lab writes these folders beside `lab-report.html` in a student's workspace. `separateStudents` checks that they are one person's work. */
 const besideReport = new Set(["raft-lab", "raft-lab-runs"]);
 
 function keyOf(stem: string): string {

@@ -32,6 +32,8 @@ import { readSubmissionContents, type SubmissionContents } from "./reading/submi
 import {
   explainUnmarkable,
   formatTruncatedList,
+  hasUnreadArchive,
+  isNamedAsArchive,
   linkProblems,
   type UnmarkableReason,
 } from "./reading/unmarkable-reason.ts";
@@ -92,8 +94,9 @@ function markWithout(
     // This comes last, because it reads the reports again, and that counts for the limits.
     const typed = await readFilledInReports(listing.files);
     const remarks = [...submission.remarks, ...typed.remarks];
+    const byHand = submission.byHand || (submission.problem !== null && hasUnreadArchive(listing));
     return {
-      submission: { ...submission, remarks, reports: typed.reports },
+      submission: { ...submission, byHand, remarks, reports: typed.reports },
       fingerprints,
       archives: listing.archives ?? [],
     };
@@ -317,7 +320,7 @@ function withSubmittedPaths(candidate: Candidate, { submittedPaths }: GatheredFi
   return { ...candidate, requirements, remarks: [...candidate.remarks, remark] };
 }
 
-/** Points that are missing for lack of evidence may be earned in a document, such as the PDF of the report. */
+/** Points that are missing for lack of evidence may be earned in a document, such as the PDF of the report, or in a rar. */
 function unreadDocuments(
   { requirements, report }: Candidate,
   files: readonly SubmissionFile[],
@@ -325,7 +328,9 @@ function unreadDocuments(
   const lacksEvidence = requirements.some(
     ({ verdict, most }) => verdict === "notJudged" && most > 0,
   );
-  const documents = files.map(({ path }) => path).filter(isDocument);
+  const documents = files
+    .filter((file) => isDocument(file.path) || isNamedAsArchive(file))
+    .map(({ path }) => path);
   if (report !== null || !lacksEvidence || documents.length === 0) return [];
   return [
     `Raft Lab cannot read ${formatTruncatedList(documents)}. Look there for what is missing.`,

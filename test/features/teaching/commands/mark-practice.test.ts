@@ -249,7 +249,7 @@ test("answers are found by their content, under any name and without a folder", 
     "last year.json": '{ "task": { "practice": { "puzzles": [] } } }',
   });
   const { out } = await run("mark", folder);
-  assert.deepEqual(pointsIn(out), ["Anna 8/8", "Ben 8/8", "Cem 8/8", "raft-practice (1) 5/8"]);
+  assert.deepEqual(pointsIn(out), ["Anna 8/8", "Ben 8/8", "Cem 8/8", "Dora 5/8"]);
   assert.match(out, /Not part of any submission: last year\.json\./);
   assert.doesNotMatch(out, /not written by/);
 });

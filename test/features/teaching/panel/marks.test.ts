@@ -75,13 +75,14 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
     await waitUntilDrawn(page);
   };
   await press("Tab", "Tab", "Enter");
-  assert.equal(await rows.count(), 12);
+  assert.equal(await rows.count(), 9);
   // `npm run pictures` uses this picture for docs/marking.md.
   await page.screenshot({ path: picture });
   const names = () => rows.locator(".name").allInnerTexts();
   await press("Tab", "Enter");
-  assert.deepEqual(await names(), ["Ada Blum"]);
-  assert.equal(await rows.locator(".points").innerText(), "by hand");
+  // One has handed in a PDF, and three an archive that cannot be opened.
+  assert((await names()).includes("Ada Blum"));
+  assert.deepEqual(await rows.locator(".points").allInnerTexts(), Array(4).fill("by hand"));
   // Tab stops at three buttons first, and then at the heads of the columns.
   await press("Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
   assert.deepEqual(await names(), ["Quinn Ray", "Rosa Stein", "Xenia Yilmaz"]);

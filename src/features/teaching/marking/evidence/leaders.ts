@@ -16,6 +16,8 @@ interface Turn {
   /** Date and time as text, by which the turns of all nodes are sorted. */
   readonly time: string;
   readonly place: SubmissionLocation;
+  /** Only another node says so, because the output of this one is missing. */
+  readonly isReported?: true;
 }
 
 const noNodeOutputs =
@@ -131,6 +133,18 @@ function crashInNodeOutput(view: FolderView): RequirementEvidence | undefined {
     return requirementPartlyMet(1 / 2, reason, crash.place);
   }
   const next = turns.find(({ node }) => node !== first.node);
+  const unseen = turns.find(({ isReported }) => isReported);
+  if (unseen !== undefined) {
+    const file = unseen.node.includes(":") ? `the output of ${unseen.node}` : `${unseen.node}.log`;
+    const missing = `No file shows whether ${unseen.node} crashed: ${file} is missing.`;
+    return next === undefined
+      ? requirementMissed(`${first.node} was the only leader. ${missing}`, first.place)
+      : requirementPartlyMet(
+          1 / 2,
+          `${next.node} became leader after ${first.node}. ${missing}`,
+          next.place,
+        );
+  }
   if (next === undefined) {
     return requirementMissed(
       `${first.node} was the only leader, and it never crashed.`,
@@ -142,10 +156,38 @@ function crashInNodeOutput(view: FolderView): RequirementEvidence | undefined {
 }
 
 /** The turns of all nodes, oldest first. */
-function turnsIn({ nodeOutputs }: FolderView): readonly Turn[] {
-  return nodeOutputs
-    .flatMap((nodeOutput) => turnsOf(nodeOutput))
-    .toSorted((one, other) => (one.time < other.time ? -1 : 1));
+function turnsIn(view: FolderView): readonly Turn[] {
+  const own = view.nodeOutputs.flatMap((nodeOutput) => turnsOf(nodeOutput));
+  // Beside the output of the lab's scripts, a stray output of our nodes must not decide.
+  const reported = changesIn(view).length > 0 ? [] : reportedTurns(view);
+  return [...own, ...reported].toSorted((one, other) => (one.time < other.time ? -1 : 1));
+}
+
+/** The leaders whose own output is missing, as their followers name them. */
+function reportedTurns({ nodeOutputs, names }: FolderView): readonly Turn[] {
+  const present = new Set(nodeOutputs.map(({ node }) => node));
+  const turns = new Map<number, Turn>();
+  const ledTerms = new Set<number>();
+  for (const { file, text, lines } of nodeOutputs) {
+    for (const [at, { term, role, said }] of lines.lines.entries()) {
+      if (term === null) continue;
+      if (role === "leader") ledTerms.add(term);
+      if (said.kind !== "leader" || said.address === null || turns.has(term)) continue;
+      const start = lines.starts[at] ?? 0;
+      const node = names.get(said.address) ?? said.address;
+      const time = text.slice(start, start + timeLength);
+      turns.set(term, {
+        kind: "leads",
+        node,
+        time,
+        place: { file, line: at + 1 },
+        isReported: true,
+      });
+    }
+  }
+  // Without cluster.json, only a term that a node has led tells which address is its own.
+  for (const [term, { node }] of turns) if (ledTerms.has(term)) present.add(node);
+  return [...turns.values()].filter(({ node }) => !present.has(node));
 }
 
 function turnsOf({ file, node, text, lines }: NodeOutputDocument): readonly Turn[] {

@@ -18,6 +18,7 @@ import { isResultsBackup } from "./write-results.ts";
 
 export interface ClassFolder {
   readonly inputs: readonly SubmissionInput[];
+  readonly entries: readonly ClassFolderEntry[];
   /** Names everything in the folder that is in no submission. */
   readonly notes: readonly string[];
 }
@@ -50,7 +51,7 @@ export async function readClassFolder(
   }
   const { inputs, strays } = groupSubmissions(shown, await listedPeople(folder));
   const unused = [...strays, ...entries.filter(isHidden).map(({ name }) => name)];
-  return { inputs, notes: unused.length === 0 ? [] : [straysText(unused)] };
+  return { inputs, entries: shown, notes: unused.length === 0 ? [] : [straysText(unused)] };
 }
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */
@@ -60,7 +61,10 @@ async function isWork(folder: string, { name, kind }: ClassFolderEntry): Promise
     const start = await readFileStart(join(folder, name)).catch(() => null);
     if (start === null) return false;
     const { reportForm, contentKind = "" } = detectContent(name, start);
-    return reportForm !== undefined || ["zip", "run", "answers"].includes(contentKind);
+    return (
+      reportForm !== undefined ||
+      ["zip", "tar", "otherArchive", "run", "answers"].includes(contentKind)
+    );
   }
   if (isAnswersFile(name)) return true;
   const reading = readRegular(join(folder, name), answerLimits.fileBytes);

@@ -17,6 +17,8 @@ import {
 import type { MarkedClass, MarkedSubmission } from "../marked-submission.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
 import { duplicateReportNotes } from "../duplicate-reports.ts";
+import type { SubmissionInput } from "../group-submissions.ts";
+import { separateStudents } from "../separate-students.ts";
 import { defaultTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
 import { markInWorker } from "./mark-in-worker.ts";
@@ -50,14 +52,21 @@ export async function markClass(
     ...customPuzzlesOf(task, taskFolder ?? folder),
     ...ownFiles.map((path) => resolve(path)),
   ];
-  const { inputs, notes } = await readClassFolder(folder, own);
+  const { notes, ...found } = await readClassFolder(folder, own);
   const { forms, problems } = await teacherLines(folder, taskFolder);
-  const stored = inputs.map((input) => ({ ...input, root: folder }));
+  const inFolder = (inputs: readonly SubmissionInput[]) =>
+    inputs.map((input) => ({ ...input, root: folder }));
+  const readingAll = { task, forms, readsAll: true } as const;
+  const given = await readHandout(handout, readingAll, options);
+  const stored = inFolder(
+    await separateStudents(found, given.fingerprints, (inputs) =>
+      markEach(inFolder(inputs), readingAll, options),
+    ),
+  );
   progress(0, stored.length);
   const marked = await markEach(stored, { task, forms }, options, (done) => {
     progress(done, stored.length);
   });
-  const given = await readHandout(handout, { task, forms, readsAll: true }, options);
   const fingerprints = new Map(marked.map((each) => [each.submission.folder, each.fingerprints]));
   const lacksTask =
     task === defaultTask &&

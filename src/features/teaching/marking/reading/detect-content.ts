@@ -1,6 +1,7 @@
 import { textOfBytes } from "../../../../cluster/index.ts";
 import { detectReportFormat, identifyFile, withLineFeeds } from "../../../../sources/text/index.ts";
-import { isReportBackup } from "../file-types.ts";
+import { isOtherArchive, isReportBackup } from "../file-types.ts";
+import { detectArchive } from "./node/detect-archive.ts";
 import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
 
 type DetectedContent = Pick<SubmissionFile, "reportForm" | "contentKind">;
@@ -8,7 +9,10 @@ type DetectedContent = Pick<SubmissionFile, "reportForm" | "contentKind">;
 /** Recognises a file by its start. Students rename files, often because a course site refuses their ending. */
 export function detectContent(name: string, start: Uint8Array): DetectedContent {
   const text = withLineFeeds(textOfBytes(start));
-  if (text.startsWith("PK\u0003\u0004")) return renamedZip.test(name) ? { contentKind: "zip" } : {};
+  if (text.startsWith("PK\u0003\u0004"))
+    return renamedZip.test(name) || isOtherArchive(name) ? { contentKind: "zip" } : {};
+  const archive = detectArchive(start);
+  if (archive !== undefined) return { contentKind: archive };
   const reportForm = detectReportFormat(start);
   if (reportForm !== null) return { reportForm };
   if (/^\s*\{\s*"rafttrace"/.test(text)) return { contentKind: "run" };

@@ -21,14 +21,13 @@ export async function gunzipFile(
   budget: SubmissionReadBudget,
   problems: string[],
 ): Promise<Uint8Array> {
-  const packed = Buffer.from(await file.read());
+  const packed = await file.read();
   // A browser may unpack a download and keep its name.
-  if (packed[0] !== 0x1f || packed[1] !== 0x8b) return packed;
-  const read = (at: number, length: number) => Promise.resolve(packed.subarray(at, at + length));
+  if (!isGzip(packed)) return packed;
   const pieces: Uint8Array[] = [];
   let bytes = 0;
   try {
-    for await (const piece of gunzipped(read, pieceBytes)) {
+    for await (const piece of gunzippedPieces(packed)) {
       bytes += piece.length;
       if (bytes > submissionLimits.fileBytes)
         throw new UnreadableSubmission(`${file.path} is larger than 50 MB when it is unpacked.`);
@@ -43,6 +42,16 @@ export async function gunzipFile(
     const text = Buffer.concat(pieces);
     return text.subarray(0, text.lastIndexOf("\n") + 1);
   }
+}
+
+export function isGzip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b;
+}
+
+export function gunzippedPieces(packed: Uint8Array): AsyncGenerator<Uint8Array> {
+  const read = (at: number, length: number) =>
+    Promise.resolve(Buffer.from(packed.subarray(at, at + length)));
+  return gunzipped(read, pieceBytes);
 }
 
 const pieceBytes = 256 * 1024;

@@ -30,6 +30,8 @@ export interface SubmissionListing {
   readonly problems: readonly string[];
   /** The paths of the zips and tars in the submission, whether or not they could be opened. */
   readonly archives?: readonly string[];
+  /** True if a zip or a tar that is not empty could not be opened, or only in part. */
+  readonly hasClosedArchive?: boolean;
   readonly skipped: readonly SkippedUpload[];
   readonly budget: SubmissionReadBudget;
 }
@@ -58,6 +60,7 @@ class OpenListing implements SubmissionListing {
   readonly archives: string[] = [];
   readonly skipped: SkippedUpload[] = [];
   readonly budget = new SubmissionReadBudget();
+  hasClosedArchive = false;
   readonly #zips: OpenZip[] = [];
   #triedZips = 0;
 
@@ -105,6 +108,7 @@ class OpenListing implements SubmissionListing {
         inside.push(...(await this.#open(zip, depth)));
       } catch (error) {
         if (!(error instanceof UnreadableSubmission)) throw error;
+        this.hasClosedArchive ||= zip.bytes > 0;
         if (error instanceof TooManyFiles) {
           this.problems.unshift(error.message);
           break;
@@ -116,19 +120,21 @@ class OpenListing implements SubmissionListing {
   }
 
   async #open(file: SubmissionFile, depth: number): Promise<readonly SubmissionFile[]> {
-    const { path, onDisk } = file;
+    const { path, onDisk, contentKind } = file;
     if (depth === submissionLimits.zips) {
       throw new UnreadableSubmission(`${path} was not opened: it is a zip in a zip in a zip.`);
     }
-    if (isTar(path)) return await readTar(file, this.budget);
+    if (contentKind === "tar" || (isTar(path) && contentKind !== "zip"))
+      return await readTar(file, this.budget);
     const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);
     this.#zips.push(zip);
+    this.hasClosedArchive ||= zip.hasLockedFiles;
     return zip.files;
   }
 }
 
 function isZipOrTar({ path, contentKind, reportForm }: SubmissionFile): boolean {
-  if (contentKind === "zip" || isTar(path)) return true;
+  if (contentKind === "zip" || contentKind === "tar") return true;
   // Some students make a zip by changing the ending of their report.
-  return (path === "" || isZip(path)) && reportForm === undefined;
+  return (path === "" || isZip(path) || isTar(path)) && reportForm === undefined;
 }

@@ -30,9 +30,7 @@ export function explainUnmarkable(
 ): UnmarkableReason {
   const { readable, example } = wantedTexts[wanted];
   const { files, skipped } = listing;
-  const archives = files.filter(
-    (file) => isOtherArchive(file.path) && !isGzippedLog(submissionFileName(file)),
-  );
+  const archives = files.filter(isNamedAsArchive);
   const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
   const documents = files.filter(isForPeople).map(({ path }) => path);
   if (documents.length > 0) {
@@ -52,6 +50,17 @@ export function explainUnmarkable(
           ? `The submission contains only files that Raft Lab skips: ${formatTruncatedList(skipped.map(({ path }) => path))}.`
           : "The submission is empty.";
   return { problem, byHand: false, remarks };
+}
+
+/** Whether the work may be in an archive that nobody has looked into. */
+export function hasUnreadArchive({ files, hasClosedArchive = false }: SubmissionListing): boolean {
+  const isArchive = (file: SubmissionFile) =>
+    file.contentKind === "otherArchive" || isNamedAsArchive(file);
+  return hasClosedArchive || files.some((file) => file.bytes > 0 && isArchive(file));
+}
+
+export function isNamedAsArchive(file: SubmissionFile): boolean {
+  return isOtherArchive(file.path) && !isGzippedLog(submissionFileName(file));
 }
 
 /** A sentence for each link that has the name of a file that could be checked. Other links do not matter. */

@@ -12,6 +12,8 @@ export type ZipSource = string | Buffer;
 
 export interface OpenZip {
   readonly files: readonly SubmissionFile[];
+  /** True if a password or an unknown compression method keeps a file closed. */
+  readonly hasLockedFiles: boolean;
   readonly close: () => void;
 }
 
@@ -30,14 +32,18 @@ export async function openZip(
   const zip = await asked(at, () => zipMembers(source));
   try {
     budget.takeFiles(at, zip.count);
-    const files = (await asked(at, zip.list)).flatMap((member): readonly SubmissionFile[] => {
+    const members = await asked(at, zip.list);
+    const files = members.flatMap((member): readonly SubmissionFile[] => {
       if (member.path === undefined) return [];
       const full = joinSubmissionPath(path, member.path);
       const read = () => unpacked(member, full, budget);
       const readStart = () => startOfMember(member);
       return [{ path: full, bytes: member.bytes, onDisk: null, read, readStart }];
     });
-    return { files, close: zip.close };
+    const hasLockedFiles = members.some(
+      ({ obstacle }) => obstacle === "password" || obstacle === "method",
+    );
+    return { files, hasLockedFiles, close: zip.close };
   } catch (error) {
     zip.close();
     throw error;

@@ -2,19 +2,19 @@ import { visible } from "../../../../cluster/index.ts";
 import { listPracticeItems } from "../evidence/practice.ts";
 import { lostPointsReasons, practiceOf, type MarkedClass } from "../marked-submission.ts";
 import { answerSheetOf } from "./answer-sheet.ts";
-import { remarksWithReports } from "./summary.ts";
+import { remarksWithReports, shownSubmissionName } from "./summary.ts";
 
 /** The marks for a spreadsheet, with a row for each submission. */
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
   const heads = task.requirements.map(({ id }) => id).filter((id) => id !== "practice");
   const items = task.practice === undefined ? [] : listPracticeItems(task.practice);
   const rows = submissions.map((submission) => {
-    const { name, folder, points, most, requirements, byHand } = submission;
+    const { folder, points, most, requirements, byHand } = submission;
     const alike = likenesses.find(({ folders }) => folders.includes(folder));
     // The teacher fills in these cells. A 0 could get into the grade book unnoticed.
     const given = (earned: number) => (byHand ? "" : earned);
     return [
-      name,
+      shownSubmissionName(submission),
       folder,
       given(points),
       most,

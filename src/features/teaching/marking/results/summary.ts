@@ -1,5 +1,7 @@
+import { isGenericName } from "../group-submissions.ts";
 import {
   hasAllPoints,
+  practiceOf,
   type DuplicateRunGroup,
   type FilledInReport,
   type MarkedClass,
@@ -42,14 +44,26 @@ function reportText({ file, name, studentNumber, asked, answered }: FilledInRepo
   return `${file}: ${facts.join(", ")}.`;
 }
 
+/** The person's name. If the name of the upload tells nothing, it is the name that the student has typed. */
+export function shownSubmissionName(submission: MarkedSubmission): string {
+  const { name, folder, reports } = submission;
+  if (!isGenericName(folder)) return name;
+  const typed = [...reports.map((report) => report.name), ...(practiceOf(submission)?.names ?? [])];
+  return typed.find((each) => each.trim() !== "") ?? name;
+}
+
 /** A unique name for each submission: the person, or the folder if two people have the same name. */
 export function uniqueSubmissionNames(
   submissions: readonly MarkedSubmission[],
 ): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
-  for (const { name } of submissions) counts.set(name, (counts.get(name) ?? 0) + 1);
+  for (const name of submissions.map(shownSubmissionName))
+    counts.set(name, (counts.get(name) ?? 0) + 1);
   return new Map(
-    submissions.map(({ name, folder }) => [folder, counts.get(name) === 1 ? name : folder]),
+    submissions.map((submission) => {
+      const name = shownSubmissionName(submission);
+      return [submission.folder, counts.get(name) === 1 ? name : submission.folder];
+    }),
   );
 }
 

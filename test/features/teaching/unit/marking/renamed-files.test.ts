@@ -105,12 +105,12 @@ test("a tar is read, and a damaged one is named", async (t) => {
     "c.tgz": packed.subarray(0, 99),
     "d.tar": entry,
   };
-  assert.deepEqual(rowsOf(await marked(t, files)), [
-    "a: 10",
-    "b: 10",
-    "c: c.tgz is damaged, incomplete, or not a tar.",
-    "d: d.tar is damaged, incomplete, or not a tar.",
-  ]);
+  const result = await marked(t, files);
+  assert.deepEqual(rowsOf(result), ["a: 10", "b: 10", "c: by hand", "d: by hand"]);
+  assert.deepEqual(
+    result.submissions.flatMap(({ problem }) => problem ?? []),
+    ["c.tgz is damaged, incomplete, or not a tar.", "d.tar is damaged, incomplete, or not a tar."],
+  );
 });
 
 test("loose files that differ only in what they are called are one person's", async (t) => {

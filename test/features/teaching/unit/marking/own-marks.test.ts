@@ -1,0 +1,215 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import {
+  csvText,
+  defaultTask,
+  markClass,
+  markSubmission,
+} from "../../../../../src/features/teaching/marking/index.ts";
+import { uniqueSubmissionNames } from "../../../../../src/features/teaching/marking/results/summary.ts";
+import { fieldHtml } from "../../../../../src/features/teaching/report/page/fields.ts";
+import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
+import { caseCount } from "../../../../support/case-count.ts";
+import { createTar } from "../../../../support/create-tar.ts";
+import { createZip } from "../../../../support/create-zip.ts";
+import { longTest } from "../../../../support/long-test.ts";
+import {
+  folderWith,
+  fullMarks,
+  prefixed,
+  reportWith,
+  rowsOf,
+  zipWith,
+  type Contents,
+} from "../../support/class-fixtures.ts";
+import { playedLab } from "../../support/played-lab.ts";
+
+// A mark belongs to one student, and work that nobody has read gets no 0.
+
+const steps = { 6: [], 8: ['submit "x=1"'], 10: ['submit "x=1"', "crash n1"] };
+
+/** The files of a lab that earns these points. The year makes it a run of its own. */
+function labOf(points: keyof typeof steps, year: number): Contents {
+  const files = [...playedLab(...steps[points]).files];
+  return Object.fromEntries(
+    files.map(([name, text]) => [name, text.replaceAll(/^\d{4}-/gm, `${year}-`)]),
+  );
+}
+
+async function reportBy(name: string, files: Contents): Promise<string> {
+  return `${await reportWith(files)}${fieldHtml("Name", name)}<ol class="questions"></ol>`;
+}
+
+function tarWith(files: Contents): Buffer {
+  return createTar(Object.entries(files).map(([name, content]) => ({ name, content })));
+}
+
+const rar = Buffer.from("Rar!\u001a\u0007\u0001\u0000");
+const shared = labOf(10, 2004);
+/** `points` is null for work that a person must mark. */
+const students: readonly { name: string; points: number | null; files: Contents }[] = [
+  { name: "A", points: 6, files: { "lab-report.html": await reportBy("A", labOf(6, 2001)) } },
+  { name: "B", points: 8, files: { "lab-report.html": await reportBy("B", labOf(8, 2002)) } },
+  { name: "C", points: 10, files: { "raft-lab.zip": zipWith(labOf(10, 2003)) } },
+  {
+    name: "D",
+    points: 10,
+    files: { "lab-report.html": await reportBy("D", shared), "raft-lab.zip": zipWith(shared) },
+  },
+  { name: "E", points: 8, files: { "lab-report.zip": zipWith(labOf(8, 2005)) } },
+  { name: "F", points: 6, files: { "raft-lab.tar": tarWith(labOf(6, 2006)) } },
+  { name: "G", points: null, files: { "lab-report.pdf": "%PDF" } },
+  { name: "H", points: null, files: { "lab-report.pdf": "%PDF" } },
+  { name: "I", points: null, files: { "raft-lab.rar": rar } },
+];
+
+/** `earlier` has the names of the files that were uploaded before. */
+const layouts: Record<
+  string,
+  (student: string, file: string, earlier: readonly string[]) => string
+> = {
+  Moodle: (student, file) => `${student}_${student.codePointAt(0)}_assignsubmission_file/${file}`,
+  Canvas: (student, file, earlier) =>
+    `${student}_${student.codePointAt(0)}_${earlier.length}_${file}`,
+  "a flat folder"(_student, file, earlier) {
+    const count = earlier.filter((each) => each === file).length;
+    return count === 0 ? file : file.replace(".", `(${count}).`);
+  },
+};
+
+for (const [layout, pathOf] of Object.entries(layouts)) {
+  longTest(
+    `in ${layout}, in any order, every file is in a row, and no student gets another's points`,
+    async (context) => {
+      for (let seed = 0; seed < caseCount(24); seed++) {
+        const random = new RandomGenerator(seed);
+        const uploads = students
+          .flatMap((student) =>
+            Object.entries(student.files).map(([file, content]) => ({
+              student,
+              file,
+              content,
+              time: random.below(1000),
+            })),
+          )
+          .toSorted((one, other) => one.time - other.time)
+          .map((upload, at, all) => {
+            const earlier = all.slice(0, at).map(({ file }) => file);
+            return { ...upload, path: pathOf(upload.student.name, upload.file, earlier) };
+          });
+        const files = Object.fromEntries(uploads.map(({ path, content }) => [path, content]));
+        const { submissions } = await markClass(await folderWith(context, files), defaultTask);
+        const owners = new Map<unknown, string>();
+        for (const { student, path } of uploads) {
+          const rows = submissions.filter((row) =>
+            row.uploads.some(({ name }) => name === path.split("/")[0]),
+          );
+          const about = `seed ${seed}, ${path}`;
+          assert.deepEqual(
+            rows.map(({ points, byHand }) => (byHand ? null : points)),
+            [student.points],
+            about,
+          );
+          assert.equal(owners.get(rows[0]) ?? student.name, student.name, about);
+          owners.set(rows[0], student.name);
+        }
+      }
+    },
+  );
+}
+
+test("files with our default names are one submission only if they hold the same run under one name", async (context) => {
+  const report = { "lab-report.html": await reportBy("D", shared) };
+  const rowsWith = async (files: Contents) =>
+    rowsOf(await markClass(await folderWith(context, { ...report, ...files }), defaultTask));
+  assert.deepEqual(await rowsWith({ "raft-lab.zip": zipWith(shared) }), ["raft-lab: 10"]);
+  assert.deepEqual(await rowsWith(prefixed("raft-lab/", labOf(6, 2001))), [
+    "lab-report: 10",
+    "raft-lab: 6",
+  ]);
+  const ofPartner = zipWith({ "a.html": await reportBy("E", shared) });
+  assert.deepEqual(await rowsWith({ "raft-lab.zip": ofPartner }), [
+    "lab-report: 10",
+    "raft-lab: 10",
+  ]);
+});
+
+test("if a file's name says nothing, the table and the CSV show the typed name, and the JSON's name stays", async (context) => {
+  const folder = await folderWith(context, {
+    "blue.html": await reportBy("A", fullMarks),
+    "lab-report (1).html": await reportBy("=B", fullMarks),
+    "lab-report (2).html": await reportBy("", fullMarks),
+  });
+  const marked = await markClass(folder, defaultTask);
+  assert.deepEqual(
+    [...uniqueSubmissionNames(marked.submissions).values()],
+    ["blue", "=B", "lab-report (2)"],
+  );
+  assert.match(csvText(marked), /\n'=B,lab-report \(1\)\.html,10,/);
+  assert.equal(marked.submissions[1]?.name, "lab-report (1)");
+});
+
+test("an archive is known by its content, and one that stays closed is marked by hand", async (context) => {
+  const [tar, zip] = [tarWith(fullMarks), zipWith(fullMarks)];
+  const locked = createZip([{ name: "node1.log", content: "x" }], { isEncrypted: true });
+  for (const [name, content, expected] of [
+    ["a.tar (1).gz", gzipSync(tar), 10],
+    ["a.gz", gzipSync(tar), 10],
+    ["a.tar.gz.txt", gzipSync(tar), 10],
+    ["a.zip", tar, 10],
+    ["a.tar", zip, 10],
+    ["a.rar", zip, 10],
+    ["a.rar", rar, "by hand"],
+    ["a.txt", rar, "by hand"],
+    ["a.zip", zip.subarray(0, 100), "by hand"],
+    ["a.zip", locked, "by hand"],
+    ["a.zip", zipWith({}), 0],
+    ["a.zip", "", 0],
+  ] as const) {
+    const { submissions } = await markClass(
+      await folderWith(context, { [name]: content }),
+      defaultTask,
+    );
+    assert.deepEqual(
+      submissions.map(({ points, byHand }) => (byHand ? "by hand" : points)),
+      [expected],
+      name,
+    );
+  }
+});
+
+test("if the files lack evidence, a remark names the archive that may have it", async (context) => {
+  const folder = await folderWith(context, {
+    "node2.log": shared["node2.log"] ?? "",
+    "all.rar": rar,
+  });
+  assert.match((await markSubmission(folder, defaultTask)).remarks.join(), /cannot read all\.rar/);
+});
+
+longTest("ignored files do not count for the size of a compressed tar", async (context) => {
+  const tar = tarWith({ ".venv/library.so": Buffer.alloc(60_000_000), ...fullMarks });
+  const folder = await folderWith(context, { "lab.tgz": gzipSync(tar, { level: 1 }) });
+  assert.equal((await markSubmission(folder, defaultTask)).points, 10);
+});
+
+test("a takeover earns half without the old leader's output, and all points without any other", async (context) => {
+  const crashWithout = async (lab: Contents, ...missing: readonly string[]) => {
+    const files = Object.entries(lab).filter(([name]) => !missing.includes(name));
+    const marked = await markSubmission(
+      await folderWith(context, Object.fromEntries(files)),
+      defaultTask,
+    );
+    const { points, reason } =
+      marked.requirements.find(({ id }) => id === "crash") ?? assert.fail();
+    return `${points}: ${reason}`;
+  };
+  assert.match(
+    await crashWithout(shared, "node1.log"),
+    /^1: node\d became leader after .* is missing\.$/,
+  );
+  assert.match(await crashWithout(shared, "node2.log"), /^2: /);
+  assert.match(await crashWithout(shared, "node3.log"), /^2: /);
+  assert.match(await crashWithout(labOf(8, 2001), "node1.log"), /^0: .* is missing\.$/);
+  assert.match(await crashWithout(labOf(8, 2001), "cluster.json"), /^0: node1 was the only leader/);
+});

@@ -48,14 +48,14 @@ const loadOtherBundles: Plugin = {
 };
 
 /**
- * Puts our files of Go and Python, and the parser for Go, into each bundle that reads them, so that a bundle
+ * Puts our files of Go, Python and CSS, and the parser for Go, into each bundle that reads them, so that a bundle
  * stays one file.
  */
 const holdForeignCode: Plugin = {
   name: "hold-foreign-code",
   setup(setup) {
-    setup.onLoad({ filter: /[/\\]virtual[/\\]go-file\.ts$/ }, async ({ path }) => {
-      const folder = join(dirname(path), "go");
+    setup.onLoad({ filter: /[/\\]lab[/\\]go-file\.ts$/ }, async ({ path }) => {
+      const folder = join(dirname(path), "../virtual/go");
       const texts: Record<string, string> = {};
       for (const name of (await readdir(folder, { recursive: true })).toSorted()) {
         if (!name.endsWith(".go")) continue;
@@ -71,6 +71,11 @@ const holdForeignCode: Plugin = {
       const text = await readFile(shim, "utf8");
       const contents = `export const shimText = async () => ${JSON.stringify(text)};`;
       return { ...(await inPlaceOf(path, contents)), watchFiles: [shim] };
+    });
+    setup.onLoad({ filter: /[/\\]html-styles\.ts$/ }, async ({ path }) => {
+      const styles = join(dirname(path), "report.css");
+      const contents = `export const reportCss = ${JSON.stringify(await readFile(styles, "utf8"))};`;
+      return { ...(await inPlaceOf(path, contents)), watchFiles: [styles] };
     });
     setup.onLoad({ filter: /[/\\]lab[/\\]parser-wasm\.ts$/ }, ({ path }) => {
       const contents = `import runtime from "web-tree-sitter/web-tree-sitter.wasm";

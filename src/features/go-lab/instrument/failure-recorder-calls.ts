@@ -7,7 +7,7 @@ const alias = "raftlabWitness";
 const fatal = /(?<=^|\t|\{ | {2})(?:log|(?:\w{1,40}\.){0,3}(?:t|ts|cfg))\.Fatal(?:f|ln)?\(/gm;
 
 /**
- * Adds the calls of `go-failure-recorder.ts` to a file of the lab, which may have the recorder in it already. Every line
+ * Adds the calls of `recorder/failures.go` to a file of the lab, which may have the recorder in it already. Every line
  * keeps its line number. Undefined if the file needs no call.
  */
 export function withFailureRecorder(

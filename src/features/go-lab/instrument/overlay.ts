@@ -29,7 +29,7 @@ export interface Overlay {
 export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
   const network = join(lab.root, "labrpc", "labrpc.go");
   const patched = new Map<string, PatchedFile>();
-  patched.set(network, patchNetwork(await readFile(network, "utf8")));
+  patched.set(network, await patchNetwork(await readFile(network, "utf8")));
   const { text: recorded, missing: lacking = [] } = patched.get(network) ?? {};
   if (recorded === undefined)
     return { path: await writePlainOverlay(lab, folder), missing: lacking };
@@ -47,7 +47,7 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
     );
   }
   if (lab.raftFolder !== lab.folder) {
-    patched.set(network, { text: withRequestRecorder(recorded), missing: lacking });
+    patched.set(network, { text: await withRequestRecorder(recorded), missing: lacking });
     missing.push(...(await addService(patched, lab)));
     await addFailureRecorder(patched, lab);
     return { path: await write(patched, lab, folder), missing };

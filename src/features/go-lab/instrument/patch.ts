@@ -1,15 +1,11 @@
 import { posix } from "node:path";
-import { goGroupRecorder } from "./go-group-recorder.ts";
-import { goRecorder, goRecorderImports } from "./go-recorder.ts";
-import { goServiceRecorder } from "./go-service-recorder.ts";
+import { goRecorderImports, readGoRecorder } from "./go-recorder.ts";
 import {
   blankCommentsAndStrings,
   findClosingBracket,
   goFunctionsIn,
   Insertions,
 } from "../lab/go-source.ts";
-import { goWatchdog } from "./go-watchdog.ts";
-import { goFailureRecorder } from "./go-failure-recorder.ts";
 import { addRequestCalls } from "./request-calls.ts";
 import { addServiceCalls } from "./service-calls.ts";
 import { addServiceCode } from "./service-code.ts";
@@ -42,7 +38,7 @@ const controls: Readonly<Record<string, string | null>> = {
  * Adds the recorder to labrpc.go. Every message passes through this file, and the tester uses it to crash
  * and disconnect nodes.
  */
-export function patchNetwork(text: string): PatchedFile {
+export async function patchNetwork(text: string): Promise<PatchedFile> {
   const code = blankCommentsAndStrings(text);
   const all = goFunctionsIn(code);
   const process = all.find(
@@ -84,10 +80,8 @@ export function patchNetwork(text: string): PatchedFile {
     } else if (lost !== null) missing.push(`${lost}: labrpc.go has no function ${name}.`);
   }
   insertions.addImports(code, goRecorderImports);
-  return {
-    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goGroupRecorder}${goWatchdog}${goFailureRecorder}`,
-    missing,
-  };
+  const recorder = await readGoRecorder("recorder", "services", "groups", "watchdog", "failures");
+  return { text: `${insertions.toString()}\n${recorder}`, missing };
 }
 
 /** The end of the expression that begins at `begin`. It ends with its line or its statement. */

@@ -7,14 +7,14 @@ import {
   type GoFunction,
 } from "../lab/go-source.ts";
 import { isHandler } from "../lab/student-code.ts";
-import { goRequestRecorder } from "./go-request-recorder.ts";
+import { readGoRecorder } from "./go-recorder.ts";
 import { resultAddressesOf } from "./service-calls.ts";
 
 /** The methods of a clerk that the testers call. */
 const clerkMethods = ["Get", "Put", "Append", "Join", "Leave", "Move", "Query"];
 
 /** Takes labrpc.go with the recorder in it, and adds the part that follows requests. */
-export function withRequestRecorder(text: string): string {
+export async function withRequestRecorder(text: string): Promise<string> {
   const code = blankCommentsAndStrings(text);
   const insertions = new Insertions(text);
   const beginnings: Readonly<Record<string, string>> = {
@@ -30,7 +30,7 @@ export function withRequestRecorder(text: string): string {
     insertions.add(index, "raftlabSentBy(");
     insertions.add(findClosingBracket(code, index + "make".length) + 1, ")");
   }
-  return insertions.toString() + goRequestRecorder;
+  return insertions.toString() + (await readGoRecorder("requests"));
 }
 
 /** Adds the recorder to the clerk and the handlers in a file of a service. The tests call those that are `isTested`. */

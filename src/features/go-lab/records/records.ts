@@ -113,7 +113,7 @@ export interface GobBlob {
 
 const headLength = 17;
 
-/** Reads what `go-recorder.ts` writes. The file may come in pieces of any length. */
+/** Reads what `recorder/recorder.go` writes. The file may come in pieces of any length. */
 export class RecordDecoder {
   #rest: Buffer = Buffer.alloc(0);
   /** The last blob of each stream, by process. */
@@ -329,7 +329,7 @@ interface RecordFields {
   text(): string;
 }
 
-/** Reads a record that `go-service-recorder.ts` has written. */
+/** Reads a record that `recorder/services.go` has written. */
 function serviceHappened(fields: RecordFields): ServiceFact | undefined {
   const node = fields.int();
   switch (fields.text()) {
@@ -348,7 +348,7 @@ function serviceHappened(fields: RecordFields): ServiceFact | undefined {
   }
 }
 
-/** Reads what `go-failure-recorder.ts` adds to the stacks. */
+/** Reads what `recorder/failures.go` adds to the stacks. */
 function locksIn(fields: Fields): { readonly locks?: readonly RawLock[] } {
   const locks: RawLock[] = [];
   while (fields.hasMore) {

@@ -1,6 +1,6 @@
 import type { CodeLine, RecordFieldReader } from "./insight-records.ts";
 
-/** A step of a request in a lab on top of Raft. `go-request-recorder.ts` writes it. */
+/** A step of a request in a lab on top of Raft. `recorder/requests.go` writes it. */
 export type RawRequestStep = {
   readonly kind: "request";
   /** That of a call through the network. The call of a clerk has a negative number. */

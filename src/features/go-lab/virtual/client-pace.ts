@@ -7,7 +7,7 @@ import {
   Insertions,
 } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { readBundledGoFile } from "./go-file.ts";
+import { readBundledGoFile } from "../lab/go-file.ts";
 
 type Replaced = Readonly<Record<string, string>>;
 

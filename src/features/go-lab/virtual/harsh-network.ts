@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { blankCommentsAndStrings, goFunctionsIn, Insertions } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { readBundledGoFile } from "./go-file.ts";
+import { readBundledGoFile } from "../lab/go-file.ts";
 
 export interface HarshNetwork {
   /** Entries for `Replace`, to be laid over those of the recorder. */

@@ -1,4 +1,4 @@
-export { readBundledGoFile } from "./go-file.ts";
+export { readBundledGoFile } from "../lab/go-file.ts";
 export { userCacheFolder } from "./patch-cache.ts";
 export { virtualGoFor } from "./virtual-go.ts";
 export { realTimeFallbackText, virtualEditionFor } from "./virtual-edition.ts";

@@ -10,7 +10,7 @@ import {
 } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { isPersister } from "../instrument/service-calls.ts";
-import { readBundledGoFile } from "./go-file.ts";
+import { readBundledGoFile } from "../lab/go-file.ts";
 
 /**
  * Adds the code that records prints, variables and lines. It sleeps until `RAFTLAB_INSIGHT=1` wakes it, so one

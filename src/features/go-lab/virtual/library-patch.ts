@@ -1,6 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { readBundledGoFile } from "./go-file.ts";
+import { readBundledGoFile } from "../lab/go-file.ts";
 
 /** Go's library lacks a location that the patch changes. */
 export class MissingAnchor extends Error {}

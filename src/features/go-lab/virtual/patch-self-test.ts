@@ -2,7 +2,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeTemporaryFolder } from "../../../platform/node/index.ts";
 import { compilerEnvironment } from "../lab/go.ts";
-import { readBundledGoFile } from "./go-file.ts";
+import { readBundledGoFile } from "../lab/go-file.ts";
 import { captureOutput } from "./capture-output.ts";
 
 /** First Go compiles its library with the patch, then a small program proves that seeds repeat. */

@@ -4,7 +4,7 @@ import { goFileText, readPackage } from "../lab/go-package.ts";
 import { blankCommentsAndStrings, Insertions } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { mainFileOf, serverFoldersOf, serverProgramsOf } from "../lab/server-programs.ts";
-import { readBundledGoFile } from "./go-file.ts";
+import { readBundledGoFile } from "../lab/go-file.ts";
 
 /**
  * Each `anchor` in the code of a file of tester1 becomes `replacement`. Neither has a line break, so lines keep

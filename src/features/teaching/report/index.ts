@@ -1,7 +1,7 @@
 export type { Report } from "./model.ts";
 export { withoutAppendix } from "./page/appendix.ts";
 export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
-export { reportCss as reportStyles } from "./page/html-styles.ts";
+export { reportCss as reportStyles } from "./page/node/html-styles.ts";
 export {
   extractReportSummary,
   sanitizeReportBody,

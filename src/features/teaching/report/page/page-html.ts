@@ -1,4 +1,4 @@
-import { reportCss } from "./html-styles.ts";
+import { reportCss } from "./node/html-styles.ts";
 import { escapeHtmlText } from "./escape-html.ts";
 import { checksumPlaceholder } from "./checksum.ts";
 
@@ -17,7 +17,7 @@ export function pageHtml(
     '<meta name="referrer" content="no-referrer">',
     checksumPlaceholder,
     `<title>${escapeHtmlText(title)}</title>`,
-    `<style>${reportCss}</style>`,
+    `<style>\n${reportCss}</style>`,
   ];
   return [
     "<!DOCTYPE html>",

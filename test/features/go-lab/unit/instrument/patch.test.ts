@@ -38,7 +38,7 @@ func two() interface{} { return 1 }
 
 test("every line of the lab keeps its line number and its text", async () => {
   const files = [
-    [network, patchNetwork(network)],
+    [network, await patchNetwork(network)],
     ...(await Promise.all(
       (["config.go", "persister.go"] as const).map(async (name) => {
         const text = await readFile(join(lab, "raft", name), "utf8");
@@ -61,8 +61,8 @@ test("every line of the lab keeps its line number and its text", async () => {
   }
 });
 
-test("a missing function is reported, and the rest is recorded", () => {
-  const { text, missing } = patchNetwork(network.replaceAll("Enable(", "SwitchOn("));
+test("a missing function is reported, and the rest is recorded", async () => {
+  const { text, missing } = await patchNetwork(network.replaceAll("Enable(", "SwitchOn("));
   assert.match(text ?? "", /raftlabCall\(rn, req\)/);
   assert.deepEqual(missing, [
     "Links that the tester cuts are not recorded: labrpc.go has no function Enable.",
@@ -81,8 +81,8 @@ test("an empty snapshot is not recorded if the persister may keep the old one", 
   );
 });
 
-test("a file that is not from the lab gets no recorder", () => {
-  const { text, missing } = patchNetwork("package labrpc\n\nfunc Other() {}\n");
+test("a file that is not from the lab gets no recorder", async () => {
+  const { text, missing } = await patchNetwork("package labrpc\n\nfunc Other() {}\n");
   assert.equal(text, undefined);
   assert.equal(missing.length, 1);
   assert.equal(patchPersister("package raft\n", "m").text, undefined);

@@ -1,11 +1,11 @@
-/**
- * The part of the Go recorder that watches how the service uses a node: `Start`, snapshots, and the channel
- * on which the node applies. It is appended to `goRecorder`, and `records.ts` reads what it writes.
- *
- * A node is known by its persister, because the tester gives it a new one at each restart. A snapshot is
- * recorded by its size and its checksum only.
- */
-export const goServiceRecorder = `
+// The part of the Go recorder that watches how the service uses a node: Start, snapshots, and the channel
+// on which the node applies. It is appended to recorder.go, and records.ts reads what it writes.
+//
+// A node is known by its persister, because the tester gives it a new one at each restart. A snapshot is
+// recorded by its size and its checksum only.
+
+package labrpc
+
 type raftlabDigest struct {
 	size int
 	hash uint32
@@ -116,4 +116,3 @@ func RaftLabSaveSnapshot(persister interface{}, snapshot []byte) {
 		raftlabEnd()
 	}
 }
-`;

@@ -1,11 +1,11 @@
-/**
- * The part of the Go side that records how a test stands when it fails: the stacks of all goroutines, and the
- * locks that are held. `failure-recorder-calls.ts` adds its calls to the lab, and `final-stack-dump.ts` reads what it writes.
- *
- * A note about a lock is guarded by that lock, so it needs no lock of ours, which could hide a data race. The
- * race detector is told not to watch these notes. A search takes none, because it runs a failed seed again.
- */
-export const goFailureRecorder = `
+// The part of the Go side that records how a test stands when it fails: the stacks of all goroutines, and the
+// locks that are held. failure-recorder-calls.ts adds its calls to the lab, and final-stack-dump.ts reads what it writes.
+//
+// A note about a lock is guarded by that lock, so it needs no lock of ours, which could hide a data race. The
+// race detector is told not to watch these notes. A search takes none, because it runs a failed seed again.
+
+package labrpc
+
 var raftlabIsWitness = raftlabOs.Getenv("RAFTLAB_RECORDING") != "" &&
 	(raftlabOs.Getenv("RAFTLAB_SEED") == "" || raftlabOs.Getenv("RAFTLAB_INSIGHT") == "1")
 
@@ -149,4 +149,3 @@ func RaftLabFatal() {
 		raftlabEnd()
 	}
 }
-`;

@@ -1,10 +1,10 @@
-/**
- * The part of the Go side that looks for nodes that hang. `hang-detector.ts` checks what it writes.
- *
- * To take the stacks, Go stops all goroutines. So the watchdog looks only while the tester leaves the network
- * alone, and it rests much longer than a look takes. It never touches a node, so it causes no data race.
- */
-export const goWatchdog = `
+// The part of the Go side that looks for nodes that hang. hang-detector.ts checks what it writes.
+//
+// To take the stacks, Go stops all goroutines. So the watchdog looks only while the tester leaves the network
+// alone, and it rests much longer than a look takes. It never touches a node, so it causes no data race.
+
+package labrpc
+
 // RaftLabMade is called in Make, and where a service is made. The address of a node shows which goroutines work for it.
 func RaftLabMade(persister interface{}, node interface{}) {
 	raftlab.Lock()
@@ -69,7 +69,7 @@ func raftlabWatch() {
 // In a long hang, thousands of goroutines have the same stack at each look. Such a stack is replaced by "="
 // and its place in the look before. Also returns the place of each stack in this look.
 func raftlabNews(stacks []byte, before map[string]int) (string, map[string]int) {
-	all := raftlabStrings.Split(string(stacks), "\\n\\n")
+	all := raftlabStrings.Split(string(stacks), "\n\n")
 	places := make(map[string]int, len(all))
 	for at, stack := range all {
 		places[stack] = at
@@ -77,7 +77,7 @@ func raftlabNews(stacks []byte, before map[string]int) (string, map[string]int) 
 			all[at] = "=" + raftlabStrconv.Itoa(place)
 		}
 	}
-	return raftlabStrings.Join(all, "\\n\\n"), places
+	return raftlabStrings.Join(all, "\n\n"), places
 }
 
 // Returns the stacks of all goroutines or of none, because the one that is left out could hold the lock.
@@ -95,7 +95,7 @@ func raftlabStacks(room *[]byte) []byte {
 
 // Reports whether a goroutine waits for a lock, or a call of the tester or a service computes or waits for a channel.
 func raftlabMayHang(stacks []byte, hasService bool) bool {
-	for _, stack := range raftlabBytes.Split(stacks, []byte("\\n\\n")) {
+	for _, stack := range raftlabBytes.Split(stacks, []byte("\n\n")) {
 		has := func(text string) bool { return raftlabBytes.Contains(stack, []byte(text)) }
 		if has("Mutex).Lock(") || has("Mutex).RLock(") || hasService && has("[chan send") {
 			return true
@@ -107,4 +107,3 @@ func raftlabMayHang(stacks []byte, hasService bool) bool {
 	}
 	return false
 }
-`;

@@ -1,11 +1,11 @@
-/**
- * The part of the Go recorder for the labs on top of Raft. It is appended to `goRecorder`, and `group-record-router.ts`
- * makes sense of what it writes.
- *
- * These labs may have several groups, each with a node 0. So each life of a node gets a number of its own,
- * and the records of its saves have that number.
- */
-export const goGroupRecorder = `
+// The part of the Go recorder for the labs on top of Raft. It is appended to recorder.go, and group-record-router.ts
+// makes sense of what it writes.
+//
+// These labs may have several groups, each with a node 0. So each life of a node gets a number of its own,
+// and the records of its saves have that number.
+
+package labrpc
+
 var raftlabMembers struct {
 	net   *Network
 	lives int
@@ -60,4 +60,3 @@ func RaftLabReceive(message interface{}, channel interface{}) {
 		raftlabApplied(life, message, raftlabSummary)
 	}
 }
-`;

@@ -1,11 +1,11 @@
-/**
- * The part of the Go recorder that follows a request through a lab on top of Raft: from the clerk to each handler,
- * to `Start`, and back. It is appended to `goRecorder`, and `request-records.ts` reads what it writes.
- *
- * The steps are tied by goroutines, and not by the student's fields. A goroutine that works for a request has a
- * label, as for Go's profiler, and each goroutine that it starts inherits the label.
- */
-export const goRequestRecorder = `
+// The part of the Go recorder that follows a request through a lab on top of Raft: from the clerk to each handler,
+// to Start, and back. It is appended to recorder.go, and request-records.ts reads what it writes.
+//
+// The steps are tied by goroutines, and not by the student's fields. A goroutine that works for a request has a
+// label, as for Go's profiler, and each goroutine that it starts inherits the label.
+
+package labrpc
+
 //go:linkname raftlabLabel runtime/pprof.runtime_getProfLabel
 func raftlabLabel() raftlabUnsafe.Pointer
 
@@ -264,4 +264,3 @@ func raftlabHasOldWork() bool {
 	}
 	return false
 }
-`;

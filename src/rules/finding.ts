@@ -46,6 +46,8 @@ export interface FindingParts {
   readonly details?: readonly string[] | undefined;
   /** Why it happened. It is given only if the evidence excludes the other usual causes. */
   readonly cause?: string | undefined;
+  /** Tells the kinds of one rule's findings apart, whatever their words. It is stored, so it never changes. */
+  readonly reason?: string | undefined;
   /** The usual causes that the evidence leaves open, the likeliest first. */
   readonly possibleCauses?: readonly PossibleCause[] | undefined;
   /** What Raft asks for here, as a sentence with a capital. It must be true whatever the cause is. */
@@ -58,6 +60,8 @@ export interface FindingParts {
 
 export interface PossibleCause {
   readonly text: string;
+  /** The finding's `reason`, if the other causes are excluded. */
+  readonly reason?: string;
   /** Where to look if this is the cause. */
   readonly clues: readonly Clue[];
   /** The node's own variables or the lines that ran exclude the cause if they contradict one of these. */

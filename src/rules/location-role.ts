@@ -24,10 +24,11 @@ export function locationRoleOf(cause: NamedCause, location: SourceLocation): Loc
 }
 
 /**
- * A right line acts wrongly, too, if a restart has lost state or if matchIndex is too high. A saved cause has only
- * its words to show that this is possible.
+ * A right line acts wrongly, too, if a restart has lost state or if matchIndex is too high. A cause that was saved
+ * up to 0.7.0 has only its words to show that this is possible.
  */
 function mayRestOnWrongState({ parts }: NamedCause): boolean {
+  if (parts?.mayRestOnWrongState !== undefined) return parts.mayRestOnWrongState;
   const { cause = "", possibleCauses = [] } = parts ?? {};
   const wrongState = /not read its \w+ back|matchIndex is higher|raises matchIndex/;
   return [cause, ...possibleCauses].some((text) => wrongState.test(text));
@@ -77,6 +78,7 @@ const wrongActs: Partial<Record<BookRuleId, readonly ActTest[]>> = {
   "conflict-is-removed": [returns],
   "entries-are-saved": [returns, changesLog],
   "late-request-keeps-log": [changesLog],
+  "log-is-what-was-accepted": [changesLog],
   "log-survives-restart": [changesLog],
   "match-index-is-acknowledged": [writes(/match/i)],
   "follower-commits-what-matches": [commits],

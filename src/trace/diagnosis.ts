@@ -38,6 +38,8 @@ const partsSchema = v.object({
   fact: v.nullable(v.string()),
   details: v.optional(list(v.string())),
   cause: v.optional(v.string()),
+  reason: v.optional(v.string()),
+  mayRestOnWrongState: v.optional(v.boolean()),
   possibleCauses: v.optional(list(v.string())),
   advice: v.optional(v.string()),
   guess: v.optional(v.string()),

@@ -34,8 +34,10 @@ import { findUnwritten } from "./unwritten-parts.ts";
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
   /** `own` has harsh seeds and our short test, too. `real` runs each test once, however long that takes. */
   readonly way: Exclude<RunMode, "harsh">;
-  /** The time for the seeds, after the build. A failure is still followed to its end after that. */
+  /** The time for the seeds, after the build. */
   readonly millis: Millis;
+  /** How long a failure is still followed after that; by default, 20 s. */
+  readonly overrunMillis?: Millis;
   /** The tests to run; by default, all. The others keep their results. */
   readonly only?: readonly string[] | undefined;
   /** Then only the failures of the code before the last edit run again. */
@@ -135,6 +137,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcom
       plan,
       dispatcher,
       millis,
+      overrunMillis: task.overrunMillis,
       thread,
       signal,
       shortTests: !isChosen(shortTestName) ? "none" : isReplayOnly ? "replay" : "search",

@@ -21,6 +21,7 @@ interface CheckConfig {
   /** With `replay`, the short tests look for no new failures. */
   readonly shortTests: "none" | "replay" | "search";
   readonly millis: Millis;
+  readonly overrunMillis?: Millis | undefined;
   readonly thread: ThreadSpec | undefined;
   readonly signal: AbortSignal;
   readonly onProgress: (check: LabCheck, millis: Millis) => void;
@@ -30,6 +31,9 @@ const progressMillis = 500;
 
 /** As in a search, a stopped worker must end its test before the thread of the whole check is terminated. */
 const stopTimeoutMillis = 3000;
+
+/** A failure is followed this long after the time is over. Stopping may take some more seconds on a busy machine. */
+const defaultOverrunMillis: Millis = 20_000;
 
 /** The short tests find most bugs within this time, so the course's tests wait for it. */
 const headStartMillis: Millis = 5000;
@@ -47,18 +51,21 @@ export class CheckRun {
   readonly #begin = performance.now();
   readonly #over = new AbortController();
   readonly #late = new AbortController();
+  readonly #overdue = new AbortController();
   readonly #signal: AbortSignal;
   readonly #workerCount: number;
   readonly #errors: unknown[] = [];
   #short: ShortTests | undefined;
   #shortBudget: Millis;
+  /** When all work is stopped. The time of the replays does not count. */
+  #deadline = Infinity;
   #deciding = Promise.resolve();
 
   constructor(config: CheckConfig) {
     const { checkEnvironment, millis } = config;
     const { program } = checkEnvironment;
     this.#config = config;
-    this.#signal = AbortSignal.any([config.signal, this.#over.signal]);
+    this.#signal = AbortSignal.any([config.signal, this.#over.signal, this.#overdue.signal]);
     this.#workerCount = program === null ? realTimeWorkerCount() : defaultWorkerCount();
     this.#shortBudget = this.#workerCount * Math.min(headStartMillis, millis / 4);
   }
@@ -67,7 +74,10 @@ export class CheckRun {
   async run(): Promise<{ readonly check: LabCheck; readonly isOld: boolean }> {
     const watching = this.#guard(this.#watch());
     await this.#guard(this.#prepareShortTests());
+    const { millis, overrunMillis = defaultOverrunMillis } = this.#config;
+    const left = millis + overrunMillis - (performance.now() - this.#begin);
     await this.#guard(this.#short?.replay(this.#workerCount));
+    this.#deadline = performance.now() + left;
     this.#decideInRealTime();
     await Promise.all(
       Array.from({ length: this.#workerCount }, () => this.#guard(this.#runWorker())),
@@ -119,6 +129,7 @@ export class CheckRun {
       if (checkEnvironment.program !== null && performance.now() - this.#begin >= millis) {
         this.#late.abort();
         dispatcher.endTime();
+        if (performance.now() >= this.#deadline) this.#overdue.abort();
       }
       if (await this.#hasChanged()) this.#over.abort();
     }
@@ -137,8 +148,8 @@ export class CheckRun {
     const { dispatcher, plan, shortTests } = this.#config;
     await this.#runRequests(dispatcher.connect(), async (spent) => {
       this.#decideInRealTime();
-      // After a save, all verdicts come before any shrinking.
-      if (shortTests === "replay") return;
+      // After a save, all verdicts come before any shrinking. So do the diagnoses that the last check has left.
+      if (shortTests === "replay" || dispatcher.hasUndiagnosedSeeds) return;
       this.#shortBudget +=
         spent * (plan.isInFirstRound ? shortShare.inFirstRound : shortShare.later);
       await this.#runShortTests(() => this.#shortBudget > 0);
@@ -152,7 +163,7 @@ export class CheckRun {
     this.#deciding = this.#deciding.then(decide);
   }
 
-  /** A failure is explained even after the time is over. */
+  /** A failure is explained even after the time is over, until the deadline. */
   async #runShortTests(hasTime: () => boolean): Promise<void> {
     const short = this.#short;
     if (short === undefined || this.#signal.aborted) return;

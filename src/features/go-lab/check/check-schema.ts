@@ -111,17 +111,28 @@ const version4 = v.object({
   waiting: v.exactOptional(v.object({ function: v.string(), tests: v.array(v.string()) })),
 });
 
-const knownVersion = v.variant("version", [version1, version2, version3, version4]);
+const otherFailure = v.object({
+  symptom: v.string(),
+  relation: v.picklist(["later", "earlier", "alike"]),
+});
+
+const version5 = v.object({
+  ...version4.entries,
+  version: v.literal(5),
+  replays: v.array(v.object({ ...replay.entries, others: v.exactOptional(v.array(otherFailure)) })),
+});
+
+const knownVersion = v.variant("version", [version1, version2, version3, version4, version5]);
 
 export function isNewerCheck(json: unknown): boolean {
-  return v.is(v.object({ version: v.pipe(v.number(), v.gtValue(4)) }), json);
+  return v.is(v.object({ version: v.pipe(v.number(), v.gtValue(5)) }), json);
 }
 
 /** Reads a stored check of any known version; undefined if it is none. */
 export function decodeCheck(json: unknown): LabCheck | undefined {
   const { success, output } = v.safeParse(knownVersion, json);
   if (!success) return undefined;
-  if (output.version === 3 || output.version === 4) return { ...output, version: 4 };
+  if (output.version !== 1 && output.version !== 2) return { ...output, version: 5 };
   return fromVersion2(output.version === 1 ? fromVersion1(output) : output);
 }
 
@@ -164,7 +175,7 @@ function fromVersion2(old: Version2): LabCheck {
     });
   return {
     ...old,
-    version: 4,
+    version: 5,
     tests: old.tests.filter((each) => each !== tried),
     failures: old.failures.filter((each) => !isOfShortTest(each)),
     unread: old.unread.filter((each) => !isOfShortTest(each)),

@@ -37,7 +37,7 @@ interface Scope {
 const longRunMillis: Millis = 60_000;
 
 /**
- * Gives the workers their requests, and records what they report. It follows each failure to its end, before the plan's
+ * Gives the workers their requests, and records what they report. It follows each failure before the plan's
  * runs and even after the time is over: a failed seed gets its diagnosis, and an excused one a run in real time.
  */
 export class Dispatcher {
@@ -68,6 +68,11 @@ export class Dispatcher {
       nextRequest: () =>
         (job === "plan" ? this.#nextRequest(worker) : this.#requestToDecide()) ?? null,
     };
+  }
+
+  /** Whether a seed that has failed in an earlier check still waits for a worker. */
+  get hasUndiagnosedSeeds(): boolean {
+    return this.#unread.length > 0;
   }
 
   /** The time is over. Only the workers that follow a failure go on. */

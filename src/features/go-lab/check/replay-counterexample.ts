@@ -1,10 +1,14 @@
 import type { Millis } from "../../../raft/index.ts";
 import {
+  firstCauseOf,
   isSameFailure,
+  mayBeSameMistake,
+  maySoonBeGone,
   requiredPasses,
   type Counterexample,
   type CounterexampleReplay,
   type FailureRate,
+  type OtherFailure,
   type ShortTestRun,
 } from "../lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
@@ -36,6 +40,7 @@ export async function replayCounterexample(
   // The edit may have made each round very slow, so the timeout also stops the processes.
   const timeout = AbortSignal.timeout(replayTimeoutMillis);
   const runs: ShortTestRun[] = [];
+  const others: OtherFailure[] = [];
   const count = (kind: ShortTestRun["kind"]) => runs.filter((run) => run.kind === kind).length;
   const passed = () => replay.passed + count("passed");
   // Code that makes no progress cannot show a violation, but is not fixed.
@@ -62,11 +67,33 @@ export async function replayCounterexample(
       };
     }
     runs.push(run);
-    const isDecided =
-      passed() >= requiredPasses(replay) || count("failed") >= maxOtherFailures || isStuck();
+    if (run.kind === "failed") {
+      const relation = relationOf(round, run.counterexample, counterexample);
+      others.push({ symptom: run.symptom, relation });
+    } else if (run.kind === "stalled") others.push({ symptom: "", relation: "earlier" });
+    const failsOtherwise =
+      count("failed") >= maxOtherFailures &&
+      !maySoonBeGone({ ...replay, others, passed: passed() });
+    const isDecided = passed() >= requiredPasses(replay) || failsOtherwise || isStuck();
     if (isDecided || timeout.aborted) break;
   }
-  return { failure: count("failed") > 0 || isStuck() ? "other" : null, passed: passed(), runs };
+  return {
+    failure: count("failed") > 0 || isStuck() ? "other" : null,
+    passed: passed(),
+    ...(others.length > 0 && { others }),
+    runs,
+  };
+}
+
+function relationOf(
+  { script, trace }: PlayedRound,
+  now: Counterexample,
+  { diagnosis, seconds }: Counterexample,
+): OtherFailure["relation"] {
+  const cause = firstCauseOf(diagnosis);
+  if (mayBeSameMistake(cause, diagnosis, now.diagnosis)) return "alike";
+  const hasPlayedScript = (trace.lines.at(-1)?.steps ?? 0) >= script.length;
+  return hasPlayedScript && now.seconds > (cause?.seconds ?? seconds) ? "later" : "earlier";
 }
 
 async function diagnosedRunOf(

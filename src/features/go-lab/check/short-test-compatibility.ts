@@ -95,8 +95,10 @@ export async function findFeatureMismatch(
     // Such a run may take seconds, so it is repeated only once.
     if (round.mismatch !== "" && round.mismatch === why) break;
     const how =
-      round.trace.end === "open" ? "The program ends." : formatRoundSteps(round.trace).at(-1);
-    why = round.mismatch || `even their simplest run always fails ("${how}")`;
+      round.trace.end === "open"
+        ? "panics or exits"
+        : `fails ("${formatRoundSteps(round.trace).at(-1)}")`;
+    why = round.mismatch || `even their simplest run always ${how}`;
   }
   return why;
 }

@@ -132,7 +132,6 @@ export async function confirmShortTestRun(
   runner: ShortTestRunner,
 ): Promise<ShortTestRun> {
   const proven = round.violation === "" ? round : await reproduce(round, round.violation, runner);
-  const mismatch =
-    "it failed, but not again when it ran alone; your code may keep something in package variables";
+  const mismatch = "it failed, but not again when it ran alone";
   return shortTestRunOf(proven ?? { ...round, mismatch }, runner.identity);
 }

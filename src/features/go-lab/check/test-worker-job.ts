@@ -116,7 +116,7 @@ async function createRequestHandler(checkEnvironment: CheckEnvironment, link: Wo
     const unchecked = uncheckedRulesIn(tried.coverage);
     const ended = (failure: EndedRun["failure"]) =>
       ({ kind: "ended", run: { test, way, isJudged, unjudged: unchecked, failure } }) as const;
-    if (!hasFailed) return { ...ended(null), hint: tried.trafficHint };
+    if (!hasFailed) return { ...ended(null), hint: tried.wasteHint };
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
     sendFailed(seed, way);

@@ -44,6 +44,10 @@ export function clueWitnesses(
   const history = new NodeExecutionHistory(node, at, lines, code);
   if (finding.panic !== undefined) return panicOrigins(finding, history);
   if (finding.node === undefined) return [];
+  if (finding.parts?.reason === "appended-again") {
+    const grown = witnessOfWrite(history.writes.findLast((each) => growthOfLog(each) > 0));
+    if (grown !== undefined) return [grown];
+  }
   const found = ofRules[rule]?.(history, method) ?? clues.flatMap((clue) => ofClue(clue, history));
   return found.filter((each) => each !== undefined);
 }
@@ -182,7 +186,7 @@ function leadersCount(history: NodeExecutionHistory): Witness | undefined {
   const isSetter = (called: StudentFunction) => called.statements.some(raises) && !counts(called);
   const commits = (statement: GoStatement) => {
     const { owner } = statement;
-    const isOfOtherJob = owner === code.make || isHandler(owner);
+    const isOfOtherJob = owner === code.make || owner === code.start || isHandler(owner);
     return (
       !isOfOtherJob &&
       (raises(statement) || code.calledIn([statement]).some(isSetter)) &&

@@ -1,3 +1,4 @@
+import type { Millis } from "../../../raft/index.ts";
 import {
   book,
   exportedFinding,
@@ -23,10 +24,13 @@ import {
 import type { TraceEvent } from "../../../trace/index.ts";
 import { replyingFunctionLocations } from "./replying-function-locations.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
-import { ExecutedLines } from "./executed-lines.ts";
+import { ExecutedLines, isLogVariable, isWriteOf } from "./executed-lines.ts";
 import { clueLocations, witnessedLocations } from "./witnessed-locations.ts";
-import { witnessContextOf } from "./witnesses.ts";
+import { witnessContextOf, witnessesOf } from "./witnesses.ts";
 import { withOverwrittenState } from "./overwritten-state.ts";
+import { valuesOfPanic, withObservedValues } from "./observed-values.ts";
+import { isPanicBelowZero } from "./panic-origins.ts";
+import { valueOriginStep } from "./value-origins.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake-pattern.ts";
 import { MistakeFinder, type FoundMistake, type MetPreconditions } from "./mistake-finder.ts";
@@ -42,6 +46,8 @@ interface FollowedTest {
   readonly findings: Finding[];
   /** What the variables were at each finding, if the recording has them. */
   readonly quotes: Map<Finding, string>;
+  /** When the wrong act happened, if that was before the event of its finding. */
+  readonly actTimes: Map<Finding, Millis | undefined>;
   /** The variables of the leaders at the end. */
   lastQuotes: readonly string[];
   ended: Extract<TraceEvent, { readonly kind: "testEnded" }> | undefined;
@@ -74,7 +80,7 @@ export class DiagnosisBuilder {
     if (event.kind === "testBegan") {
       const events = new LastEvents(event.time);
       const lastMoment = event.seq + 1;
-      const fresh = { findings: [], ended: undefined, hasSuccess: false };
+      const fresh = { findings: [], actTimes: new Map(), ended: undefined, hasSuccess: false };
       const quotes = { quotes: new Map(), lastQuotes: [] };
       this.#tests.push({ began: event, events, lastMoment, ...fresh, ...quotes });
     }
@@ -94,7 +100,8 @@ export class DiagnosisBuilder {
 
   /** Keeps a finding for the diagnosis of its test. Returns it with its locations in the student's source. */
   note(reported: Finding): Finding {
-    const narrowed = this.#variables.narrowed(withOverwrittenState(reported, this.#lines));
+    const observed = withObservedValues(reported, this.#lines, this.#code);
+    const narrowed = this.#variables.narrowed(withOverwrittenState(observed, this.#lines));
     const found = withoutExcludedCauses(narrowed, ({ variable }) => {
       if (variable === "applyCh") return this.#lines.wasOvertaken(reported.at);
       return (
@@ -118,6 +125,7 @@ export class DiagnosisBuilder {
       : undefined;
     const finding = mistake ? withMistake(placed, mistake) : placed;
     test?.findings.push(finding);
+    test?.actTimes.set(finding, this.#commitTimeOf(found));
     const quote = this.#variables.about({ ...reported, places: finding.places ?? [] });
     if (quote !== undefined) test?.quotes.set(finding, quote);
     return finding;
@@ -159,12 +167,37 @@ export class DiagnosisBuilder {
   ofViolation(violation: Violation): readonly Diagnosis[] {
     return this.#tests.map((test) => {
       const chosen = selectViolationCauses(violation.kind, test.findings, test.events.restarts);
+      const { cause, earlier } = chosen;
+      const isGuessOfOrigin =
+        earlier?.certainty === "likely" && ofWrongIndex.includes(earlier.rule);
+      const shown =
+        isGuessOfOrigin && this.originSteps.length > 0 ? { cause, earlier: undefined } : chosen;
       return {
-        ...diagnosisOf(test, violation.steps.at(-1) ?? "", chosen),
+        ...diagnosisOf(test, violation.steps.at(-1) ?? "", shown),
         lastEvents: [],
         harm: violation,
       };
     });
+  }
+
+  /** If the last test has panicked on an index: the writes of the indexes that it used, at their times since the test began. */
+  get originSteps(): readonly { readonly time: Millis; readonly text: string }[] {
+    const { findings = [], began } = this.#tests.at(-1) ?? {};
+    return findings
+      .flatMap((each) => valuesOfPanic(each, this.#lines, this.#code))
+      .filter(({ name, text }) => !isLogVariable(name, text))
+      .flatMap((each) => valueOriginStep(each, this.#lines) ?? [])
+      .map((step) => ({ ...step, time: step.time - (began?.time ?? 0) }));
+  }
+
+  /** A message shows a commit only later, perhaps after the entry was applied. */
+  #commitTimeOf(finding: Finding): Millis | undefined {
+    const [witness] = witnessesOf(finding, this.#lines, this.#code);
+    if (witness?.kind !== "wrote" || finding.at.node === null) return undefined;
+    const write = this.#lines
+      .writesOf(finding.at.node, finding.at.seq)
+      .find((each) => each === witness.write);
+    return write && isWriteOf("commitIndex", write) ? write.event.time : undefined;
   }
 
   /** A diagnosis for each test that has broken a rule, if the tester has had no complaint that counts. */
@@ -212,6 +245,9 @@ export class DiagnosisBuilder {
   }
 }
 
+/** The hints of these rules guess where a wrong index has come from. */
+const ofWrongIndex: readonly Finding["rule"][] = ["old-replies-are-dropped", "index-is-in-log"];
+
 /** Some programs declare a variable of Figure 2, and then count in another way. */
 function isOnlyInMake(name: string, code: StudentCode): boolean {
   const word = normalizeNames(name.slice(name.lastIndexOf(".") + 1));
@@ -230,7 +266,7 @@ function symptomsOf(finding: Finding): readonly Symptom[] {
   if (finding.rule === "request-describes-own-log" && isOfVote) return ["wrongCandidacy"];
   if (!isPanicOnIndex(finding)) return finding.rule === null ? [] : [finding.rule];
   const { panic = "" } = finding;
-  if (/[[: =]-\d/.test(panic)) return ["badIndex", "lowIndex"];
+  if (isPanicBelowZero(finding)) return ["badIndex", "lowIndex"];
   // A panic of the student's own may not say which way the index is wrong.
   const isHigh = /with (?:length|capacity)/.test(panic);
   return isHigh ? ["badIndex", "highIndex"] : ["badIndex", "lowIndex", "highIndex"];
@@ -277,7 +313,7 @@ function diagnosisOf(
   return { ...known, cause: null, seq, lastEvents };
 }
 
-function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): Cause {
+function causeOf(finding: Finding, { began, findings, quotes, actTimes }: FollowedTest): Cause {
   const { at, code, places = [] } = finding;
   const alike = findings.filter((each) => each.code === code && each !== finding);
   const quote = quotes.get(finding);
@@ -287,7 +323,7 @@ function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): C
     ...exportedFinding(finding),
     ...formatCauseParts(parts),
     node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
-    seconds: (at.time - began.time) / 1000,
+    seconds: ((actTimes.get(finding) ?? at.time) - began.time) / 1000,
     repeats: groupRepeatedFindings([finding, ...alike])[0]?.repeats ?? 0,
     places,
   };

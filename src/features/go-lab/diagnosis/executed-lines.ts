@@ -27,6 +27,7 @@ export interface NodeVariableWrite extends RawWrite {
   readonly before: string | undefined;
   /** The event that shows the change. */
   readonly seq: number;
+  readonly event: TraceEvent;
   /** All variables of the node after that event. */
   readonly variables: Variables;
 }
@@ -47,6 +48,8 @@ interface NodePast {
   readonly since: number;
   /** As they were read last. */
   readonly variables: Variables;
+  /** As they were read first, after Make. */
+  readonly firstVariables: Variables;
   /** The last write of each variable from the reading of the saved state to the end of Make. */
   readonly writesAtStart: readonly NodeVariableWrite[];
   /** Those after Make. */
@@ -69,6 +72,7 @@ class FollowedNode implements NodePast {
   acts: NodeSideEffect[] = [];
   handlings: NodeHandling[] = [];
   variables: Variables = new Map();
+  firstVariables: Variables = new Map();
   readonly writesAtStart: NodeVariableWrite[] = [];
   writes: NodeVariableWrite[] = [];
   /** The handlers that have ended, but whose replies were not sent yet, by their method. */
@@ -102,6 +106,8 @@ export class ExecutedLines {
   /** The sites that were seen to send entries, and snapshots, while no other send was pending. */
   readonly #senders = { applied: new Set<number>(), restored: new Set<number>() };
   readonly #overtaken = new WeakSet<NodeSideEffect>();
+  /** By the step that has sent them. */
+  readonly #messages = new BoundedMap<number, EventOf<"sent">>(minKeptRecords);
   #nextSeq = 0;
   #panicked: NodeId | undefined;
   /** The values of the next event `variablesChanged`. */
@@ -139,8 +145,14 @@ export class ExecutedLines {
     this.#nextSeq = event.seq + 1;
     if (event.kind === "appeared") this.#takeStart(event);
     if (event.kind === "variablesChanged") this.#takeChanges(event);
+    if (event.kind === "sent" && event.step !== undefined) this.#messages.set(event.step, event);
     if (event.kind === "sent" && event.message.kind.endsWith("Reply")) this.#takeReply(event);
     if (event.kind === "applied" || event.kind === "restored") this.#takeApplied(event);
+  }
+
+  /** The request or the reply with which a step has ended. */
+  messageOf(step = 0): EventOf<"sent"> | undefined {
+    return this.#messages.get(step);
   }
 
   /** The send on applyCh that has waited longest, and then those that may have changed places with it. */
@@ -255,18 +267,20 @@ export class ExecutedLines {
     this.#handlings.set(seq, handling);
   }
 
-  #takeChanges({ node: id, changes, seq }: EventOf<"variablesChanged">): void {
+  #takeChanges(event: EventOf<"variablesChanged">): void {
+    const { node: id, changes, seq } = event;
     const [node, values] = [this.#nodes.get(id), this.#values];
     this.#values = [];
     if (node === undefined) return;
     const earlier = node.variables;
     const variables = (node.variables = variablesAfter(earlier, changes));
+    if (earlier.size === 0) node.firstVariables = variables;
     for (const { name, writes = [] } of values) {
       for (const [at, write] of writes.entries()) {
         const before = writes[at - 1]?.text ?? earlier.get(name);
         // Only the event has the name of the student's constant.
         const text = at === writes.length - 1 ? (variables.get(name) ?? write.text) : write.text;
-        const seen = { ...write, text, name, before, seq, variables };
+        const seen = { ...write, text, name, before, seq, event, variables };
         if (earlier.size > 0) node.writes.push(seen);
         else if (at === writes.length - 1) node.writesAtStart.push(seen);
       }
@@ -279,7 +293,7 @@ function siteOf({ sites: [site = -1] }: NodeSideEffect): number {
   return site;
 }
 
-export function isWriteOfVote({ name }: NodeVariableWrite): boolean {
+export function isWriteOfVote({ name }: Pick<NodeVariableWrite, "name">): boolean {
   return /voted?_?for$/i.test(name);
 }
 

@@ -132,7 +132,10 @@ export class QuotedVariables {
     term: number,
     { variable, index }: Extract<CausePremise, { readonly index: number }>,
   ): boolean | undefined {
-    const shift = this.#states.get(idOf(node))?.at(-1)?.indexShift;
+    // The tester may have killed the node by now.
+    const shift = this.#states
+      .get(idOf(node))
+      ?.findLast(({ variables }) => variables !== none)?.indexShift;
     const recognised = states.map(({ variables }) => recogniseVariables(variables));
     const name = recognised.at(-1)?.[variable]?.name;
     if (name !== undefined && !this.#isUsed(name)) return undefined;

@@ -55,5 +55,12 @@ function stackOfCall(history: NodeExecutionHistory, method: string): readonly nu
   const sends = acts.filter(({ act, sites }) => {
     return act === "sent" && sites.some((site) => calls.includes(site));
   });
-  return (sends.findLast(({ step }) => step === at.step) ?? sends.at(-1))?.sites ?? [];
+  const own = sends.findLast(({ step }) => step === at.step);
+  // Another request of the node may come from another line.
+  const isOwnRequest =
+    at.kind === "sent" &&
+    at.node === history.node &&
+    at.original?.method === method &&
+    !at.message.kind.endsWith("Reply");
+  return (isOwnRequest ? own : (own ?? sends.at(-1)))?.sites ?? [];
 }

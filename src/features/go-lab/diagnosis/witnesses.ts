@@ -152,7 +152,9 @@ function namedWrite(
     const mayBeOfItem = clue.item === undefined || index === "" || index === `${clue.item}`;
     return seq === clue.seq && name === clue.name && mayBeOfItem;
   });
-  return write && writesAtStart.includes(write) ? misplaced(write) : witnessOfWrite(write);
+  return write && (writesAtStart.includes(write) || isWriteOfVote(write))
+    ? misplaced(write)
+    : witnessOfWrite(write);
 }
 
 function misplaced(write: NodeVariableWrite): Witness {
@@ -166,7 +168,7 @@ function ownVote(request: TraceEvent, lines: ExecutedLines): Witness | undefined
   const write = lines.writesOf(request.node, request.seq).findLast(isWriteOfVote);
   if (write?.text === self) return misplaced(write);
   const isTakenBack = write?.before === self && termAfterWrite(write) === request.message.term;
-  return isTakenBack ? witnessOfWrite(write) : undefined;
+  return isTakenBack ? misplaced(write) : undefined;
 }
 
 function isGranted({ message }: EventOf<"sent">): boolean | undefined {
@@ -231,12 +233,28 @@ function notedVote(context: WitnessContext): Witness | undefined {
 }
 
 /** The write that has taken back the first of two votes in one term. */
-function clearedVote({ finding, node, writes }: WitnessContext): Witness | undefined {
+function clearedVote(
+  context: WitnessContext,
+  lines: ExecutedLines,
+  code: StudentCode,
+): Witness | undefined {
+  const { finding, node, writes, handling } = context;
   const first = finding.because.find((event) => event.kind === "sent" && event.node === node);
   const write = writes.find((each) => {
     return first !== undefined && each.seq > first.seq && isWriteOfVote(each) && each.text === "-1";
   });
-  return witnessOfWrite(write);
+  if (write === undefined) return undefined;
+  if (handling?.step !== write.step) return misplaced(write);
+  // The handler may have decided before it cleared the vote. The write matters only if the vote is compared after it.
+  const later = handling.sites
+    .slice(handling.sites.indexOf(write.sites[0] ?? -1) + 1)
+    .flatMap((site) => lines.statements[site] ?? []);
+  const isCompared = goStatementsIn(code).some(({ owner, lines: own, code: text }) => {
+    const compares =
+      text.includes(write.name) && ["==", "!=", "<", ">"].some((sign) => text.includes(sign));
+    return compares && later.some(({ file, line }) => file === owner.file && own.includes(line));
+  });
+  return isCompared ? misplaced(write) : undefined;
 }
 
 function shortenedLog(context: WitnessContext): Witness | undefined {

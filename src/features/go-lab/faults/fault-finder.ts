@@ -6,6 +6,7 @@ import type {
   NodeNumber,
   Panic,
   ProgramFault,
+  ProgramLine,
   ObservedFact,
 } from "../../message-checks/index.ts";
 import {
@@ -46,7 +47,11 @@ export class FaultFinder {
   #seen: readonly TestEndObservation[] = [];
   readonly #evidence = new Map<string, readonly TestEndObservation[]>();
 
-  constructor(code = new StackSource()) {
+  readonly #isSkipped: (line: ProgramLine) => boolean;
+
+  /** `isSkipped` says whether a line is known not to have run. */
+  constructor(code = new StackSource(), isSkipped = (_line: ProgramLine) => false) {
+    this.#isSkipped = isSkipped;
     this.#code = code;
   }
 
@@ -133,13 +138,20 @@ export class FaultFinder {
     this.#watch = undefined;
     return [
       ...(loop === undefined ? [] : [loop]),
-      ...(hang === undefined ? [] : [hang]),
+      ...(hang === undefined ? [] : [this.#withoutSkippedLeaks(hang)]),
       ...faults,
       ...(exit === undefined ? [] : [exit]),
       ...(mismatch === undefined ? [] : [mismatch]),
       ...hidden,
       ...(dump?.callWaits ?? []),
     ];
+  }
+
+  #withoutSkippedLeaks(hang: Hang): Hang {
+    const { blockage } = hang;
+    if (!("leaks" in blockage)) return hang;
+    const leaks = blockage.leaks.filter(({ left }) => !this.#isSkipped(left));
+    return leaks.length === 0 ? hang : { ...hang, blockage: { ...blockage, leaks } };
   }
 
   /** `frames` is the stack of the first call of `Fatal`; empty if it was not recorded. */
@@ -235,6 +247,7 @@ export class FaultFinder {
       node === undefined ? this.#beginnings.hasSnapshots && position !== "-1" : snapshot > 0;
     const isBeforeLog = position !== undefined && isShortened;
     const restartFlaw = hasOtherCause.test(message) ? undefined : this.#restartFlaw;
+    const request = this.#requestIn(frames)?.text;
     return {
       kind: "panic",
       node,
@@ -243,6 +256,7 @@ export class FaultFinder {
       callers: callers.map((frame) => this.#code.lineOf(frame)),
       snapshot,
       isBeforeLog,
+      ...(request !== undefined && { request }),
       ...(length !== undefined && { length: Number(length) }),
       ...(restartFlaw !== undefined && { restartFlaw }),
       missed:

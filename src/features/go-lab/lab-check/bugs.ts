@@ -1,7 +1,14 @@
-import type { Cause } from "../../../rules/index.ts";
+import { ruleOfExported, type Cause } from "../../../rules/index.ts";
+import { isAboutIdleEntry } from "../../message-checks/index.ts";
 import { causeVaguenessRank, firstCauseOf } from "./causes.ts";
 import { courseBugsIn, type CourseBug } from "./course-bugs.ts";
-import { shortTestName, violationOfBug, type LabCheck } from "./lab-check.ts";
+import {
+  countFailedRuns,
+  labPartOfTest,
+  shortTestName,
+  violationOfBug,
+  type LabCheck,
+} from "./lab-check.ts";
 import { isViolation, type Counterexample, type ShortTestRecord } from "./short-test-record.ts";
 
 /** A kind of failure, with its best example. One mistake may cause several. */
@@ -12,7 +19,10 @@ interface ShortBug extends Omit<CourseBug, "failure"> {
   readonly failure: Counterexample;
 }
 
-/** Proven failures come first, then failed tests that have only a hint, and then rules that were only broken. */
+/**
+ * What blocks the lab comes first. Then come proven failures, failed tests that have only a hint, and rules that were
+ * only broken.
+ */
 export function bugsIn(check: LabCheck): readonly LabBug[] {
   const ofCourse = courseBugsIn(check).map((bug) => ({ ...bug, kind: "course" }) as const);
   const ofShort = check.short === null ? [] : shortBugsIn(check.short);
@@ -24,7 +34,38 @@ export function bugsIn(check: LabCheck): readonly LabBug[] {
     ...brokenRules.filter(
       (bug) => ![...violations, ...ofCourse].some((each) => haveOneCause(each, bug)),
     ),
-  ].toSorted((one, other) => rankOf(one) - rankOf(other));
+  ].toSorted(
+    (one, other) =>
+      blockingRankOf(one, check) - blockingRankOf(other, check) || rankOf(one) - rankOf(other),
+  );
+}
+
+/** Tests block their part if they fail in at least this share of their runs, and more than once in all. */
+const minBlockingShare = 0.75;
+
+/** The position of the earliest part that the bug blocks; after all tests if it blocks none. */
+function blockingRankOf(
+  { reach, cause, tests: own }: LabBug,
+  { tests, failures }: LabCheck,
+): number {
+  const failing = tests.flatMap(({ name, runs }) => {
+    const count = countFailedRuns(
+      failures.filter(({ test, way, isRefused }) => test === name && way !== "harsh" && isRefused),
+    );
+    const isMost = count > 0 && count >= minBlockingShare * (runs.own + runs.race + runs.real);
+    return isMost ? [{ name, count, part: labPartOfTest(name) }] : [];
+  });
+  const blocked = failing.find(
+    ({ name, part }) =>
+      own.includes(name) && countFailedRuns(failing.filter((each) => each.part === part)) > 1,
+  );
+  if (blocked === undefined || reach !== "fails") return tests.length;
+  const first = tests.findIndex(({ name }) => labPartOfTest(name) === blocked.part);
+  // The first test of part B asks only for one agreement, without any fault.
+  const neverAgrees = blocked.part.endsWith("B") && tests[first]?.name === blocked.name;
+  return neverAgrees && cause !== null && isAboutIdleEntry({ rule: ruleOfExported(cause) })
+    ? -1
+    : first;
 }
 
 function shortBugsIn({ failures, runs, judged }: ShortTestRecord): readonly ShortBug[] {
@@ -60,7 +101,10 @@ function standsFor(violation: LabBug, other: LabBug): boolean {
 function haveOneCause({ cause: one }: LabBug, { cause: other }: LabBug): boolean {
   if (one === null || other === null || one.check !== other.check) return false;
   const [here, there] = [one, other].map(({ places }: Cause) => places[0]);
-  if (here === undefined || there === undefined) return true;
+  if (here === undefined || there === undefined) {
+    const [reason, otherReason] = [one.parts?.reason, other.parts?.reason];
+    return !reason || !otherReason || reason === otherReason;
+  }
   return causeVaguenessRank(one) === 0
     ? here.function === there.function
     : here.file === there.file && here.line === there.line;

@@ -33,11 +33,13 @@ export function causeKeyOf(cause: Cause | null): string {
 
 /** Whether two runs, perhaps of different code, break the same rule in the same location for the same reason. */
 export function isSameCause(one: Cause | null, other: Cause | null): boolean {
-  return causeKeyOf(one) === causeKeyOf(other) && reasonOf(one) === reasonOf(other);
+  if (causeKeyOf(one) !== causeKeyOf(other)) return false;
+  const [reason, otherReason] = [one?.parts?.reason, other?.parts?.reason];
+  return reason && otherReason ? reason === otherReason : wordsOf(one) === wordsOf(other);
 }
 
-/** The numbers of nodes, terms and entries differ from run to run. */
-function reasonOf(cause: Cause | null): string | undefined {
+/** A cause that was saved up to 0.7.0 has no `reason`. Its numbers differ from run to run. */
+function wordsOf(cause: Cause | null): string | undefined {
   return cause?.parts?.cause?.replaceAll(/\d+/g, "");
 }
 
@@ -54,7 +56,8 @@ export function mistakeKeyOf(cause: Cause | null): string | undefined {
   if (location.precision !== "exact" && location.did === undefined) return undefined;
   const line = `${location.file}:${location.line} ${location.code}`;
   // One wrong act may break several rules. Any other line may take part in unrelated mistakes.
-  return mistakeLocationOf(cause) ? line : [line, cause.check, reasonOf(cause)].join("\n");
+  if (mistakeLocationOf(cause)) return line;
+  return `${line}\n${cause.parts?.reason ?? [cause.check, wordsOf(cause)].join()}`;
 }
 
 /** Whether a replay has failed as its counterexample did. */
@@ -67,4 +70,23 @@ export function isSameFailure(before: Diagnosis, now: Diagnosis): boolean {
   const isOnlyKindKnown =
     cause === null && before.harm !== undefined && before.harm.kind !== "panic";
   return before.harm?.kind === now.harm?.kind && (isOnlyKindKnown || isSameCause(cause, now.cause));
+}
+
+/** Whether a failure that is not the same may still come from the old mistake, so that nobody may call that gone. */
+export function mayBeSameMistake(old: Cause | null, before: Diagnosis, now: Diagnosis): boolean {
+  const isAlike = [now.cause, now.earlier].some((each) => {
+    if (!each || old === null) return false;
+    const [here, there] = [old.places[0], each.places[0]];
+    if (here === undefined || there === undefined) return old.check === each.check;
+    return (
+      here.function === there.function && (old.check === each.check || here.code === there.code)
+    );
+  });
+  // Without a certain cause, only another end of the run shows that something has changed.
+  const areBothCertain = old?.isHint === false && firstCauseOf(now)?.isHint === false;
+  return isAlike || (!areBothCertain && endOf(before) === endOf(now));
+}
+
+function endOf({ harm, complaint }: Diagnosis): string {
+  return harm?.kind ?? complaint.replaceAll(/\d+/g, "");
 }

@@ -1,15 +1,22 @@
 import type { Diagnosis } from "../../../rules/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
-import { causeVaguenessRank, firstCauseOf, isSameCause, isSameFailure } from "./causes.ts";
+import {
+  causeVaguenessRank,
+  firstCauseOf,
+  isSameCause,
+  isSameFailure,
+  mayBeSameMistake,
+} from "./causes.ts";
 import {
   causeOfBug,
   confirmedFailures,
   countFailedRuns,
   type BugExample,
+  type CheckedFailure,
   type LabCheck,
   type PastBug,
 } from "./lab-check.ts";
-import type { CounterexampleReplay, FailureRate } from "./short-test-record.ts";
+import type { CounterexampleReplay, FailureRate, OtherFailure } from "./short-test-record.ts";
 
 /** What has become of a failure after an edit. */
 export interface FixVerdict extends BugExample {
@@ -18,6 +25,48 @@ export interface FixVerdict extends BugExample {
   /** The runs of the present code that could have shown it, and did not. */
   readonly passed: number;
   readonly before: FailureRate;
+  /** Only with `failsInAnotherWay`: what the runs do now. */
+  readonly sequel?: Sequel;
+}
+
+interface Sequel {
+  /**
+   * `gone`: enough runs have passed the point of the old failure. `open`: too few have. `unreached`: none has got
+   * there. `alike`: a run may show the old mistake in another form.
+   */
+  readonly kind: "gone" | "unreached" | "alike" | "open";
+  /** The runs that have passed that point, even if they have failed later. */
+  readonly runs: number;
+  /** How the runs fail now; none if they only make no progress. */
+  readonly diagnoses: readonly Diagnosis[];
+}
+
+type Relations = readonly OtherFailure["relation"][];
+
+function sequelOf(
+  relations: Relations,
+  { passed, before }: Pick<FixVerdict, "passed" | "before">,
+): Omit<Sequel, "diagnoses"> {
+  const runs = passed + relations.filter((each) => each === "later").length;
+  if (relations.includes("alike")) return { kind: "alike", runs };
+  if (relations.length === 0) return { kind: "open", runs };
+  if (runs === 0) return { kind: "unreached", runs };
+  return { kind: isHardlyMissed(before, runs) ? "gone" : "open", runs };
+}
+
+/** Whether more runs may still show that the old mistake is gone, although some runs fail in another way. */
+export function maySoonBeGone({
+  others = [],
+  passed,
+  counterexample,
+}: CounterexampleReplay): boolean {
+  const relations = others.map(({ relation }) => relation);
+  return sequelOf(relations, { passed, before: counterexample.baseline }).kind === "open";
+}
+
+/** Whether the edit has removed the mistake, even if the runs now meet another one. */
+export function isFixed({ kind, sequel }: FixVerdict): boolean {
+  return kind === "noLongerFails" || sequel?.kind === "gone";
 }
 
 export function fixVerdictsIn(check: LabCheck): readonly FixVerdict[] {
@@ -51,10 +100,23 @@ function replayVerdict(replay: CounterexampleReplay, check: LabCheck): FixVerdic
   };
   // Another script, or a test of the course, may show the mistake that this script no longer reaches.
   const isFoundElsewhere =
-    causeVaguenessRank(cause) === 0 &&
+    (causeVaguenessRank(cause) === 0 || cause?.places[0]?.precision === "exact") &&
     diagnosesIn(check).some((each) => isSameFailure(failure.diagnosis, each));
   if (replay.failure === "same" || isFoundElsewhere) return { ...known, kind: "stillFails" };
-  if (replay.failure === "other") return { ...known, kind: "failsInAnotherWay" };
+  if (replay.failure === "other") {
+    const { others = [] } = replay;
+    const diagnoses = (check.short?.failures ?? [])
+      .filter(({ symptom }) => others.some((each) => each.symptom === symptom))
+      .flatMap(({ counterexamples: [best] }) => best?.diagnosis ?? []);
+    const sequel = {
+      ...sequelOf(
+        others.map(({ relation }) => relation),
+        known,
+      ),
+      diagnoses,
+    };
+    return { ...known, kind: "failsInAnotherWay", sequel };
+  }
   return { ...known, kind: passed >= requiredPasses(replay) ? "noLongerFails" : "unsure" };
 }
 
@@ -65,6 +127,10 @@ function diagnosesIn(check: LabCheck): readonly Diagnosis[] {
 
 /** A run of the course's test is costly. A bug is gone if so many runs would hardly have missed it. */
 const maxMissProbability = 0.05;
+
+function isHardlyMissed(before: FailureRate, runs: number): boolean {
+  return (1 - probabilityOf(before)) ** runs < maxMissProbability;
+}
 
 function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
   const { failure, isEarlier, tests, shown, runs } = past;
@@ -82,11 +148,25 @@ function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
         );
   if (isSame) return { ...known, kind: "stillFails" };
   const breaksSameRule = ofTests.some(({ diagnosis }) => diagnosis.cause?.check === cause?.check);
-  const isGone =
-    !breaksSameRule && (1 - probabilityOf(known.before)) ** passed < maxMissProbability;
+  const isGone = !breaksSameRule && isHardlyMissed(known.before, passed);
   if (isGone) return { ...known, kind: "noLongerFails" };
   const fails = breaksSameRule || ofTests.some(({ isRefused }) => isRefused);
-  return { ...known, kind: fails ? "failsInAnotherWay" : "unsure" };
+  if (!fails) return { ...known, kind: "unsure" };
+  const others = ofTests.filter(
+    ({ isRefused, diagnosis }) => isRefused || diagnosis.cause?.check === cause?.check,
+  );
+  const relations = others.map((each) => relationOf(each, past));
+  const sequel = {
+    ...sequelOf(relations, known),
+    diagnoses: others.map(({ diagnosis }) => diagnosis),
+  };
+  return { ...known, kind: "failsInAnotherWay", sequel };
+}
+
+function relationOf(now: CheckedFailure, past: PastBug): OtherFailure["relation"] {
+  const [cause, { diagnosis, seconds }] = [causeOfBug(past), past.failure];
+  if (mayBeSameMistake(cause, diagnosis, now.diagnosis)) return "alike";
+  return now.seconds > (cause?.seconds ?? seconds) ? "later" : "earlier";
 }
 
 /** The runs in which the bug could have shown. Another failure may end a run first, or hide a broken rule. */
@@ -106,8 +186,8 @@ function passedRunsFor({ tests, failure, isEarlier }: PastBug, check: LabCheck):
 /** The earlier bugs of the course's tests that more runs may still show, or rule out. */
 export function unresolvedPastBugs(check: LabCheck): readonly PastBug[] {
   return (check.before ?? []).filter((past) => {
-    const { kind } = courseVerdict(past, check);
-    return kind === "unsure" || kind === "failsInAnotherWay";
+    const verdict = courseVerdict(past, check);
+    return verdict.kind !== "stillFails" && !isFixed(verdict);
   });
 }
 
@@ -121,7 +201,7 @@ const maxReplays = 10;
 export function failuresToReplay(check: LabCheck): Pick<LabCheck, "before" | "replays"> {
   const bugs = bugsIn(check);
   const stays = (verdict: FixVerdict) =>
-    verdict.kind === "noLongerFails"
+    isFixed(verdict) || isReplaced(verdict)
       ? check.isReplayOnly
       : !bugs.some((bug) => isStillFailing(bug, verdict));
   const before: PastBug[] = [];
@@ -149,6 +229,11 @@ export function failuresToReplay(check: LabCheck): Pick<LabCheck, "before" | "re
     .slice(0, maxReplays)
     .map((counterexample) => ({ counterexample, passed: 0, failure: null }));
   return { before, replays };
+}
+
+/** A failure that may be the same mistake is replayed in its place. Otherwise each edit would add an item. */
+function isReplaced({ sequel }: FixVerdict): boolean {
+  return sequel?.kind === "alike";
 }
 
 /** After a small edit, the old seed of a rare bug fails at once. "1 of 1" would make the next edit look like a fix. */

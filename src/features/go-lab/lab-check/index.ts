@@ -15,9 +15,18 @@ export {
 } from "./lab-check-result.ts";
 export type { LabBug } from "./bugs.ts";
 export type { FoundItem, ResultItem } from "./result-items.ts";
-export { bugKeyOf, causeKeyOf, isSameCause, isSameFailure, mistakeKeyOf } from "./causes.ts";
+export {
+  bugKeyOf,
+  causeKeyOf,
+  isSameCause,
+  firstCauseOf,
+  isSameFailure,
+  mayBeSameMistake,
+  mistakeKeyOf,
+} from "./causes.ts";
 export {
   failuresToReplay,
+  maySoonBeGone,
   requiredPasses,
   unresolvedPastBugs,
   type FixVerdict,
@@ -54,6 +63,7 @@ export {
   type Counterexample,
   type CounterexampleReplay,
   type FailureRate,
+  type OtherFailure,
   type ShortTestCompatibility,
   type ShortTestRecord,
   type ShortTestRun,

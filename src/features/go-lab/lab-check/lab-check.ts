@@ -3,7 +3,7 @@ import type { CounterexampleReplay, ShortTestRecord } from "./short-test-record.
 
 /** All that is known about one state of a student's lab. It is plain data, and `labResultOf` reads it. */
 export interface LabCheck {
-  readonly version: 4;
+  readonly version: 5;
   /** Changes with each edit of the code or of the tests. */
   readonly digest: string;
   /** The course's tests, in their order. */
@@ -148,7 +148,7 @@ export function emptyCheck(digest: string, names: readonly string[]): LabCheck {
   const tests = names.map((name) => ({ name, runs: none, judged: none }));
   const nothing = { failures: [], unread: [], unjudged: [], unwritten: [], notes: [] };
   const noPast = { before: null, replays: [], isReplayOnly: false };
-  return { version: 4, digest, tests, short: null, ...noPast, ...nothing };
+  return { version: 5, digest, tests, short: null, ...noPast, ...nothing };
 }
 
 /** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */

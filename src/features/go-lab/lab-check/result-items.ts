@@ -1,7 +1,14 @@
 import { groupBy } from "../../../platform/index.ts";
+import type { Diagnosis } from "../../../rules/index.ts";
 import type { LabBug } from "./bugs.ts";
-import { mistakeKeyOf, mistakeLocationOf } from "./causes.ts";
-import { isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
+import {
+  causeKeyOf,
+  firstCauseOf,
+  mayBeSameMistake,
+  mistakeKeyOf,
+  mistakeLocationOf,
+} from "./causes.ts";
+import { isFixed, isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
 import { causeOfBug, violationOfBug, type BugExample } from "./lab-check.ts";
 
 /** One item of the numbered list. Two items may still have one fix, so nothing counts them as bugs. */
@@ -15,6 +22,10 @@ interface PastItem {
   readonly verdict: FixVerdict;
   /** Whether the example no longer fails, while another failure of the item has had too few runs. */
   readonly isPartlyDecided: boolean;
+  /** The position of the item with which its runs fail now; -1 if there is none. */
+  readonly successor: number;
+  /** The other items that have the same verdict, and share its line. */
+  readonly folded: readonly FixVerdict[];
 }
 
 export interface FoundItem {
@@ -39,9 +50,22 @@ export function resultItemsOf(
   });
   const absent = past
     .filter((group) => !group.some((each) => isAboutAny(each, allBugs)))
-    .map(pastItemOf)
+    .map((group) => pastItemOf(group, found))
     .toSorted((one, other) => worstFirst(one.verdict, other.verdict));
-  return [...found, ...absent];
+  return [...found, ...foldItems(absent)];
+}
+
+function foldItems(items: readonly PastItem[]): readonly PastItem[] {
+  const groups = groupBy(items, (item) => {
+    const { kind, sequel } = item.verdict;
+    if (kind === "noLongerFails") return kind;
+    return sequel === undefined ? item : `${sequel.kind} ${item.successor}`;
+  });
+  return [...groups.values()].flatMap((group) => {
+    const folded = group.slice(1).map(({ verdict }) => verdict);
+    const isPartlyDecided = group.some((each) => each.isPartlyDecided);
+    return group.slice(0, 1).map((first) => ({ ...first, folded, isPartlyDecided }));
+  });
 }
 
 /** A counterexample is easier to read than a run of the course's test, and quicker to replay. */
@@ -49,12 +73,24 @@ function exampleOf<Example extends BugExample>(group: readonly [Example, ...Exam
   return group.find((each) => violationOfBug(each) !== undefined) ?? group[0];
 }
 
-function pastItemOf(group: readonly [FixVerdict, ...FixVerdict[]]): PastItem {
+function pastItemOf(
+  group: readonly [FixVerdict, ...FixVerdict[]],
+  found: readonly FoundItem[],
+): PastItem {
   const bug = exampleOf(group);
   const verdict = group.toSorted(worstFirst).find(hasFailedAgain) ?? bug;
   const isPartlyDecided =
     verdict.kind === "noLongerFails" && group.some(({ kind }) => kind === "unsure");
-  return { kind: "past", bug, verdict, isPartlyDecided };
+  const { diagnoses = [] } = verdict.sequel ?? {};
+  const successor = found.findIndex(({ bugs }) => diagnoses.some((each) => isShownBy(each, bugs)));
+  return { kind: "past", bug, verdict, isPartlyDecided, successor, folded: [] };
+}
+
+function isShownBy(diagnosis: Diagnosis, bugs: readonly LabBug[]): boolean {
+  return bugs.some(
+    ({ cause, tests }) =>
+      tests.includes(diagnosis.test) && causeKeyOf(cause) === causeKeyOf(firstCauseOf(diagnosis)),
+  );
 }
 
 function groupByMistake<Example extends BugExample>(examples: readonly Example[]) {
@@ -66,7 +102,7 @@ function groupByMistake<Example extends BugExample>(examples: readonly Example[]
 
 function worstFirst(one: FixVerdict, other: FixVerdict): number {
   const rank = { stillFails: 0, failsInAnotherWay: 1, unsure: 2, noLongerFails: 3 };
-  return rank[one.kind] - rank[other.kind];
+  return Number(isFixed(one)) - Number(isFixed(other)) || rank[one.kind] - rank[other.kind];
 }
 
 function hasFailedAgain({ kind }: FixVerdict): boolean {
@@ -80,6 +116,13 @@ function isAboutAny(verdict: FixVerdict, bugs: readonly LabBug[]): boolean {
     // The edit may have changed the number of the line.
     const isSameStatement =
       now !== undefined && now.function === before?.function && now.code === before.code;
+    // Until it is replayed, a failure that looks like a present one would be listed twice.
+    const isUnreplayed = verdict.kind === "unsure" && verdict.passed === 0;
+    if (
+      isUnreplayed &&
+      mayBeSameMistake(causeOfBug(verdict), verdict.failure.diagnosis, bug.failure.diagnosis)
+    )
+      return true;
     return isStillFailing(bug, verdict) || (hasFailedAgain(verdict) && isSameStatement);
   });
 }

@@ -57,6 +57,19 @@ export interface CounterexampleReplay {
   readonly passed: number;
   /** Whether a run has failed with the `same` cause, or only with an `other`; null if none has failed. */
   readonly failure: "same" | "other" | null;
+  /** The runs that have failed in another way, or made no progress. Absent up to version 4. */
+  readonly others?: readonly OtherFailure[];
+}
+
+/** How a run of changed code has failed, compared with an earlier failure. */
+export interface OtherFailure {
+  /** As in `ShortTestFailure`; empty if the run has made no progress. */
+  readonly symptom: string;
+  /**
+   * `later`: the run has passed the point of the old failure without it. `earlier`: it has not got there. `alike`: it
+   * may be the old mistake in another form.
+   */
+  readonly relation: "later" | "earlier" | "alike";
 }
 
 /** The result of one run of a short test. `isRead` if the rules have read it. */

@@ -22,3 +22,16 @@ export function parseStandstillReport(lines: readonly string[]): StandstillRepor
   const words = line.slice(speaker.length).replace(/\.$/, "");
   return { kind, words, frames: parseStackFrames(lines.slice(at + 1)) };
 }
+
+/** The line of a loop that locks but never sleeps, if this output reports one. Its test goes on, but slowly. */
+export function parseBusyLoopReport(output: string): Pick<StackFrame, "file" | "line"> | undefined {
+  const opening = `${speaker}the loop at `;
+  const begin = output.indexOf(opening);
+  const end = begin === -1 ? -1 : output.indexOf(" never sleeps or waits", begin);
+  if (end === -1) return undefined;
+  const colon = output.lastIndexOf(":", end);
+  return {
+    file: output.slice(begin + opening.length, colon),
+    line: Number(output.slice(colon + 1, end)),
+  };
+}

@@ -1,6 +1,6 @@
 import type { TesterComplaint } from "../../message-checks/index.ts";
 import { parseGoroutineHeader } from "./goroutines.ts";
-import { parseStandstillReport } from "./standstill.ts";
+import { parseBusyLoopReport, parseStandstillReport } from "./standstill.ts";
 import { parseTestStatusLine, TestFailures } from "./test-failures.ts";
 
 /** We keep only the last characters of the output, at least this many. The program's last words are at the end. */
@@ -63,9 +63,14 @@ export class TesterOutput {
   #text = "";
   readonly #failures = new TestFailures();
 
+  /** The first loop that virtual time has slowed down. */
+  busyLoop: ReturnType<typeof parseBusyLoopReport>;
+
   add(text: string): void {
     this.#failures.add(text);
     this.#text += text;
+    // The report may come in several pieces.
+    if (text.includes("slows it down")) this.busyLoop ??= parseBusyLoopReport(this.#text);
     if (this.#text.length >= 2 * keptLength) this.#text = this.#text.slice(-keptLength);
   }
 

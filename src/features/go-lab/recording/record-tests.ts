@@ -9,6 +9,7 @@ import { DiagnosisBuilder } from "../diagnosis/diagnosis-builder.ts";
 import { ExecutedLines } from "../diagnosis/executed-lines.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import { withServiceDiagnosis } from "../diagnosis/service-diagnosis.ts";
+import { resolveLineClue } from "../diagnosis/source-locations.ts";
 import { TestEvidence } from "../diagnosis/test-evidence.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "./follow-file.ts";
@@ -30,7 +31,7 @@ import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { withMistakeAndLogs } from "../short/counterexample.ts";
 import { NodeLogTracker } from "../short/node-log-tracker.ts";
-import { findViolation, readRoundTraces } from "../short/round-trace.ts";
+import { findViolation, readRoundTraces, withAddedSteps } from "../short/round-trace.ts";
 import { runSeed } from "../running/virtual-program.ts";
 
 /** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
@@ -80,7 +81,9 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const lines = new ExecutedLines(statements);
     const diagnoses = new DiagnosisBuilder(code, withService, lines);
     const stackSource = await readStackSource(lab);
-    const faults = new FaultFinder(stackSource);
+    const faults = new FaultFinder(stackSource, (line) =>
+      lines.isSkipped(resolveLineClue({ kind: "line", ...line }, withService ?? code)),
+    );
     let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
     const evidence = new TestEvidence(withService ?? code, (test) => faults.evidenceOf(test));
     const logs = new NodeLogTracker();
@@ -210,7 +213,8 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const verdict = verdictOnSeed(seed, recorded, output, diagnoses, violation);
     if (trace === undefined) return verdict;
     const lastLogs = reader.isWhole ? logs.logs : undefined;
-    const explained = verdict.diagnoses.map((each) => withMistakeAndLogs(each, trace, lastLogs));
+    const steps = withAddedSteps(trace, diagnoses.originSteps);
+    const explained = verdict.diagnoses.map((each) => withMistakeAndLogs(each, steps, lastLogs));
     return { ...verdict, diagnoses: explained };
   } finally {
     await own?.close();

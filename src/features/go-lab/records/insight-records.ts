@@ -38,6 +38,8 @@ export interface RawSideEffect {
   readonly step: number;
   /** The statement itself, and then those that have called its function. A panic has only the outermost. */
   readonly sites: readonly number[];
+  /** The number of the goroutine's newest statement. */
+  readonly statement?: number;
 }
 
 /** A handler has returned. A site is the position of a statement among those that have probes. */
@@ -65,6 +67,8 @@ export interface RawWrite {
   readonly step: number;
   /** The statement itself, and then those that have called its function. */
   readonly sites: readonly number[];
+  /** The step that its goroutine was in before, such as one that has ended with a call. */
+  readonly previousStep?: number;
 }
 
 export interface CodeLine {
@@ -128,7 +132,9 @@ export function decodeInsight(fields: RecordFieldReader): RawInsight | undefined
     case "a": {
       const [name, node, step] = [fields.text(), fields.int(), fields.int()];
       const act = acts.find((each) => each === name);
-      return act && { kind: "acted", act, node, step, sites: intsIn(fields) };
+      return (
+        act && { kind: "acted", act, node, step, sites: intsIn(fields), statement: fields.int() }
+      );
     }
     case "l": {
       const what = fields.text();
@@ -147,6 +153,13 @@ function intsIn(fields: RecordFieldReader): readonly number[] {
 function writesIn(fields: RecordFieldReader): readonly RawWrite[] {
   return Array.from({ length: fields.int() }, () => {
     const [index, text] = [fields.text(), fields.text()];
-    return { index, text, statement: fields.int(), step: fields.int(), sites: intsIn(fields) };
+    return {
+      index,
+      text,
+      statement: fields.int(),
+      step: fields.int(),
+      sites: intsIn(fields),
+      previousStep: fields.int(),
+    };
   });
 }

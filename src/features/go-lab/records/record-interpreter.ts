@@ -144,6 +144,8 @@ export class RecordInterpreter {
       case "returned":
         return record.process === this.#tester ? this.#follow(record) : [];
       case "service":
+        if (record.happened.kind === "started" && record.happened.isLeader)
+          this.#conventions.started(record.happened.command);
         return this.#lifeOf(record.happened.node) > 0 ? [record.happened] : [];
       case "saved": {
         const { node, data } = record;

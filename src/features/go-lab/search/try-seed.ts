@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
 import { findCorrections, type Coverage, type Corrections } from "../../message-checks/index.ts";
 import { hasTesterGivenUp, isReported, reportedCoverage } from "../diagnosis/seed-verdict.ts";
+import { resolveLineClue } from "../diagnosis/source-locations.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { readStackSource, type StackSource } from "../faults/stack-source.ts";
 import type { GoLab } from "../lab/lab.ts";
@@ -39,8 +40,8 @@ export interface SeedRunResult {
   readonly endlessLoop: string | null;
   /** Whether a rule has given a hint. That alone is no failure. */
   readonly hasHint: boolean;
-  /** The text of the hint about too many messages. */
-  readonly trafficHint?: string | undefined;
+  /** The text of the hint about too many messages, or about a loop that never sleeps. */
+  readonly wasteHint?: string | undefined;
   /** False if the seed was not recorded, so that the tester alone has checked it. */
   readonly isRead: boolean;
   /** Whether the rules have got the whole recording. `coverage` says what they could check in it. */
@@ -214,7 +215,7 @@ async function checkSeedRun(
     symptom: hasFailed ? seen.rule || complaint.replaceAll(/\d+/g, "").slice(0, 80) : "",
     endlessLoop,
     hasHint: seen.hasHint,
-    trafficHint,
+    wasteHint: trafficHint ?? busyLoopHint(output, source),
     isRead: recording !== null,
     isJudged: isWhole && messages > 0 && endlessLoop === null,
     hasVariables: seen.hasVariables,
@@ -224,4 +225,10 @@ async function checkSeedRun(
     coverage: reportedCoverage(coverage, seed.faults),
     schedule: hasFailed ? schedule : "",
   };
+}
+
+function busyLoopHint({ busyLoop }: TesterOutput, { raft }: InsightSource): string | undefined {
+  const at = busyLoop && resolveLineClue({ kind: "line", ...busyLoop }, raft);
+  if (!at?.function) return undefined;
+  return `a loop runs through ${at.function} (${at.file}:${at.line}) without ever sleeping or waiting. It keeps a processor busy, so the check makes far fewer runs`;
 }

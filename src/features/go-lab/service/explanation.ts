@@ -2,7 +2,10 @@ import type { FindingParts, RuleFoundIn } from "../../../rules/index.ts";
 import type { RequestAttempt, ReturnLocation, ServiceRequest } from "./history.ts";
 
 /** Why the tester has rejected a service, in terms of its requests. */
-export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" | "advice"> {
+export interface ServiceExplanation extends Pick<
+  FindingParts,
+  "fact" | "cause" | "reason" | "advice"
+> {
   readonly rule: RuleFoundIn<"clients">;
   /** The usual causes that the evidence leaves open, the likeliest first. */
   readonly perhaps?: readonly string[];

@@ -85,6 +85,7 @@ function retriedPut(part: Part): Insight | undefined {
     if (wrong.method !== "Put" || earlier === undefined || attempt === undefined) continue;
     return {
       wrong,
+      reason: "answer-of-later-try",
       cause: `try ${earlier.attempt.number} of this Put was committed as ${entriesText([earlier])}, and the clerk got the answer to try ${attempt.number}`,
       advice:
         "After an attempt that may have taken effect, the clerk must turn ErrVersion into ErrMaybe",
@@ -137,20 +138,21 @@ function repetitionOf(write: ServiceRequest, reader: RequestAttempt | undefined)
   const became = `that one ${write.method} became ${entriesText(entries)}`;
   // The groups differ only if the key has moved, and we do not check how it moves.
   if (entries.some(({ attempt }) => attempt.group !== first.attempt.group))
-    return { cause: became };
+    return { reason: "repeated-in-other-group", cause: became };
   if (entries.some(({ attempt }) => attempt.fields() !== first.attempt.fields())) {
     const advice =
       "Its tries have different fields, so check that a retry keeps the number of its request";
-    return { cause: became, advice, job: "apply" };
+    return { reason: "retry-differs", cause: became, advice, job: "apply" };
   }
   // The state of the reader goes back to its last snapshot before the second entry.
   const load = reader?.life?.loads.findLast(({ index }) => index < last.entry.index);
   if (reader === undefined || load === undefined || load.index < first.entry.index) {
     const advice =
       "When the service applies an entry, it must skip a request that it has executed before";
-    return { cause: became, advice, job: "apply" };
+    return { reason: "repeat-not-skipped", cause: became, advice, job: "apply" };
   }
   return {
+    reason: "repeated-after-snapshot",
     cause: `${became}, and between them ${serverText(reader)} loaded a snapshot up to entry ${load.index}`,
     perhaps: [
       "the snapshot lacks the table of duplicates",
@@ -200,7 +202,7 @@ function unbacked(request: ServiceRequest, history: ServiceHistory) {
     const cause = `${node} answered this ${method}, but it became no ${attempts.some(({ entries }) => entries.length > 0) ? "committed " : ""}entry`;
     const advice =
       "A leader may be cut off without knowing it, so a read needs the log or a majority, too";
-    return { cause, ...(method === "Get" && { advice }) };
+    return { reason: "answered-without-entry", cause, ...(method === "Get" && { advice }) };
   }
   const outcome = entryOutcomeOf(entry, attempt.group);
   const isEarly = (appliedTimeOf(attempt, entry.index) ?? Infinity) > attempt.reply.time;
@@ -208,9 +210,11 @@ function unbacked(request: ServiceRequest, history: ServiceHistory) {
     return undefined;
   if (isEarly)
     return {
+      reason: "answered-before-apply",
       cause: `${node} answered this ${method} before it had applied its entry ${entry.index}`,
     };
   return {
+    reason: "answered-for-replaced-entry",
     cause: `${node} answered this ${method}, although another leader had replaced its entry ${entry.index}`,
     advice: "Before it replies, the service must check that the entry at that index is its own",
   };

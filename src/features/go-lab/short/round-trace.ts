@@ -64,6 +64,18 @@ export function formatRoundSteps(trace: RoundTrace): readonly string[] {
   return [...summarizeSteps(before), ...summarizeSteps(trace.lines.slice(before.length))];
 }
 
+/** Adds what only the recording shows, each step at its time. */
+export function withAddedSteps(
+  trace: RoundTrace,
+  steps: readonly Pick<RoundTraceLine, "time" | "text">[],
+): RoundTrace {
+  const added = steps.map((step) => ({ ...step, kind: "step", steps: 0 }));
+  return {
+    ...trace,
+    lines: [...trace.lines, ...added].toSorted((one, other) => one.time - other.time),
+  };
+}
+
 export function linesBeforeEnd({ end, lines }: RoundTrace): readonly RoundTraceLine[] {
   return end === "open" ? lines : lines.slice(0, -1);
 }

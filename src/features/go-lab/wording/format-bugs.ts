@@ -20,6 +20,7 @@ import {
   earlierCauseLabel,
   formatCauseLocation,
   formatSourceLocation,
+  formatSupportingLine,
   hasObservedFact,
   formatCounterexample,
   isCauseInCounterexample,
@@ -67,7 +68,8 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
 export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Translate): FormattedBug {
   const { bug, bugs } = item;
   const { key, cause, failure } = bug;
-  const [observed = "", ...reasons] = textsOf(bug, t);
+  const [observed = "", ...why] = textsOf(bug, t);
+  const reasons = [...supportingTexts(bug, t), ...why];
   const violation = violationOfBug(bug);
   const fact = violation !== undefined && hasObservedFact(cause) ? asSentence(observed) : "";
   const location = cause && formatCauseLocation(cause, t);
@@ -104,6 +106,16 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
     seed: failure.seed,
     ...formatServiceDiagnosis(bug, t),
   };
+}
+
+/** The other end of a write in a small function, or the line that the location has never led to. */
+function supportingTexts({ cause }: LabBug, t: Translate): readonly string[] {
+  const { related = [], did } = cause?.places[0] ?? {};
+  const line = related.find(
+    ({ role }) =>
+      role === "write" || role === "unreached" || (role === "caller" && did?.kind === "wrote"),
+  );
+  return line === undefined ? [] : [`${formatSupportingLine(line, t)}: ${line.code}`];
 }
 
 const reaches = ["fails", "hidden", "harsh"] as const;

@@ -9,7 +9,7 @@ import {
   type LabTestResult,
   type RunCounts,
 } from "../lab-check/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
 import { labResultSentence, partName } from "./lab-result-sentence.ts";
 import { formatResultItems, type FormattedResultItem } from "./format-result-items.ts";
 import { formatLimitations, uncheckedRulesSummary } from "./format-limitations.ts";
@@ -64,7 +64,8 @@ export function formatLabResult(result: LabCheckResult, t: Translate): Formatted
   };
 }
 
-function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): string {
+function summaryOf(result: LabCheckResult, t: Translate): string {
+  const { parts, short, unjudged } = result;
   const count = gradedRunCounts(parts.flatMap(({ tests }) => tests));
   const ofCourse = [
     count.runs === 0
@@ -83,7 +84,19 @@ function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): st
     ...(parts.length > 0 ? [t("The course's tests: {0}.", ofCourse.join("; "))] : []),
     ...(short === null ? [] : [t("Short tests: {0}.", formatShortTest(short, t).text)]),
     ...(unjudged.length > 0 ? [uncheckedRulesSummary(unjudged, t)] : []),
+    ...unfinishedTexts(result, t),
   ].join(" ");
+}
+
+/** The failures that the check has not followed to their end. */
+function unfinishedTexts({ parts, unread }: LabCheckResult, t: Translate): readonly string[] {
+  const open = [
+    ...unread.map(({ test }) => t("the diagnosis of a failure in {0}", test)),
+    ...testsWithoutResult({ parts })
+      .filter(({ own, race, real }) => own.doubtful + race.doubtful > 0 && real.runs === 0)
+      .map(({ name }) => t("the run in real time that decides {0}", name)),
+  ];
+  return open.length === 0 ? [] : [t("Not finished: {0}.", joinWithAnd([...new Set(open)], t))];
 }
 
 function partText(part: LabPartResult, t: Translate): string {

@@ -27,20 +27,57 @@ export function formatResultItems(
     if (item.kind === "found") {
       const verdict = item.verdict && {
         kind: item.verdict.kind,
-        text: verdictText(item.verdict, t),
+        text:
+          item.verdict.kind === "unsure"
+            ? t("A similar failure was seen before your edit.")
+            : verdictText(item.verdict, t),
       };
       return { heading, verdict: verdict ?? ofNew, bug: formatBug(item, bugs, t) };
     }
     const rest = item.isPartlyDecided
       ? [t("Another failure at this line has had too few runs to say.")]
       : [];
-    const text = [verdictText(item.verdict, t), ...rest].join(" ");
+    const text = [pastVerdictText(item, t), ...rest].join(" ");
     return {
-      heading: t("(Before your edit) {0}", heading),
-      verdict: { kind: item.verdict.kind, text },
+      heading:
+        item.folded.length === 0
+          ? t("(Before your edit) {0}", heading)
+          : t("(Before your edit) {0} And {1} more.", heading, item.folded.length),
+      verdict: { kind: shownKindOf(item), text },
       bug: null,
     };
   });
+}
+
+/** The student asks whether the fix has worked, and a later failure has an item of its own. */
+function shownKindOf(item: ResultItem | undefined): VerdictKind {
+  const isGone = item?.kind === "past" && item.verdict.sequel?.kind === "gone";
+  return isGone ? "noLongerFails" : (item?.verdict?.kind ?? "new");
+}
+
+function pastVerdictText(
+  { verdict, successor, folded }: Extract<ResultItem, { kind: "past" }>,
+  t: Translate,
+): string {
+  const { sequel, before } = verdict;
+  if (sequel === undefined) {
+    const rest = folded.length === 0 ? "" : t("The rest no longer fails either.");
+    return `${verdictText(verdict, t)} ${rest}`.trimEnd();
+  }
+  const ofOld = {
+    gone: t(
+      "This failure is gone: {0} runs got past that point; before, it failed in {1} of {2}.",
+      sequel.runs,
+      before.failed,
+      before.runs,
+    ),
+    unreached: t("The runs no longer reach that point, so they do not show whether it is fixed."),
+    alike: labelOf("failsInAnotherWay", t),
+    open: labelOf("failsInAnotherWay", t),
+  }[sequel.kind];
+  if (successor !== -1) return `${ofOld} ${t("Runs now fail with item {0}.", successor + 1)}`;
+  const hasStalled = sequel.kind !== "open" && sequel.diagnoses.length === 0;
+  return hasStalled ? `${ofOld} ${t("Your nodes now make no progress in most runs.")}` : ofOld;
 }
 
 function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: Translate): string {
@@ -58,7 +95,7 @@ function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: 
 
 /** The headline after a save, such as "Items 1 and 2 still fail. Item 3 no longer fails." */
 export function verdictsSentence(items: readonly ResultItem[], t: Translate): string {
-  const byKind = [...groupBy([...items.keys()], (at) => items[at]?.verdict?.kind ?? "new")];
+  const byKind = [...groupBy([...items.keys()], (at) => shownKindOf(items[at]))];
   const onlyKind = byKind[0]?.[0] ?? "unsure";
   if (byKind.length <= 1 && onlyKind !== "new") return labelOf(onlyKind, t);
   return byKind.map(([kind, indexes]) => numberedLabelOf(kind, indexes, t)).join(" ");

@@ -5,8 +5,8 @@ import type { ObservedFinding } from "./model/detector.ts";
 export function formatObservedFinding(
   found: ObservedFinding,
 ): Pick<Finding, "text" | "parts" | "clues"> {
-  const { text: fact, details, cause, possibleCauses, advice, guess, remarks } = found;
-  const parts = { fact, details, cause, possibleCauses, advice, guess, remarks };
+  const { text: fact, details, cause, reason, possibleCauses, advice, guess, remarks } = found;
+  const parts = { fact, details, cause, reason, possibleCauses, advice, guess, remarks };
   const hasClues = found.clues !== undefined || possibleCauses !== undefined;
   const clues = [...(found.clues ?? []), ...(possibleCauses ?? []).flatMap((each) => each.clues)];
   return { text: wholeText(parts), parts, ...(hasClues && { clues }) };
@@ -31,6 +31,11 @@ export function withParts(finding: Finding, changed: Partial<FindingParts>): Fin
   return { ...finding, text: wholeText(parts), parts };
 }
 
+export function withDetails(finding: Finding, details: readonly string[]): Finding {
+  if (details.length === 0) return finding;
+  return withParts(finding, { details: [...(finding.parts?.details ?? []), ...details] });
+}
+
 export function withRemark(finding: Finding, remark: string): Finding {
   return withParts(finding, { remarks: [...(finding.parts?.remarks ?? []), remark] });
 }
@@ -40,8 +45,14 @@ export function formatCauseParts(parts: FindingParts): Pick<Cause, "text" | "fac
   const { fact, details = [], cause, possibleCauses = [], advice, guess, remarks = [] } = parts;
   const lists = { details, possibleCauses: possibleCauses.map(({ text }) => text), remarks };
   const sentences = { ...(cause && { cause }), ...(advice && { advice }), ...(guess && { guess }) };
-  return { text: wholeText(parts), fact, parts: { fact, ...sentences, ...lists } };
+  const mayRestOnWrongState = [parts, ...possibleCauses].some(({ reason = "" }) =>
+    wrongStates.includes(reason),
+  );
+  const identity = { ...(parts.reason && { reason: parts.reason }), mayRestOnWrongState };
+  return { text: wholeText(parts), fact, parts: { fact, ...sentences, ...lists, ...identity } };
 }
+
+const wrongStates = ["state-not-read", "high-match-index"];
 
 /**
  * Drops the possible causes that other evidence excludes, and their clues. If only one is left, it is the
@@ -58,7 +69,7 @@ export function withoutExcludedCauses(
   const left = all.filter((each) => !excluded.includes(each));
   const parts =
     left.length === 1
-      ? { ...before, cause: left[0]?.text, possibleCauses: [] }
+      ? { ...before, cause: left[0]?.text, reason: left[0]?.reason, possibleCauses: [] }
       : { ...before, possibleCauses: left };
   const dropped = left.length === 0 ? [] : excluded.flatMap((each) => each.clues);
   return {

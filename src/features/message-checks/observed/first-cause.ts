@@ -184,7 +184,14 @@ export function leadsToPanic({ rule, node, at }: Finding, ending: Finding): bool
   return (isTooShort || mayBeSameNode) && isShortlyBefore;
 }
 
+/** Whether a majority holds an entry that is not committed, or not applied. */
+export function isAboutIdleEntry({ rule }: Pick<Finding, "rule">): boolean {
+  return rule === "majority-commits" || rule === "committed-is-applied";
+}
+
 function comesAfterStall({ rule, at }: Finding, hints: readonly Finding[]): boolean {
+  // Needless elections do not explain why a leader leaves an acknowledged entry uncommitted or unapplied.
+  if (rule === "heartbeat-resets-timer") return hints.some(isAboutIdleEntry);
   const stall = hints.find((hint) => hint.rule === "next-index-finds-match");
   if (stall === undefined || !delayingElections.includes(rule)) return false;
   return at.time - stall.at.time > progressTimeoutMillis;

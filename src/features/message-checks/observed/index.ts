@@ -28,6 +28,7 @@ export {
   formatCauseParts,
   mapFindingText,
   withoutExcludedCauses,
+  withDetails,
   withParts,
   withRemark,
 } from "./finding-parts.ts";
@@ -35,6 +36,7 @@ export {
   findFatalFault,
   firstCause,
   groupRepeatedFindings,
+  isAboutIdleEntry,
   isOnlySymptom,
   isPanic,
   isPanicOnIndex,

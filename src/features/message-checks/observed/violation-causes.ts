@@ -1,5 +1,6 @@
 import { unreachable, type Millis } from "../../../raft/index.ts";
 import type { Finding, ViolationKind } from "../../../rules/index.ts";
+import { isOnlySymptom } from "./first-cause.ts";
 import type { NodeNumber } from "./model/facts.ts";
 import { selectFailureCauses, type FailureCauses } from "./failure-causes.ts";
 
@@ -9,7 +10,12 @@ export function selectViolationCauses(
   findings: readonly Finding[],
   restarts: ReadonlyMap<NodeNumber, Millis>,
 ): FailureCauses {
-  const suspects = findings.filter((each) => mayCauseViolation(each, violation));
+  const possible = findings.filter((each) => mayCauseViolation(each, violation));
+  const others = possible.filter((each) => !isStrayHeartbeat(each));
+  const hasOtherMistake = others.some(
+    (each) => each.certainty === "proved" && !isOnlySymptom(each),
+  );
+  const suspects = hasOtherMistake ? others : possible;
   const { cause, earlier } = selectFailureCauses(suspects, restarts, []);
   // The run may end before the second leader has sent anything, so that no finding shows the effect.
   if (cause === undefined)
@@ -21,6 +27,13 @@ export function selectViolationCauses(
   return isForgotten && cause.rule === "one-vote-per-term"
     ? { cause: earlier, earlier: undefined }
     : { cause, earlier };
+}
+
+/** The heartbeat of a deposed leader wins no election and brings no entry, so any other mistake explains more. */
+function isStrayHeartbeat({ parts, at }: Finding): boolean {
+  const isEmpty =
+    at.kind === "sent" && at.message.kind === "AppendEntries" && at.message.entries.length === 0;
+  return isEmpty && parts?.reason === "sends-in-adopted-term";
 }
 
 type Rules = readonly Finding["rule"][];

@@ -79,7 +79,9 @@ export function toPaperRequest(
       const prevLogIndex = isPlaced ? number("prevLogIndex") : undefined;
       const [prevLogTerm, leaderCommit] = [termOf("prevLogTerm"), number("leaderCommit")];
       const sent = { prevLogIndex, prevLogTerm: number("prevLogTerm"), leaderCommit };
-      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit, sent, ...unread };
+      const negativeEntryTerm = store.entries.negativeTermOf(entries.at(-1));
+      const rare = { ...unread, ...(negativeEntryTerm && { negativeEntryTerm }) };
+      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit, sent, ...rare };
     }
     case "InstallSnapshot": {
       const lastIncludedIndex = number("lastIncludedIndex");

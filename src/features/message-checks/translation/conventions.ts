@@ -149,6 +149,11 @@ export class Conventions {
     for (const each of [this.normalizer, this.#forms, this.#repeats, this.#saved]) each.beginTest();
   }
 
+  /** `Start` has accepted this command. */
+  started(command: string): void {
+    this.#entries.noteStarted(command);
+  }
+
   /** Undefined if the call is no message of the paper. `stream` is as in `EntryInterner.list`. */
   request(route: Route, body: Fields, stream: string): ClassifiedRequest | undefined {
     const { method } = route;

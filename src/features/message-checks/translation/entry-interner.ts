@@ -40,6 +40,9 @@ export class EntryInterner {
    * count the empty entry with which a leader begins its term.
    */
   #isOwnCount = false;
+  /** The commands that `Start` has accepted. */
+  readonly #started = new Set<string>();
+  #negativeTerm: number | undefined;
   readonly #names: GivenFieldNames;
 
   /** `names` are the student's corrections for the fields of an entry. */
@@ -70,6 +73,15 @@ export class EntryInterner {
   /** The entry of a request that has its command and its term in fields of their own. */
   single(term: number, command: FieldValue): Entry {
     return this.#once(Math.max(term, 0), command);
+  }
+
+  noteStarted(command: string): void {
+    this.#started.add(command);
+  }
+
+  /** The term that the program has given to a command, if that is negative. The entry itself has the term 0. */
+  negativeTermOf(entry: Entry | undefined): number | undefined {
+    return entry?.kind === "command" && entry.term === 0 ? this.#negativeTerm : undefined;
   }
 
   notePosition(entry: Entry, index: LogIndex): void {
@@ -118,7 +130,10 @@ export class EntryInterner {
     if (term === undefined || command === undefined) return undefined;
     const index = numberFieldOf(fields, "index", this.#names);
     // No leader has a negative term, so such an entry only fills a slot, as in some heartbeats.
-    const entry = this.#once(Math.max(term, 0), term < 0 ? null : command);
+    // A client's command is the exception: the skeleton of `Start` has `term := -1`.
+    const isFiller = term < 0 && !this.#started.has(studentCommandText(command));
+    if (term < 0 && !isFiller) this.#negativeTerm = term;
+    const entry = this.#once(Math.max(term, 0), isFiller ? null : command);
     // A solution that counts from 0 stores this index in its first command.
     if (index === 0 && term > 0 && command !== null) this.#isOwnCount = true;
     if (index !== undefined && index > 0) {

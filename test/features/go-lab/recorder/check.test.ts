@@ -15,8 +15,10 @@ import {
   findGo,
   findLab,
   loadSavedCheck,
+  updateSavedCheck,
   type CheckTask,
 } from "../../../../src/features/go-lab/index.ts";
+import { checkOf, failing } from "../unit/lab-check/checks.ts";
 import { changedLab } from "./changed-lab.ts";
 
 let [go, root, lab, right] = ["", "", "", ""];
@@ -134,6 +136,28 @@ test("a check shows its progress during a trial that does not end, and then runs
     [isTrialShown, short?.misfit, parts[0]?.tests[0]?.state],
     [true, "even their simplest run takes too long", "passed"],
   );
+});
+
+test("a check stops following a failure at its deadline, and leaves its test undecided", async (context) => {
+  const name = "TestInitialElection2A";
+  const other = await changedLab(
+    [["raft/test_test.go", `${name}(t *testing.T) {`, "$&\ntime.Sleep(time.Minute)"]],
+    [],
+  );
+  context.after(() => rm(other, { recursive: true, force: true }));
+  const folder = join(other, "raft");
+  const digest = await digestOfLab((await findLab(folder)) ?? assert.fail("no lab"));
+  await updateSavedCheck(folder, () =>
+    checkOf([name], [failing(name, null, { isDoubtful: true })], { digest }),
+  );
+  const { parts } = await checkUntil(() => false, {
+    folder,
+    only: [name],
+    millis: 1,
+    overrunMillis: 1000,
+  });
+  const { real, hasResult } = parts[0]?.tests[0] ?? assert.fail("no test");
+  assert.deepEqual([real.runs, hasResult], [0, false]);
 });
 
 test("a result is old after a change of the conventions, because the rules then read other values", async () => {

@@ -3,18 +3,13 @@
  * lab of a release, which never changes itself. A search from seed 1 on one core always tries the same seeds.
  */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { cp, rm } from "node:fs/promises";
-import { join } from "node:path";
 import { describe, test } from "node:test";
-import { promisify } from "node:util";
 import { labResultOf, type EndedRun } from "../../../../src/features/go-lab/lab-check/index.ts";
 import { exportedFinding, locationRoleOf } from "../../../../src/rules/index.ts";
 import { Run } from "../../../../src/run/index.ts";
 import {
   BuildCache,
   endedRunIn,
-  findGo,
   parseSeed,
   recordingSource,
   recordTests,
@@ -25,7 +20,7 @@ import { findUnwritten } from "../../../../src/features/go-lab/check/unwritten-p
 import { requireLab } from "../../../../src/features/go-lab/lab/lab.ts";
 import { shortTestSeed } from "../../../../src/features/go-lab/request/seed.ts";
 import { checkOf } from "../unit/lab-check/checks.ts";
-import { makeReusedFolder } from "./reused-folder.ts";
+import { inVariant } from "./in-variant.ts";
 
 /** For each wrong variant: its test, what the cause says, and one of its first two locations as `function: code`. */
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {
@@ -187,24 +182,6 @@ const unreadEntries: Readonly<Record<string, string>> = {
   "right-snapshot-carries-the-entries-behind-it": "N3E2wD4S3aHp500",
   "wrong-entries-travel-as-bytes-and-are-appended-twice": "N3wS2aS1a",
 };
-
-async function inVariant<Result>(
-  variant: string,
-  work: (lab: { readonly folder: string; readonly go: string }) => Promise<Result>,
-): Promise<Result> {
-  const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
-  const root = await makeReusedFolder();
-  try {
-    await cp(join(import.meta.dirname, "../../../released/225f3d1/6-go-lab"), root, {
-      recursive: true,
-    });
-    const changes = join(import.meta.dirname, "verdicts", `${variant}.diff`);
-    await promisify(execFile)("git", ["apply", changes], { cwd: root });
-    return await work({ folder: join(root, "raft"), go });
-  } finally {
-    await rm(root, { recursive: true, force: true });
-  }
-}
 
 function searched(variant: string, name: string, seeds: number) {
   return inVariant(variant, async ({ folder, go }) => {

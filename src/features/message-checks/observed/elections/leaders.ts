@@ -89,6 +89,7 @@ function electedByQuorum(unchecked: string): ObservedDetector {
             node,
             text: reason.text,
             cause,
+            reason: reason.cause === undefined ? "stays-leader" : reason.reason,
             advice: mustStepDown,
             clues: [missedStepDown.clue],
           };
@@ -256,12 +257,13 @@ function withoutElection(
       possibleCause(unchecked, readsTerm),
       possibleCause("it stays leader when it adopts a newer term"),
     ];
-    return { text, possibleCauses };
+    return { text, reason: "sends-in-adopted-term", possibleCauses };
   }
   const hasRaisedTermItself = before !== undefined && received.isComplete;
   if (!hasRaisedTermItself) return { text, clues: [{ kind: "caller", method }] };
   return {
     text,
+    reason: "term-raised",
     cause: `it was a candidate in term ${request.term - 1}, and has raised its term since`,
     advice: "A node may lead only the term in which it was elected",
     clues: [{ kind: "caller", method: before.method }],
@@ -291,9 +293,11 @@ function withoutMajority(
     ...(lateVotes >= lacking ? [late] : []),
     ...(refusals >= lacking ? [refused] : []),
   ];
-  if (miscounts.length === 0) return { text, clues: [replyClue({ method })] };
+  const reason = "too-few-votes";
+  if (miscounts.length === 0) return { text, reason, clues: [replyClue({ method })] };
   return {
     text,
+    reason,
     possibleCauses: [...miscounts, possibleCause("it becomes leader with too few votes")],
   };
 }

@@ -1,6 +1,12 @@
 import type { Term } from "../../../../raft/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
-import { handlerClue, persistenceAdvice, possibleCause, restartClues } from "../model/clues.ts";
+import {
+  handlerClue,
+  persistenceAdvice,
+  possibleCause,
+  restartClues,
+  unreadStateCause,
+} from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
@@ -56,12 +62,12 @@ export const observedTermsNeverGoBack: ObservedDetector = {
 /** The saved numbers have no names, so they can only show that the term is not among them. */
 function whyForgotten(term: Term, numbers: readonly number[]): Omit<MistakeDescription, "text"> {
   const save = { kind: "save" } as const;
-  const read = { kind: "restart" } as const;
   const isUnsaved = numbers.length > 0 && !numbers.includes(term);
-  if (isUnsaved) return { cause: "it had not saved that term", clues: [save] };
+  if (isUnsaved)
+    return { reason: "term-not-saved", cause: "it had not saved that term", clues: [save] };
   return {
     possibleCauses: [
-      possibleCause("it does not read its term back", read),
+      unreadStateCause("it does not read its term back"),
       possibleCause("it had not saved that term", save),
     ],
   };
@@ -81,6 +87,7 @@ export const restartKeepsTerm: ObservedDetector = {
       found({
         about: `${node}`,
         text,
+        reason: "term-forgotten",
         cause,
         advice: persistenceAdvice,
         call,

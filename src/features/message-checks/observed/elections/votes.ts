@@ -2,7 +2,13 @@ import { counted } from "../../../../cluster/index.ts";
 import { TermVotes } from "../../../../rules/checks/index.ts";
 import type { MistakeDescription } from "../model/mistake-description.ts";
 import { callInFact, type CallOf } from "../model/calls.ts";
-import { callerClue, handlerClue, messageClues, possibleCause } from "../model/clues.ts";
+import {
+  callerClue,
+  handlerClue,
+  messageClues,
+  possibleCause,
+  unreadStateCause,
+} from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { needsMessages } from "../model/detector-needs.ts";
@@ -49,7 +55,7 @@ export const observedOneVotePerTerm: ObservedDetector = {
       const unnoted = unnotedVotes.get(before);
       if (unnoted !== undefined) {
         const cause = `it grants the first vote, and ${unnoted.text}`;
-        return found({ ...blame, ...unnoted, text, cause });
+        return found({ ...blame, ...unnoted, text, reason: "vote-not-noted", cause });
       }
       if (!hasRestarted) return found({ ...blame, text, clues: [handlerClue(call)] });
       found({
@@ -62,7 +68,7 @@ export const observedOneVotePerTerm: ObservedDetector = {
 };
 
 const causesOfLostVote = [
-  possibleCause("it does not read its vote back", { kind: "restart" }),
+  unreadStateCause("it does not read its vote back"),
   possibleCause("it had not saved its vote", { kind: "save" }),
   possibleCause("it votes twice even without a restart"),
 ];
@@ -124,6 +130,7 @@ export const ownVoteSurvivesRestart: ObservedDetector = {
       found({
         ...blame,
         text,
+        reason: "own-vote-not-saved",
         cause: "its vote for itself was not in its saved state when it crashed",
         advice: "A candidate must save its own vote, and keep it for the whole term",
         clues: [{ kind: "save" }, ...messageClues("ownVote", candidacy)],
@@ -274,7 +281,7 @@ function whyGranted(
   const compares = handlerClue(call);
   const skips = possibleCause("it grants this vote without comparing the logs", handlerClue(call));
   const restarts = logs.historyOf(call.to).hasRestarted
-    ? [possibleCause("it has not read its log back after its restart", { kind: "restart" })]
+    ? [unreadStateCause("it has not read its log back after its restart")]
     : [];
   const isLongEnough = theirs.index >= own.index;
   const commonCauses = isLongEnough

@@ -8,6 +8,11 @@ export function possibleCause(text: string, ...clues: readonly Clue[]): Possible
   return { text, clues };
 }
 
+/** The cause that a restarted node has not read a part of its saved state. */
+export function unreadStateCause(text: string): PossibleCause {
+  return { text, reason: "state-not-read", clues: [{ kind: "restart" }] };
+}
+
 /** Points at the code that handles the call. */
 export function handlerClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
   return { kind: "handler", method, variables };

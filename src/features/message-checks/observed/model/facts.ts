@@ -153,6 +153,8 @@ export interface Call {
  */
 export type Request<Entries = readonly Entry[] | undefined> = PaperRequest<Entries> & {
   readonly sent?: SentValues;
+  /** The term that the program has sent for its last entry, if we have turned it into 0. Only for quoting. */
+  readonly negativeEntryTerm?: number;
   /**
    * The field that may carry entries in a form that we cannot read. The entries of such a request are unknown, and
    * AppendEntries then has neither `entries` nor `prevLogIndex`. From then on, no rule about entries reports
@@ -229,6 +231,8 @@ export interface Reply {
 export interface PersistedState {
   /** All numbers in the state. The term and the vote are among them. */
   readonly numbers: readonly number[];
+  /** The saved list of entries, if there is one. */
+  readonly log?: readonly { readonly entry: Entry }[] | undefined;
   /** The log with its indexes, once these are known. */
   placed?: IndexedLog;
 }

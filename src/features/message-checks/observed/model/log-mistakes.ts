@@ -4,7 +4,7 @@ import type { IndexVariable, PossibleCause } from "../../../../rules/index.ts";
 import type { MistakeDescription } from "./mistake-description.ts";
 import type { AppendHistory, HandledAppend } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
-import { callerClue, handlerClue, possibleCause, restartClues } from "./clues.ts";
+import { callerClue, handlerClue, possibleCause, restartClues, unreadStateCause } from "./clues.ts";
 import type { Call, NodeNumber, PersistedState } from "./facts.ts";
 import { lastIndexOf } from "./indexed-log.ts";
 import {
@@ -71,7 +71,7 @@ export function wrongLastEntry(suspect: SuspectNode, call: Call, claim: LogEnd):
 function orElse(mistake: LogMistake, other: PossibleCause): LogMistake {
   const { cause, possibleCauses = [] } = mistake;
   const own = cause === undefined ? possibleCauses : [possibleCause(cause)];
-  return { ...mistake, cause: undefined, possibleCauses: [...own, other] };
+  return { ...mistake, cause: undefined, reason: undefined, possibleCauses: [...own, other] };
 }
 
 /** A candidate names another index than that of its last entry. */
@@ -91,7 +91,7 @@ function wrongCandidacy(
   const shown =
     log.end === undefined && log.minLastIndex === 0
       ? "its messages show no such entry"
-      : `its log ${end}`;
+      : `by its messages, its log ${end}`;
   const text = `node ${node} asks for votes in term ${call.request.term} with ${sentFieldText(call, field)}, but ${shown}`;
   const advice = "The request must name the last entry of the log";
   return wrongRequest(node, call, { text, advice });
@@ -125,7 +125,8 @@ export function wrongEntrySent(
   const kept = extraEntry(suspect, lacked, shown) ?? findMovedEntry(suspect, call, index, entry);
   if (kept !== undefined) return kept;
   if (index > log.maxLastIndex) {
-    const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}`;
+    const sentTerm = lacked.term === 0 ? (call.request.negativeEntryTerm ?? 0) : lacked.term;
+    const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${sentTerm}`;
     const possibleCauses = [
       possibleCause("it does not give a new entry its currentTerm", { kind: "start" }),
       possibleCause("it has stored an entry that it did not accept"),
@@ -148,7 +149,7 @@ function wrongPreviousEntry(suspect: SuspectNode, call: Call, previous: LogEnd):
   const { term } = call.request;
   const isBeyondLog = previous.index > log.maxLastIndex;
   const own = isBeyondLog
-    ? `its log ${logEndText({ index: log.maxLastIndex })}`
+    ? `by its messages, its log ${logEndText({ index: log.maxLastIndex })}`
     : `that entry is of term ${log.termAt(previous.index)}`;
   const text = `node ${node} sends ${call.method} in term ${term} with ${sentPreviousText(call)}, but ${own}`;
   const wrong = wrongRequest(node, call, { text }, isBeyondLog ? ["nextIndex"] : []);
@@ -193,7 +194,7 @@ export function wrongSuccess(suspect: SuspectNode, call: Call, previous: LogEnd)
   const isShort = index > log.maxLastIndex;
   const isEmpty = isHeartbeat(call);
   const own = isShort
-    ? `its log ${logEndText({ index: log.maxLastIndex })}`
+    ? `by its messages, its log ${logEndText({ index: log.maxLastIndex })}`
     : `its entry ${index} is of term ${log.termAt(index)}`;
   const request = isEmpty ? "a heartbeat" : call.method;
   const text = `node ${node} replies with success to ${request} from node ${call.from} with ${sentPreviousText(call)}, but ${own}`;
@@ -247,7 +248,12 @@ export function explainMissedEntry(
   if (lost === undefined) return undefined;
   if (hadConflict) {
     const text = `node ${call.to} replies with success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
-    return { ...lost, text, cause: "it has not replaced its entries with the new ones" };
+    return {
+      ...lost,
+      text,
+      reason: "conflict-kept",
+      cause: "it has not replaced its entries with the new ones",
+    };
   }
   const mayBeStampedAnew = call.request.term !== previous.term;
   if (mayBeStampedAnew) return orElse(lost, possibleCause("it has stored it with another term"));
@@ -281,7 +287,10 @@ export function wrongCommand(suspect: SuspectNode, index: LogIndex, command: str
   const actualIndex = findIndexNear(index, (each) => hasCommand(log.entryAt(each), command));
   const isAppliedTooLate = actualIndex !== undefined && actualIndex < index;
   if (repeated !== undefined && isAppliedTooLate) {
-    return appendedAgain(repeated, `${shown}, which is entry ${actualIndex}`);
+    return appendedAgain(
+      repeated,
+      `${shown}, although it has accepted ${command} as entry ${actualIndex}`,
+    );
   }
   const own = log.entryAt(index);
   const elsewhere = actualIndex === undefined ? "" : `, and ${command} as entry ${actualIndex}`;
@@ -335,7 +344,7 @@ function extraEntry(
   const { call } = refused;
   const text = `node ${call.to} refuses entry ${index} from node ${call.from}, but later ${shown}`;
   const cause = "it stores the entries and does not say success";
-  return wrongStore(call, { text, cause });
+  return wrongStore(call, { text, reason: "stores-but-refuses", cause });
 }
 
 /** Why the log lacks an entry that it should have; undefined if its past gives no reason. */
@@ -347,14 +356,14 @@ function lostEntry(suspect: SuspectNode, index: LogIndex, shown: string): LogMis
     const text = `node ${call.to} holds entries up to ${suspect.log.minLastIndex} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}`;
     const cause = "it has cut its log, although no entry conflicts";
     const clues = [{ kind: "handler", method: call.method, log: "cut" }] as const;
-    return { ...wrongStore(call, { text, cause }), clues };
+    return { ...wrongStore(call, { text, reason: "cut-without-conflict", cause }), clues };
   }
   if (extended === undefined) return undefined;
   const { call, first, index: last } = extended;
   const entries = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
   const text = `node ${call.to} replies with success to ${entries} from node ${call.from}, but later ${shown}`;
   const cause = `it has not stored entry ${index}`;
-  if (!mayBeEmptied) return wrongStore(call, { text, cause });
+  if (!mayBeEmptied) return wrongStore(call, { text, reason: "entry-not-stored", cause });
   const cut = possibleCause("a heartbeat has cut its log although no entry conflicts");
   return wrongStore(call, { text, possibleCauses: [cut, possibleCause(cause)] });
 }
@@ -370,11 +379,12 @@ function lostAtRestart(
   const mistake = { rule: "log-survives-restart", node, text, call: null } as const;
   const save = { kind: "save" } as const;
   const read = { kind: "restart" } as const;
-  if (saved === undefined) return { ...mistake, cause: "it has saved nothing", clues: [save] };
+  if (saved === undefined)
+    return { ...mistake, reason: "nothing-saved", cause: "it has saved nothing", clues: [save] };
   if (last === undefined) {
     const possibleCauses = [
       possibleCause("it does not save its log", save),
-      possibleCause("it does not read its log back", read),
+      unreadStateCause("it does not read its log back"),
     ];
     return { ...mistake, possibleCauses };
   }
@@ -382,14 +392,24 @@ function lostAtRestart(
   const lacksOnlySnapshot = snapshotIndex > 0 && index - 1 === last - snapshotIndex;
   if (lacksOnlySnapshot) {
     const cause = `it has lost its snapshot's index ${snapshotIndex}, and counts only the entries after it`;
-    return { ...mistake, cause, clues: restartClues };
+    return { ...mistake, reason: "snapshot-index-lost", cause, clues: restartClues };
   }
   if (last >= index)
-    return { ...mistake, cause: "it has saved the log, but not read it back", clues: [read] };
+    return {
+      ...mistake,
+      reason: "log-not-read",
+      cause: "it has saved the log, but not read it back",
+      clues: [read],
+    };
   const start = { kind: "start" } as const;
   // The code that saves has written a log, so a call of it is missing where the entry was added.
   const clues = [log.termAt(index) === log.ownTerm ? start : added];
-  return { ...mistake, cause: `its saved log ${logEndText({ index: last })}`, clues };
+  return {
+    ...mistake,
+    reason: "saved-log-short",
+    cause: `its saved log ${logEndText({ index: last })}`,
+    clues,
+  };
 }
 
 /** A follower must save its log before this handler returns. */
@@ -425,7 +445,7 @@ export function appliedButLost(call: Call, applied: LogIndex): LogMistake {
   const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with ${sentFieldText(call, "lastLogIndex")}`;
   const possibleCauses = [
     possibleCause("it does not save its log after each change", added),
-    possibleCause("it does not read its log back", { kind: "restart" }),
+    unreadStateCause("it does not read its log back"),
     possibleCause("only its LastLogIndex is wrong"),
   ];
   return { rule: "log-survives-restart", node, text, possibleCauses, call: null };
@@ -440,7 +460,7 @@ function conflictKept({ call, index }: HandledAppend, shown: string): LogMistake
 export function appendedAgain({ call, index }: HandledAppend, shown: string): LogMistake {
   const text = `node ${call.to} gets entry ${index} again from node ${call.from}, and later ${shown}`;
   const cause = "it appends entries that its log already has";
-  return wrongStore(call, { text, cause });
+  return wrongStore(call, { text, reason: "appended-again", cause });
 }
 
 function wrongStore(call: Call, description: MistakeDescription): LogMistake {

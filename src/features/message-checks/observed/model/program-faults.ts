@@ -122,6 +122,8 @@ export interface Panic {
   readonly missed: LogIndex | undefined;
   /** The length of its log as a list, if it has read beyond the end. */
   readonly length?: number;
+  /** Says which request the goroutine was handling, with its fields. */
+  readonly request?: string;
   /** A mistake in the source that does harm when a node restarts from a snapshot. */
   readonly restartFlaw?: RestartFlaw;
 }

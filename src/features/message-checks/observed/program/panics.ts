@@ -66,6 +66,7 @@ function panicFound(
     about: functionText(panic.at),
     text,
     details: flaw === undefined ? [...details, ...past.detailsOf(node)] : details,
+    remarks: panic.request === undefined ? [] : [`At that moment, ${panic.request}`],
     guess: flaw && flawText(flaw),
     panic: panic.message,
     because: past.eventsOf(node),

@@ -60,7 +60,7 @@ export const leaderSendsHeartbeats = stallDetector(
       // Unless heartbeats come often enough at other times, the open call may be a coincidence.
       const comeOftenEnough = interval !== undefined && interval <= maxIntervalMillis;
       const why = comeOftenEnough
-        ? { cause }
+        ? { cause, reason: "awaits-reply" }
         : {
             possibleCauses: [possibleCause(cause), possibleCause("it sends heartbeats too rarely")],
           };

@@ -112,7 +112,7 @@ export const majorityCommits = stallDetector(
     const stuck = callsByTerm(calm.exchanges, "AppendEntries")
       .flatMap((leadership) => uncommittedIn(leadership, cluster) ?? [])
       .at(-1);
-    if (stuck === undefined) return undefined;
+    if (stuck === undefined) return neverCommitted(calm, cluster);
     const { node, index, holders, duration, last } = stuck;
     const { call } = last;
     const { method } = call;
@@ -127,6 +127,32 @@ export const majorityCommits = stallDetector(
     return { ...blame, text, possibleCauses: whyUncommitted(stuck, cluster) };
   },
 );
+
+/** Leaders that are soon replaced never wait long, but the variables show if none of them has committed. */
+function neverCommitted(calm: CalmPeriod, cluster: ObservedCluster): ReturnType<StallExplanation> {
+  if (!cluster.variables.knows("commitIndex") || cluster.variables.committed > 0) return undefined;
+  const stuck = callsByTerm(calm.exchanges, "AppendEntries")
+    .map((leadership) => uncommittedIn(leadership, cluster, minReactionMillis))
+    .find(Boolean);
+  if (stuck === undefined) return undefined;
+  const {
+    node,
+    index,
+    holders,
+    last: { call },
+  } = stuck;
+  const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has their replies, but commitIndex never rises on any node`;
+  return {
+    text,
+    call,
+    node,
+    at: call.requestEvent,
+    possibleCauses: whyUncommitted(stuck, cluster),
+  };
+}
+
+/** A leader that still sends this long after a reply has had time to count it. */
+const minReactionMillis: Millis = 10;
 
 function whyUncommitted(
   stuck: NonNullable<ReturnType<typeof uncommittedIn>>,
@@ -145,10 +171,12 @@ function whyUncommitted(
         kind: "commit",
         variables: ["matchIndex", "commitIndex"],
       }),
+      reason: "commit-not-raised",
       premises: matched(true),
     },
     {
       ...possibleCause("a success does not raise matchIndex", replyClue(last.call, ["matchIndex"])),
+      reason: "match-not-raised",
       premises: matched(false),
     },
   ];
@@ -175,6 +203,7 @@ function whyUncommitted(
 function uncommittedIn(
   { node, term, exchanges }: CallsInTerm<"AppendEntries">,
   cluster: ObservedCluster,
+  waitMillis = maxStepMillis,
 ) {
   const commits = exchanges.map(({ call }) => call.request.leaderCommit);
   const last = exchanges.at(-1);
@@ -183,7 +212,7 @@ function uncommittedIn(
   const accepted = exchanges.filter((each) => {
     const { request, reply } = each.call;
     const isOwn = request.entries?.at(-1)?.term === term && lastIndexIn(each) > commit;
-    const isHeardLongAgo = (each.heard ?? Infinity) <= last.sent - maxStepMillis;
+    const isHeardLongAgo = (each.heard ?? Infinity) <= last.sent - waitMillis;
     return isOwn && reply?.isGranted === true && isHeardLongAgo;
   });
   const index = Math.min(...accepted.map(lastIndexIn));
@@ -253,10 +282,12 @@ export const committedIsApplied = stallDetector(
           `${request} does not raise its commitIndex`,
           handlerClue(call, ["commitIndex"]),
         ),
+        reason: "commit-not-raised",
         premises: committed(false),
       },
       {
         ...possibleCause("it does not apply what it has committed", applies),
+        reason: "not-applied",
         premises: committed(true),
       },
     ];

@@ -86,7 +86,14 @@ export const nextIndexFindsMatch = stallDetector(
       const sends = callerClue(call);
       if (term !== undefined) {
         const cause = `the leader sends ${sentFieldText(call, "prevLogTerm")}, but that entry is of term ${term}`;
-        return { ...blame, text, cause, node: leader, clues: [sends] };
+        return {
+          ...blame,
+          text,
+          reason: "wrong-previous-term",
+          cause,
+          node: leader,
+          clues: [sends],
+        };
       }
       const possibleCauses = [
         possibleCause("it checks the previous entry wrongly", checks),

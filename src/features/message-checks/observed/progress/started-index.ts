@@ -138,7 +138,7 @@ function unexpected(
   if (cluster.logOf(node)?.entryAt(indexes.expected)?.kind === "noOp") {
     const cause = "an entry without a command has that index";
     const advice = "The tester does not allow such entries";
-    return { ...blame, text: returns, cause, advice, clues: [] };
+    return { ...blame, text: returns, reason: "empty-entry", cause, advice, clues: [] };
   }
   if (indexes.expected !== 1) return undefined;
   return {

@@ -36,7 +36,7 @@ export const restartKeepsLog: ObservedDetector = {
       const blame = { about: `${node}`, text, advice: persistenceAdvice, call, node };
       if (call.hasKeptTerm === true && call.from === node && namesLogs) {
         const cause = "it has kept its term, but not its log";
-        return found({ ...blame, cause, clues: restartClues });
+        return found({ ...blame, reason: "log-forgotten", cause, clues: restartClues });
       }
       const possibleCauses = [possibleCause("it has started without its log", ...restartClues)];
       found({ ...blame, possibleCauses, certainty: "likely" });

@@ -160,7 +160,13 @@ function withSkippingWrite(
   });
   if (last !== "snapshot" || jump === undefined) return description;
   const advice = "With a snapshot, lastApplied must become the last index of that snapshot";
-  return { text: description.text, cause: `it has set ${jump.text}`, advice, clues: [jump.clue] };
+  return {
+    text: description.text,
+    reason: "last-applied-jumps",
+    cause: `it has set ${jump.text}`,
+    advice,
+    clues: [jump.clue],
+  };
 }
 
 /** Until 2020, a snapshot goes to the service in a form of the student's own, which we do not see. */
@@ -192,7 +198,10 @@ function skipsSnapshot(
 }
 
 const applies = { kind: "apply", variables: ["lastApplied"] } as const;
-const overtakes = possibleCause("several goroutines send on applyCh");
+const overtakes = {
+  ...possibleCause("several goroutines send on applyCh"),
+  reason: "several-senders",
+};
 const skips = possibleCause(
   "its loop does not send every entry from lastApplied + 1 to commitIndex",
   {
@@ -261,7 +270,10 @@ function breakAfterSnapshot(
   const inHandler = hasCountedOn ? wrongTail : stays;
   // Only an entry that the snapshot holds can be from before it.
   if (index > end) return { text, possibleCauses: [inHandler, skips] };
-  const wasWaiting = possibleCause("the entry was already on its way to applyCh", applies);
+  const wasWaiting = {
+    ...possibleCause("the entry was already on its way to applyCh", applies),
+    reason: "entry-overtaken",
+  };
   const sentLater = { ...inHandler, premises: [{ variable: "applyCh" }] } as const;
   if (!hasCountedOn) return { text, possibleCauses: [wasWaiting, sentLater] };
   const isRepeated = index <= lastEntry;

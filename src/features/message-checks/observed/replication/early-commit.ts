@@ -23,6 +23,7 @@ export function highMatchIndexCause(call: Pick<Call, "method">, index: LogIndex)
       "the leader's matchIndex is higher than what the follower has accepted",
       replyClue(call, ["matchIndex"]),
     ),
+    reason: "high-match-index",
     premises: [{ variable: "matchIndex", index, isReached: true }],
   };
 }
@@ -31,12 +32,13 @@ const countsWrongly = "the leader raises commitIndex without a majority in match
 
 /** Whether the variables have shown that matchIndex is not to blame for an early commit. */
 export function isWrongMajorityCount({ parts }: Finding): boolean {
-  return parts?.cause === countsWrongly;
+  return parts?.reason === "wrong-count";
 }
 
 export function wrongMajorityCountCause(index: LogIndex): PossibleCause {
   return {
     ...possibleCause(countsWrongly, { kind: "commit", variables: ["matchIndex", "commitIndex"] }),
+    reason: "wrong-count",
     premises: [
       { variable: "matchIndex", index, isReached: false },
       // The request may leave before the node releases its lock. The variables are then not read yet.

@@ -289,6 +289,7 @@ function blamed({ call }: OldSuccess, term: Term, consequence: string): Observed
   return {
     about: `${from} ${term}`,
     text: `node ${from} leads term ${term} and gets the reply of node ${to} to its ${method} of term ${request.term}, and then ${consequence}`,
+    reason: "late-reply",
     cause: "it acts on a late reply",
     advice: "After each call, it must check that currentTerm is still the term of the request",
     call,

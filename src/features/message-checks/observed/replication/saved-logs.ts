@@ -9,6 +9,7 @@ import { needsSavedLogs } from "../model/detector-needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/indexed-log.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
+import { watchDroppedLogTails } from "./dropped-log-tails.ts";
 import { watchStaleLogTails } from "./stale-log-tails.ts";
 
 interface AcceptedAppend {
@@ -143,9 +144,12 @@ function conflictFinding({ call, index, old, taken, memory }: SettledConflict): 
   const text = `${took}, but its saved log still has an entry of term ${old.term} there`;
   const unsaved = "it has replaced the entry, but has not saved its log before the reply";
   const blame = { ...location, text, ...inHandler(call) };
-  if (memory === "taken") return { ...blame, cause: unsaved };
+  if (memory === "taken") return { ...blame, reason: "replacement-not-saved", cause: unsaved };
   const replaced = { ...possibleCause(unsaved), premises: [{ variable: "log" }] } as const;
-  const kept = possibleCause("it has kept the old entry", handlerClue(call));
+  const kept = {
+    ...possibleCause("it has kept the old entry", handlerClue(call)),
+    reason: "conflict-kept",
+  };
   return { ...blame, possibleCauses: [replaced, kept] };
 }
 
@@ -202,7 +206,10 @@ export const lateRequestKeepsLog: ObservedDetector = {
   id: "late-request-keeps-log",
   needs: needsSavedLogs,
   watch(cluster) {
+    const droppedTailIn = watchDroppedLogTails(cluster);
     return (fact, found) => {
+      const tail = droppedTailIn(fact);
+      if (tail !== undefined) found(tail);
       const accepted = acceptedAppendIn(fact, cluster);
       if (accepted === undefined || !cluster.isAlone(accepted.call)) return;
       const { call, logs, last: after } = accepted;

@@ -81,6 +81,7 @@ function reasonFor(
   const isOfEarlierTerm = reply !== undefined && reply.request.term < term;
   if (isOfEarlierTerm && lastAcknowledgedIndex(reply) === index) {
     return {
+      reason: "late-reply",
       cause: `it acts on the reply to its ${reply.method} of term ${reply.request.term}`,
       advice: "After each call, it must check that currentTerm is still the term of the request",
     };

@@ -13,10 +13,10 @@ void test("the subjects of a version 2 check's notes are recovered, and survive 
   assert.deepEqual(decodeCheck(check), check);
 });
 
-void test("a check of version 3 opens whole, and no test waits in it", () => {
+void test("a check of version 3 or 4 opens whole, and no test waits in it", () => {
   const unwritten = [{ part: "2C", function: "persist" }];
   const check = { ...emptyCheck("digest", ["TestPersist2C"]), unwritten, isReplayOnly: true };
-  assert.deepEqual(decodeCheck({ ...check, version: 3 }), check);
+  for (const version of [3, 4]) assert.deepEqual(decodeCheck({ ...check, version }), check);
 });
 
 void test("the tests that wait for a function survive a save", () => {

@@ -66,11 +66,11 @@ test("a check of old code does not replace that of the new code", async (context
 
 test("a result of a newer version is not replaced, and the check says so", async (context) => {
   const { open, file } = await labFor(context);
-  await writeFile(file, '{"version":5}');
+  await writeFile(file, '{"version":6}');
   const { tests, notes } = await finish(await open(), onePass);
   assert.equal(tests[0]?.runs.own, 1);
   assert.match(notes.join(), /newer Raft Lab/);
-  assert.equal(await readFile(file, "utf8"), '{"version":5}');
+  assert.equal(await readFile(file, "utf8"), '{"version":6}');
 });
 
 test("a damaged file and the lock of a killed check hold up no later one", async (context) => {
@@ -94,7 +94,7 @@ test("a result of version 1 opens whole, but does not claim that all rules were 
   const read = JSON.stringify(rest, (key, value: unknown) => (key === "parts" ? undefined : value));
   assert.deepEqual(JSON.parse(read), {
     ...JSON.parse(text),
-    version: 4,
+    version: 5,
     short: null,
     replays: [],
     isReplayOnly: false,
@@ -102,7 +102,7 @@ test("a result of version 1 opens whole, but does not claim that all rules were 
   assert.deepEqual([unread, unjudged.map(({ runs }) => runs)], [[], [91]]);
   await finish(await open(rest.digest), passing("TestInitialElection2A", 1));
   const { version, tests } = JSON.parse(await readFile(file, "utf8"));
-  assert.deepEqual([version, tests[0].runs.own], [4, 38]);
+  assert.deepEqual([version, tests[0].runs.own], [5, 38]);
 });
 
 test("the short tests of version 2 become one row, which is replayed after an edit", async (context) => {

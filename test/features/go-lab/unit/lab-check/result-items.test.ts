@@ -141,7 +141,7 @@ const verdictsIn = (check: LabCheck) =>
 
 test("an item has one verdict, and still fails if any of its failures does", () => {
   const [gone, open] = ["No longer fails in ", "Not replayed yet"];
-  assert.deepEqual(verdictsIn(afterEdit(checkWith(), fixed, fixed, fixed)), [gone, gone]);
+  assert.deepEqual(verdictsIn(afterEdit(checkWith(), fixed, fixed, fixed)), [gone]);
   assert.deepEqual(verdictsIn(afterEdit(checkWith(), {}, fixed, fixed)), [open, gone]);
   assert.deepEqual(verdictsIn(afterEdit(checkWith(), fixed, { failure: "same" }, fixed)), [
     "Still fails",
@@ -154,7 +154,9 @@ test("an item has one verdict, and still fails if any of its failures does", () 
 });
 
 test("a fixed item keeps its heading, and says if another of its failures is not decided", () => {
-  const [partly = "", wholly = ""] = itemsIn(afterEdit(checkWith(), fixed, {}, fixed));
+  const [partly = ""] = itemsIn(afterEdit(checkWith(), fixed, {}, fixed));
+  const [wholly = ""] = itemsIn(afterEdit(checkWith(), fixed, fixed, fixed));
+  assert.match(wholly, /And 1 more\./);
   assert.match(
     partly,
     /^1\. \(Before your edit\) .*two different commands.*\n +No longer fails.*too few runs/,

@@ -1,4 +1,4 @@
-/** `locationRoleOf` reads the words of the detectors' causes. These tests fail if the two drift apart. */
+/** `locationRoleOf` relies on the ids of the detectors' causes. These tests fail if the two drift apart. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { formatCauseParts } from "../../../../../src/features/message-checks/index.ts";
@@ -33,8 +33,8 @@ function roleOfWrite(rule: RuleFoundIn<"observed">, name: string, parts: Finding
 
 test("an early commit is the mistake only if matchIndex is not to blame", () => {
   const causes = [wrongMajorityCountCause(1), highMatchIndexCause({ method: "AppendEntries" }, 1)];
-  const roles = causes.map(({ text }) =>
-    roleOfWrite("quorum-holds-committed", "commitIndex", { fact: "", cause: text }),
+  const roles = causes.map(({ text, reason }) =>
+    roleOfWrite("quorum-holds-committed", "commitIndex", { fact: "", cause: text, reason }),
   );
   assert.deepEqual(roles, ["mistake", "related"]);
 });

@@ -13,7 +13,7 @@ func raftlabRecordAct(act string) {
 		return
 	}
 	record := raftlabNewRecord('a').withText(act).withInt(life.node)
-	raftlabActs.write(record.withInt(routine.step).withInts(routine.sites()))
+	raftlabActs.write(record.withInt(routine.step).withInts(routine.sites()).withInt(routine.statement))
 }
 
 // Whether a panic runs the deferred probe. A call of recover would tell, too, but would end the panic.

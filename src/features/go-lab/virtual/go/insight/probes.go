@@ -30,6 +30,8 @@ type raftlabRoutine struct {
 	// A step begins where a goroutine enters the student's code, and after each statement that may wait for
 	// something other than a lock. This is the number of its first statement; 0 before that.
 	step int
+	// The step before this one, and the number of its newest statement.
+	previousStep, statement int
 	// The number of frames when it began a statement that may wait; 0 if it is in none.
 	waitsAt  int
 	handling *raftlabHandling
@@ -116,6 +118,10 @@ func raftlabPopFrame() {
 	routine := raftlabCatchUp()
 	if len(routine.frames) == 1 && raftlabIsPanicking() {
 		raftlabRecordAct("panicked")
+		// Without a deferred Unlock, nothing else would record the last writes.
+		if life := raftlabCallersLife(); life != nil && life.isReadable() {
+			raftlabRecordChanges(life)
+		}
 	}
 	last := routine.frames[len(routine.frames)-1]
 	routine.frames = routine.frames[:len(routine.frames)-1]
@@ -142,8 +148,9 @@ func raftlabRuns(site int, does int) {
 		depth := len(routine.frames)
 		raftlabStatements++
 		if routine.step == 0 || depth <= routine.waitsAt {
-			routine.step, routine.waitsAt = raftlabStatements, 0
+			routine.previousStep, routine.step, routine.waitsAt = routine.step, raftlabStatements, 0
 		}
+		routine.statement = raftlabStatements
 		if does == raftlabMayWait {
 			routine.waitsAt = depth
 		}

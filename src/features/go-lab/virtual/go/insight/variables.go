@@ -103,11 +103,14 @@ func raftlabReadVariables(unlocked uintptr) {
 		raftlabCatchUp()
 	}
 	for _, life := range raftlabRunning {
-		isReadable := life.raft.IsValid() && life.net == raftlab.net && raftlabChanges.isOpen()
-		if isReadable && !raftlabIsLocked(life, unlocked) {
+		if life.isReadable() && !raftlabIsLocked(life, unlocked) {
 			raftlabRecordChanges(life)
 		}
 	}
+}
+
+func (life *raftlabLife) isReadable() bool {
+	return life.raft.IsValid() && life.net == raftlab.net && raftlabChanges.isOpen()
 }
 
 func raftlabIsLocked(life *raftlabLife, unlocked uintptr) bool {

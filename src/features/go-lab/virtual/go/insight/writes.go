@@ -36,6 +36,7 @@ type raftlabWrite struct {
 	index           string
 	text            string
 	statement, step int
+	previousStep    int
 	// The statement that has written, and then those that have called its function.
 	sites []int
 }
@@ -108,7 +109,7 @@ func (watched *raftlabWatched) noteWrite(writer *raftlabRoutine, before string) 
 	frames := writer.frames
 	write := raftlabWrite{index: raftlabChangedIndex(before, watched.text), text: watched.text}
 	write.statement, write.step = frames[len(frames)-1].statement, writer.step
-	write.sites = writer.sites()
+	write.sites, write.previousStep = writer.sites(), writer.previousStep
 	kept := watched.writes[:0]
 	for _, each := range watched.writes {
 		if each.sites[0] != write.sites[0] || each.index != write.index {
@@ -158,7 +159,7 @@ func (record raftlabRecord) withWrites(writes []raftlabWrite) raftlabRecord {
 	record = record.withInt(len(writes))
 	for _, write := range writes {
 		record = record.withText(write.index).withText(write.text)
-		record = record.withInt(write.statement).withInt(write.step).withInts(write.sites)
+		record = record.withInt(write.statement).withInt(write.step).withInts(write.sites).withInt(write.previousStep)
 	}
 	return record
 }

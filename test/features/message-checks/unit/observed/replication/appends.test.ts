@@ -58,8 +58,14 @@ const named: Record<Mistake, readonly [RegExp, "handler" | "caller" | "save" | "
     /Perhaps it compares the lengths before the last terms/,
     "handler",
   ],
-  "sends its term as LastLogTerm": [/with LastLogTerm \d+, but its log ends with entry/, "caller"],
-  "sends commitIndex as LastLogIndex": [/with LastLogIndex \d+, but its log/, "caller"],
+  "sends its term as LastLogTerm": [
+    /with LastLogTerm \d+, but by its messages, its log ends with entry/,
+    "caller",
+  ],
+  "sends commitIndex as LastLogIndex": [
+    /with LastLogIndex \d+, but by its messages, its log/,
+    "caller",
+  ],
   "counts a refusal as a copy": [/Perhaps a refusal raises matchIndex/, "reply"],
   "counts its whole log as copied": [/Perhaps the leader's matchIndex is higher than/, "reply"],
   "restarts without its log": [/after the restart .*: it has saved nothing$/, "save"],

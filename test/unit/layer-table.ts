@@ -293,7 +293,7 @@ const featureLayers: readonly Layer[] = [
       "sources/simulator",
       "sources/settings",
     ],
-    packages: ["node", "valibot", "protobufjs"],
+    packages: ["node", "valibot", "protobufjs", "yaml"],
   },
   {
     folder: "features/own-nodes/wording",

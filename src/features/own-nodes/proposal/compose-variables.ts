@@ -1,20 +1,12 @@
-import { posix } from "node:path";
-import { shortLinesOf, type ProjectFile } from "./project-files.ts";
+import { composeServicesIn } from "./compose-file.ts";
+import type { ProjectFile } from "./project-files.ts";
 
-/**
- * The variables that Docker Compose gives to a node, as far as its code names them. A gateway has some of the
- * same names with other values, so the first service that sets most of them counts.
- */
+/** The variables that Docker Compose gives to the first node, as far as its code names them. */
 export function findComposeVariables(
   code: readonly ProjectFile[],
   files: readonly ProjectFile[],
 ): ReadonlyMap<string, string> {
-  const names = new Set(code.flatMap(({ text }) => text.match(/\b[A-Z][A-Z\d_]+/g) ?? []));
-  const environments = files
-    .filter(isComposeFile)
-    .flatMap(({ text }) => environmentsIn(text))
-    .map((variables) => variables.filter(([name]) => names.has(name)));
-  return new Map(environments.toSorted((a, b) => b.length - a.length)[0]);
+  return findNodeServices(code, files)[0]?.environment ?? new Map();
 }
 
 /** Whether Docker Compose tells the nodes apart by variables, and gives no service a command of its own. */
@@ -22,24 +14,38 @@ export function isConfiguredByVariables(
   code: readonly ProjectFile[],
   files: readonly ProjectFile[],
 ): boolean {
-  const hasCommands = files.filter(isComposeFile).some(({ text }) => text.includes("command:"));
+  const hasCommands = files.flatMap(composeServicesIn).some(({ command }) => command !== "");
   return !hasCommands && findComposeVariables(code, files).size > 1;
 }
 
-function isComposeFile({ path }: ProjectFile): boolean {
-  return /^(?:docker-)?compose\b/i.test(posix.basename(path));
+/** The port of each node, from the variable that holds `firstPort`. Undefined unless they all differ. */
+export function findComposePorts(
+  firstPort: number,
+  code: readonly ProjectFile[],
+  files: readonly ProjectFile[],
+) {
+  const services = findNodeServices(code, files);
+  const [first] = services;
+  const [name] =
+    [...(first?.environment ?? [])].find(([, value]) => portIn(value) === firstPort) ?? [];
+  if (first === undefined || name === undefined) return undefined;
+  const ports = services.flatMap(({ environment }) => portIn(environment.get(name)) || []);
+  return new Set(ports).size === services.length ? { ports, path: first.path } : undefined;
 }
 
-/** The variables under each `environment:`, which is a list or a map. */
-function environmentsIn(text: string): readonly (readonly (readonly [string, string])[])[] {
-  const environments: (readonly [string, string])[][] = [];
-  let current: (readonly [string, string])[] | undefined;
-  for (const line of shortLinesOf(text).map((each) => each.trim())) {
-    const [, name, value = ""] =
-      /^(?:- ["']?)?([A-Z][A-Z\d_]+)(?:=|: +)["']?([^"'\s$]*)/.exec(line) ?? [];
-    if (line.startsWith("environment:")) environments.push((current = []));
-    else if (name !== undefined && value !== "") current?.push([name, value]);
-    else if (/^[a-z]/.test(line)) current = undefined;
-  }
-  return environments;
+function portIn(value = ""): number {
+  return value.includes(",") ? Number.NaN : Number(value.split(":").at(-1));
+}
+
+/** A gateway has some of the same variables with other values, so the services that set most of them count. */
+function findNodeServices(code: readonly ProjectFile[], files: readonly ProjectFile[]) {
+  const names = new Set(code.flatMap(({ text }) => text.match(/\b[A-Z][A-Z\d_]+/g) ?? []));
+  const services = files.flatMap(composeServicesIn).map(({ path, environment }) => ({
+    path,
+    environment: new Map([...environment].filter(([name]) => names.has(name))),
+  }));
+  const [first] = services.toSorted((a, b) => b.environment.size - a.environment.size);
+  return services.filter(
+    ({ path, environment }) => path === first?.path && environment.size === first.environment.size,
+  );
 }

@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { composeServicesIn, isComposeFile } from "./compose-file.ts";
 import { isCode, shortLinesOf, type ProjectFile } from "./project-files.ts";
 
 /** How the project itself starts a file of its code. */
@@ -43,23 +44,31 @@ export function isBuilt({ kind }: ProjectFile, { target }: Pick<DeclaredStart, "
   return kind === "ts" && !target.endsWith(".ts");
 }
 
-/** Writes a command that is a list, as in `CMD ["node", "server.js"]`, as a shell has it. */
-export function withoutListSyntax(line: string): string {
-  const isList = /^(?:CMD|ENTRYPOINT|command:) ?\[/.test(line.trim());
-  return isList ? line.replaceAll(/", ?"/g, '" "').replaceAll(/[[\]]/g, " ") : line;
+/** The lines of a file that may hold a command. Each command is on one line, as a shell has it. */
+export function commandLinesOf(file: ProjectFile): readonly string[] {
+  if (isComposeFile(file))
+    return composeServicesIn(file).flatMap(({ command }) => shortLinesOf(command));
+  return shortLinesOf(file.text.replaceAll(/\\\r?\n/g, " ")).map(withoutListSyntax);
 }
 
-function commandsIn({ path, text }: ProjectFile): readonly string[] {
-  const name = posix.basename(path);
+/** For a command that is a list, as in `CMD ["node", "server.js"]`. A manual may quote one of Compose. */
+function withoutListSyntax(line: string): string {
+  const isList = /^(?:CMD|ENTRYPOINT|command:)\s*\[/.test(line.trim());
+  return isList ? line.replaceAll(/",\s*"/g, '" "').replaceAll(/[[\]]/g, " ") : line;
+}
+
+function commandsIn(file: ProjectFile): readonly string[] {
+  if (isComposeFile(file)) return commandLinesOf(file);
+  const name = posix.basename(file.path);
   const start =
     name === "package.json"
       ? /"(?:start|dev)[\w:-]*": ?("(?:[^"\\]|\\.)+")/g
-      : /^(?:dockerfile|docker-compose|compose\.)/i.test(name)
-        ? /^\s*(?:CMD|ENTRYPOINT|command:) (.+)/g
+      : name.toLowerCase().startsWith("dockerfile")
+        ? /^\s*(?:CMD|ENTRYPOINT) (.+)/g
         : undefined;
   if (start === undefined) return [];
-  return shortLinesOf(text).flatMap((line) =>
-    Array.from(withoutListSyntax(line).matchAll(start), ([, command = ""]) => command),
+  return commandLinesOf(file).flatMap((line) =>
+    Array.from(line.matchAll(start), ([, command = ""]) => command),
   );
 }
 

@@ -5,6 +5,7 @@ import {
   maxOwnNodes,
   type WireName,
 } from "../setup/index.ts";
+import { findComposePorts } from "./compose-variables.ts";
 import { selectLaunchExamples } from "./example-cluster.ts";
 import { findHardCodedNodes, type HardCodedNodes } from "./hard-coded-nodes.ts";
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
@@ -43,7 +44,10 @@ export function guessNodeSetups(
   const shown = examples.map((each) => nodeArgumentsOf(each.parameters, wire, config));
   const inList = nodeArguments.hasPeers ? undefined : listed;
   const fixed = hasAddresses
-    ? (portsOfScripts(program) ?? portsOfList(inList) ?? portsOfExamples(shown, example))
+    ? (portsOfScripts(program) ??
+      portsOfList(inList) ??
+      portsOfExamples(shown, example) ??
+      portsOfCompose(nodeArguments, program, files))
     : undefined;
   const ofScripts = starts.length > 1 ? starts.length : undefined;
   const ofExamples = shown.length > 1 ? shown.length : defaultOwnNodeCount(wire);
@@ -88,6 +92,17 @@ function portsOfExamples(shown: readonly NodeArguments[], path = ""): FoundNodes
   const needsThem = ({ hasPeers, words }: NodeArguments) =>
     !hasPeers || words.some((word) => ports.some((port) => word.endsWith(`:${port}`)));
   return shown.some(needsThem) ? { host: "127.0.0.1", ports, path } : undefined;
+}
+
+/** A node that gets the list of all nodes may find itself in it by the port that it has under Compose. */
+function portsOfCompose(
+  { port, environment, count }: NodeArguments,
+  { code }: NodeProgram,
+  files: readonly ProjectFile[],
+): FoundNodes["fixed"] {
+  const getsAll = Object.values(environment).some((value) => value.includes("{all"));
+  const found = getsAll && port !== undefined ? findComposePorts(port, code, files) : undefined;
+  return found && found.ports.length === count ? { host: "127.0.0.1", ...found } : undefined;
 }
 
 function idsOf(

@@ -8,9 +8,9 @@ import {
   type ProgramParameter,
 } from "./declared-parameters.ts";
 import { isConfiguredByVariables } from "./compose-variables.ts";
-import { withoutListSyntax } from "./declared-starts.ts";
+import { commandLinesOf } from "./declared-starts.ts";
 import type { NodeProgram } from "./node-programs.ts";
-import { shortLinesOf, type ProjectFile } from "./project-files.ts";
+import type { ProjectFile } from "./project-files.ts";
 
 export interface ProgramParameters {
   readonly parameters: readonly ProgramParameter[];
@@ -46,8 +46,8 @@ export function parametersOf(
     ...files.filter(({ kind, path }) => kind === "manual" && !isOfOther(path)),
     program.main,
   ];
-  const examples = manuals.flatMap(({ path, text }) =>
-    examplesIn(text, program, flags).map((words) => ({ path, words })),
+  const examples = manuals.flatMap((file) =>
+    examplesIn(file, program, flags).map((words) => ({ path: file.path, words })),
   );
   const none = { path: undefined, words: [] };
   return (examples.length > 0 ? examples.slice(0, 200) : [none]).map(({ path, words }) => {
@@ -90,9 +90,9 @@ function isStandIn(word: string): boolean {
 
 const runner = /(?:^|[/\\"'])(?:python[\d.]{0,5}(?:exe)?|py|node|ruby|run|tsx|ts-node|-u|-m)$/;
 
-/** The arguments of each command in a text that starts the program. */
+/** The arguments of each command in a file that starts the program. */
 function examplesIn(
-  text: string,
+  file: ProjectFile,
   { main }: NodeProgram,
   flags: readonly ProgramParameter[],
 ): readonly (readonly string[])[] {
@@ -104,7 +104,7 @@ function examplesIn(
   const isDeclared = (word: string) =>
     flags.some((flag) => bare(flag.name) === bare(word.split("=")[0] ?? ""));
   const examples: (readonly string[])[] = [];
-  for (const line of shortLinesOf(text.replaceAll("\\\n", " ")).map(withoutListSyntax)) {
+  for (const line of commandLinesOf(file)) {
     if (!line.includes(name) && !/\.\/|go run|usage:/i.test(line)) continue;
     for (const command of line.split(/`| [#&|>(]| \/\/| 2>|; /)) {
       const joined = command.replaceAll(/<[\w .,:-]{1,40}>/g, (found) =>
@@ -114,8 +114,8 @@ function examplesIn(
       const afterUsage = joined.split(/usage: ?/i)[1] ?? "";
       const [, usage] =
         /^(?:python\S{0,5} |node |go run )?\S{1,80} ([^"'\\]{1,300})/.exec(afterUsage) ?? [];
-      if (usage !== undefined && text === main.text) {
-        examples.push(wordsOfUsage(usage, text));
+      if (usage !== undefined && file === main) {
+        examples.push(wordsOfUsage(usage, main.text));
         continue;
       }
       const words =

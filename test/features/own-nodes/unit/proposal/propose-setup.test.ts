@@ -127,7 +127,8 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     "variables of the environment are used where no argument has their role",
     {
       "replica.js": `// votedFor heartbeat\nconst app = express()\nconst port = process.argv[2] || process.env.PORT\nconst others = process.env.PEERS\napp.listen(port)`,
-      "docker-compose.yml": "- PEERS=http://two:7000,http://three:7000",
+      "docker-compose.yml":
+        "services:\n one:\n  environment:\n  - PEERS=http://two:7000,http://three:7000",
       "gateway.js": "// votedFor heartbeat\nexpress().listen(80)",
     },
     { command: "node replica.js {port}", environment: { PEERS: "{peers:http://{address}}" } },
@@ -334,8 +335,8 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     {
       "node.js": `${express}const { NODE_ID, PORT, PEERS } = process.env`,
       "docker-compose.yml": [
-        "gateway:\n environment:\n  - PORT=8080\n  - PEERS=a:7001,b:7002,c:7003,d:7004",
-        'a:\n environment:\n  NODE_ID: "r1"\n  PORT: 7001\n  PEERS: http://b:7002,http://c:7003',
+        "services:\n gateway:\n  environment:\n  - PORT=8080\n  - PEERS=a:7001,b:7002,c:7003,d:7004",
+        ' a:\n  environment:\n   NODE_ID: "r1"\n   PORT: 7001\n   PEERS: http://b:7002,http://c:7003',
       ].join("\n"),
     },
     {
@@ -348,7 +349,8 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     "a node that finds itself in the list by its host name gets only its peers",
     {
       "node.js": `${express}const { ID, PORT } = process.env, all = process.env.PEERS\nall.filter((url) => !url.includes(ID))`,
-      "compose.yml": "x-all:\n PEERS: r1:7000,r2:7000,r3:7000\nenvironment:\n ID: r1\n PORT: 7000",
+      "compose.yml":
+        "x-all: &all\n PEERS: r1:7000,r2:7000,r3:7000\nservices:\n r1:\n  environment: { <<: *all, ID: r1, PORT: 7000 }",
     },
     { nodes: 3, environment: { ID: "{id}", PORT: "{port}", PEERS: "{peers}" } },
   ],
@@ -357,7 +359,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     {
       "node.py": `${grpc}  getenv("PORT"), getenv("PEERS")\n  argparse.add_argument("--x", required=True)`,
       Dockerfile: 'CMD ["python", "node.py"]',
-      "compose.yml": "environment:\n - PORT=7001\n - PEERS=b:7002,c:7003",
+      "compose.yml": "services:\n a:\n  environment:\n  - PORT=7001\n  - PEERS=b:7002,c:7003",
     },
     { command: `${python} node.py` },
   ],
@@ -516,4 +518,54 @@ test("if the project itself is an environment of Python, its packages are not ta
     "lib/python3.8/site-packages/tool.py": ofRaftos,
   });
   assert.doesNotMatch(text, /site-packages/);
+});
+
+const composedNode = `const { NODE_ID, PORT, CLUSTER_URLS } = process.env;
+let votedFor; // It serves /request-vote and /append-entries.
+require("node:http").createServer().listen(PORT);`;
+
+function composeWith(ports: readonly number[]): string {
+  const urls = ports.map((port, at) => `http://n${at + 1}:${port}`);
+  const services = ports.map(
+    (port, at) => `  n${at + 1}:
+    command:
+      - node
+      - server.js
+    environment: { <<: *shared, NODE_ID: ${at + 1}, PORT: "\${PORT:-${port}}" }`,
+  );
+  return `x-shared: &shared\n  CLUSTER_URLS: >-\n    ${urls.join(",")}\nservices:\n${services.join("\n")}`;
+}
+
+test("Compose is read as YAML, and a node that gets all addresses keeps its port", async () => {
+  const keysWith = async (...ports: number[]) =>
+    (await proposed({ "server.js": composedNode, "compose.yaml": composeWith(ports) })).keys;
+  const keys = await keysWith(6001, 6002, 6003, 6004);
+  assert.deepEqual([keys["nodes"], keys["address"]], [4, "127.0.0.1:{index+6001}"]);
+  assert.deepEqual(keys["environment"], {
+    NODE_ID: "{id}",
+    PORT: "{port}",
+    CLUSTER_URLS: "{all:http://{address}}",
+  });
+  assert.equal((await keysWith(6001, 6001, 6001))["address"], undefined);
+});
+
+test("a Compose file that is broken or past a limit is named, and not used", async () => {
+  const endings = ["x: [", `# ${"long ".repeat(4000)}`, `x: [${"*shared, ".repeat(101)}]`];
+  for (const ending of endings) {
+    const compose = `${composeWith([6001, 6002, 6003])}\n${ending}`;
+    const { text, keys } = await proposed({ "server.js": composedNode, "compose.yaml": compose });
+    assert.match(text, /No service could be read in compose\.yaml/);
+    assert.equal(keys["address"], undefined);
+  }
+});
+
+test("the continued lines of a Dockerfile are one command", async () => {
+  for (const end of ["\n", "\r\n"]) {
+    const { keys } = await proposed({
+      "server.js": composedNode,
+      "boot.js": 'require("./server.js");',
+      Dockerfile: `FROM node${end}CMD ["node", \\${end}     "boot.js"]${end}`,
+    });
+    assert.equal(keys["command"], "node boot.js");
+  }
 });

@@ -116,6 +116,8 @@ export interface OwnNodesResult {
   readonly hasOnlyGuessedWrites: boolean;
   /** Quotes the first error with which a node has answered a call of Raft. */
   readonly handlerFailure?: string | undefined;
+  /** Names the first request of Raft that a node has sent to itself. */
+  readonly selfCall?: string | undefined;
   /** Whether a node has restarted without its term. */
   readonly hasLostTerm: boolean;
   /** Missing if the nodes wrote no file that is kept. */

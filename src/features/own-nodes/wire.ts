@@ -87,6 +87,9 @@ export interface WireRouter {
 /** The topic of the warning about a node that sends in a protocol which the wire cannot carry. */
 export const otherProtocolTopic = "other protocol";
 
+/** The topic of the warning about a node that sends a request of Raft to itself. */
+export const selfCallTopic = "self call";
+
 /** The topic of the warning about a node whose handler of this call has failed. */
 export function handlerFailureTopic(call: string): string {
   return `failure of ${call}`;

@@ -1,5 +1,6 @@
 import type { EvidenceGap, TranslationFact, MethodCorrection } from "../../message-checks/index.ts";
 import { setupName } from "../setup/index.ts";
+import { displayNameOfNodeId } from "../wire.ts";
 
 const correct = `under "messages" in ${setupName}`;
 const aboutLogs = "so the rules about logs and commits cannot be checked";
@@ -27,9 +28,9 @@ const cuts = {
   unelected: (name: string) =>
     `A node that has never asked for votes sends ${name} in another leader's term. Raft Lab has probably misread a message, so later messages were not checked. Check the guesses, and correct them ${correct}.`,
   lostTerm: (node: string) =>
-    `${node} has restarted without its term. Many courses do not ask you to save it. Raft guarantees nothing after such a restart, so later messages and replies were not checked.`,
+    `${displayNameOfNodeId(node)} has restarted without its term. Many courses do not ask you to save it. Raft guarantees nothing after such a restart, so later messages and replies were not checked.`,
   forgetful: (node: string) =>
-    `At a restart, ${node} has forgotten its state. Raft guarantees nothing after that, so later messages were not checked.`,
+    `At a restart, ${displayNameOfNodeId(node)} has forgotten its state. Raft guarantees nothing after that, so later messages were not checked.`,
 };
 
 const guessedAnswer = (name: string) =>
@@ -91,12 +92,12 @@ const leftOut = {
   },
   givenLeader: {
     sentence: (node: string) =>
-      `${node} has led before any node asked for votes. The program may begin with a given leader, so its majority was not checked.`,
+      `${displayNameOfNodeId(node)} has led before any node asked for votes. The program may begin with a given leader, so its majority was not checked.`,
     mayBe: ["votes"],
   },
   unknownMembers: {
     sentence: (node: string) =>
-      `Majorities were not checked while no node had sent anything to ${node}, because the program might have counted fewer nodes than were started.`,
+      `Majorities were not checked while no node had sent anything to ${displayNameOfNodeId(node)}, because the program might have counted fewer nodes than were started.`,
     mayBe: ["votes", "successes"],
   },
   guessedVote: { sentence: guessedAnswer, mayBe: [], assumptions: ["voteGranted"] },

@@ -148,6 +148,11 @@ export class MessageReader {
     return this.hasLostTerm || this.#gaps.has("forgetful");
   }
 
+  /** A node has sent a request of Raft to itself. Such a call is no message, so the rules do not see it. */
+  noteSelfCall(): void {
+    this.#ruleRunner.noteSelfCall();
+  }
+
   /** Takes an event that the router has recorded itself. */
   note(event: TraceEvent): void {
     const node = this.#run.nodes.indexOf(event.node ?? "");

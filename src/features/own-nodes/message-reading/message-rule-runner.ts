@@ -26,6 +26,7 @@ import {
 } from "../../message-checks/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { setupName } from "../setup/index.ts";
+import { displayNameOfNodeId } from "../wire.ts";
 import { evidenceGap, type EvidenceGapReporter } from "./evidence-gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
 import { ElectionTracker } from "./election-tracker.ts";
@@ -43,6 +44,17 @@ const afterLostLog: Rules = ["committed-stays", "log-matching"];
 /** Only a leader's next request shows its commit, and a client may have heard of it up to this long before. */
 const earlyCommits: Rules = ["only-success-is-counted", "quorum-holds-committed"];
 const maxHeartbeatMillis: Millis = 3000;
+
+/** A right node that takes itself for a peer counts itself twice, and obeys its own heartbeats. */
+const afterSelfCall: Rules = [
+  "leader-elected-by-quorum",
+  "election-safety",
+  "one-vote-per-term",
+  "candidate-votes-for-itself",
+  "votes-of-old-term",
+  ...earlyCommits,
+  ...afterLostLog,
+];
 
 /** The rules remember something about each term, so they stop after this many. */
 const termLimit = 10_000;
@@ -71,6 +83,7 @@ export class MessageRuleRunner {
   readonly #restarted = new Map<NodeNumber, "unknown" | "empty">();
   readonly #seen = {
     append: "",
+    selfCall: false,
     entryField: false,
     commit: false,
     unread: false,
@@ -184,6 +197,10 @@ export class MessageRuleRunner {
         `The name of ${name} and its fields suggest different messages, so no rule can be checked. Declare its kind ${correct}.`,
       name,
     );
+  }
+
+  noteSelfCall(): void {
+    this.#seen.selfCall = true;
   }
 
   noteReceiver(node: NodeNumber): void {
@@ -319,7 +336,11 @@ export class MessageRuleRunner {
       ([node, log]) => log === "empty" || node === found.node,
     );
     if (restarted !== undefined && afterLostLog.includes(found.rule)) {
-      const remark = `Before that, ${nodes[restarted[0]]} has restarted, perhaps without its log: that would explain it`;
+      const remark = `Before that, ${displayNameOfNodeId(nodes[restarted[0]] ?? "")} has restarted, perhaps without its log: that would explain it`;
+      finding = { ...withRemark(finding, remark), certainty: "likely" };
+    }
+    if (this.#seen.selfCall && afterSelfCall.includes(found.rule)) {
+      const remark = "A node sends requests to itself: that may explain it";
       finding = { ...withRemark(finding, remark), certainty: "likely" };
     }
     if (aboutRestarts.includes(found.rule)) this.#gaps.cut("forgetful", nodes[found.node ?? 0]);

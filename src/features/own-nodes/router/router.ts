@@ -25,6 +25,7 @@ import {
   displayNameOfNodeId,
   handlerFailureTopic,
   otherProtocolTopic,
+  selfCallTopic,
   type ClientOperation,
   type ClientOutcome,
   type DiscoveryClusterView,
@@ -237,6 +238,7 @@ export class Router implements WireRouter, OwnNodesControl {
       hasUnsentWrites,
       hasOnlyGuessedWrites,
       handlerFailure: this.#handlerFailure(),
+      selfCall: this.#wireWarnings.get(selfCallTopic),
       hasLostTerm: this.#writer.reader.hasLostTerm,
       idle: this.#writer.reader.idle,
       leaderlessSeconds: this.#leaderless.seconds,
@@ -250,6 +252,7 @@ export class Router implements WireRouter, OwnNodesControl {
   }
 
   warn(node: number | null, topic: string, text: string): void {
+    if (topic === selfCallTopic) this.#writer.reader.noteSelfCall();
     if (topic === otherProtocolTopic) this.#otherProtocols.set(node, text);
     if (this.#wireWarnings.size < maxTopics && !this.#wireWarnings.has(topic))
       this.#wireWarnings.set(topic, text);

@@ -21,6 +21,7 @@ export interface OwnNodesSummaryInput {
     readonly hasUnsentWrites: boolean;
     readonly hasOnlyGuessedWrites?: boolean;
     readonly handlerFailure?: string | undefined;
+    readonly selfCall?: string | undefined;
     readonly hasLostTerm: boolean;
     readonly clients: ClientsSummary;
     readonly clientReading?:

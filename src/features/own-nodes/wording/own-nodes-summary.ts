@@ -119,6 +119,7 @@ function endTexts({ result, series }: OwnNodesSummaryInput, t: Translate): reado
   const ends = warnings.filter((one) => one.kind === "exited" && !one.hasDied && !one.isPlanned);
   const errors = warnings.filter(({ kind }) => kind === "traceback");
   return [
+    result.selfCall,
     series?.ending === "cancelled" && t("You stopped the run before its end."),
     series?.ending === "nodesEnded" && t("The run ended early, because no node was running."),
     ends[0]?.text,

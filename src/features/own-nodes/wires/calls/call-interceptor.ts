@@ -55,8 +55,8 @@ export function whyNotInterceptable(
   command: readonly string[],
   code: readonly SourceFileText[],
 ): string | undefined {
-  const name = command[0]?.split(/[/\\]/).at(-1)?.toLowerCase() ?? "";
-  if (/^(?:node|npm|npx|tsx|ts-node)(?:\.exe|\.cmd)?$/.test(name)) return undefined;
+  if (runsInNodeJs(command)) return undefined;
+  const name = programNameOf(command);
   const isPython =
     /^(?:python[\d.]{0,6}|py|uv|poetry|pipenv|flask)(?:\.exe|\.cmd)?$/.test(name) ||
     name.endsWith(".py");
@@ -71,6 +71,14 @@ export function whyNotInterceptable(
   const script = command.findIndex((word) => word === "-m" || word.endsWith(".py"));
   const option = command.slice(0, script + 1).find((word) => /^-[bBdOPqsuv]{0,9}[IES]/.test(word));
   return option && `With ${option}, Python skips the file that routes its calls through Raft Lab.`;
+}
+
+export function runsInNodeJs(command: readonly string[]): boolean {
+  return /^(?:node|npm|npx|tsx|ts-node)(?:\.exe|\.cmd)?$/.test(programNameOf(command));
+}
+
+function programNameOf(command: readonly string[]): string {
+  return command[0]?.split(/[/\\]/).at(-1)?.toLowerCase() ?? "";
 }
 
 export interface SourceFileText {
@@ -89,21 +97,24 @@ export class CallInterceptor {
   }
 
   /**
-   * @param relayTo The node's relay for each endpoint of the others.
+   * @param relayTo The node's relay for each endpoint that it may call.
    * @param own The environment that the setup gives to the node.
+   * @param ids The id of each node, which may serve as its host name.
    */
   async environment(
     proxyPort: number,
     relayTo: ReadonlyMap<ListeningPort, number>,
     own: Readonly<Record<string, string>>,
+    ids: readonly string[],
   ): Promise<Readonly<Record<string, string>>> {
     const folder = await this.#written();
     const proxy = `http://127.0.0.1:${proxyPort}`;
-    const relays = [...relayTo].flatMap(([{ host, port }, relay]) =>
-      [bareHost(host), ...(isDistinctLoopback(host) ? [] : localHosts)].map((each) => [
-        `${each} ${port}`,
-        relay,
-      ]),
+    const relays = [...relayTo].flatMap(([{ node, host, port }, relay]) =>
+      [
+        bareHost(host),
+        ids[node]?.toLowerCase(),
+        ...(isDistinctLoopback(host) ? [] : localHosts),
+      ].map((each) => [`${each} ${port}`, relay]),
     );
     const after = (name: string, options: string) =>
       `${own[name] ?? process.env[name] ?? ""} ${options}`.trim();

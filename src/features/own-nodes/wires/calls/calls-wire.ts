@@ -4,7 +4,12 @@ import { StartFailure, type Wire, type WireNode, type WireRouter } from "../../w
 import { CalleeRegistry } from "./callees.ts";
 import { RpcClient } from "./calls-client.ts";
 import { clientCallsOf, portOfCall } from "./client-calls.ts";
-import { CallInterceptor, whyNotInterceptable, type SourceFileText } from "./call-interceptor.ts";
+import {
+  CallInterceptor,
+  runsInNodeJs,
+  whyNotInterceptable,
+  type SourceFileText,
+} from "./call-interceptor.ts";
 import { RelayPorts } from "./relay-ports.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import type { ProjectText } from "./likely-calls/index.ts";
@@ -143,6 +148,9 @@ async function wiredNode(
   for (const endpoint of endpoints) {
     if (endpoint.node !== from) relayTo.set(endpoint, await relays.open(from, endpoint));
   }
+  // Node.js uses no proxy, so only a relay shows that a node calls itself.
+  if (runsInNodeJs(own.setup.command))
+    relayTo.set(own.endpoint, await relays.open(from, own.endpoint));
   const addressOf = ({ host, port }: ListeningPort) => `${host}:${port}`;
   return {
     id: own.id,
@@ -157,6 +165,7 @@ async function wiredNode(
       await relays.open(from),
       relayTo,
       own.setup.environment,
+      listeningNodes.map(({ id }) => id),
     ),
   };
 }

@@ -18,6 +18,11 @@ export function summarizeClientApi(result: TrialsResult, given?: ClientCalls): C
     const list =
       routes.length === 0 ? "" : ` It tried ${routes.slice(0, maxRoutes).join(", ")}${more}.`;
     const problem = `Raft Lab made ${tried}, but did not see the leader send one of their values to another node.${list}`;
+    if (!result.hasLeaderLasted)
+      return {
+        problem: `${problem} No leader lasted through these calls, so a right call may have failed.`,
+        example: example && exampleText(example),
+      };
     return {
       ...(given === undefined ? withBlankWrite(problem) : { problem }),
       example: example && exampleText(example),
@@ -28,7 +33,8 @@ export function summarizeClientApi(result: TrialsResult, given?: ClientCalls): C
   const readCall = read?.call ?? given?.reads[0];
   const example = receipt === undefined ? reply : unreadExample;
   const problems = [
-    receipt === undefined && "Raft Lab cannot tell which reply confirms a write.",
+    receipt === undefined &&
+      "No trial write got a reply that confirms it. A later write counts as confirmed only if its reply says that it has succeeded.",
     receipt?.isAfterMajority === false && guessText(result),
     read === undefined &&
       unreadExample !== undefined &&

@@ -118,5 +118,11 @@ async function tryCalls(
   if (isComplete || !trials.wasDisturbed) return first;
   const second = await new ClientTrials(environment, signal).run(writes, reads);
   if (second.kind === "found") return second;
-  return first.kind === "found" ? first : { ...first, calls: first.calls + second.calls };
+  return first.kind === "found"
+    ? first
+    : {
+        ...first,
+        calls: first.calls + second.calls,
+        hasLeaderLasted: first.hasLeaderLasted || second.hasLeaderLasted,
+      };
 }

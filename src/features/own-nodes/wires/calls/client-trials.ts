@@ -53,6 +53,8 @@ export type TrialsResult =
       /** The writes that were tried, without their queries. */
       readonly routes: readonly string[];
       readonly example: TrialReply | undefined;
+      /** False if the leader has changed or gone meanwhile, so that a right call may have failed. */
+      readonly hasLeaderLasted: boolean;
     }
   | {
       readonly kind: "found";
@@ -107,7 +109,8 @@ export class ClientTrials {
   readonly #routes = new Set<string>();
   readonly #readReplies = new Map<ClientCall, WireResponse>();
   #calls = 0;
-  #wasDisturbed = false;
+  #hasTimedOut = false;
+  #hasLeaderChanged = false;
 
   constructor(environment: TrialEnvironment, signal: AbortSignal) {
     this.#environment = environment;
@@ -117,7 +120,7 @@ export class ClientTrials {
 
   /** Whether a call has timed out or the leader has changed, so that a right call may have failed. */
   get wasDisturbed(): boolean {
-    return this.#wasDisturbed;
+    return this.#hasTimedOut || this.#hasLeaderChanged;
   }
 
   async run(writes: readonly ClientCall[], reads: readonly ClientCall[]): Promise<TrialsResult> {
@@ -134,7 +137,14 @@ export class ClientTrials {
     }
     if (stored[0] !== undefined) return this.#examine(stored[0], undefined);
     const example = mostInformative(this.#replies);
-    return { kind: "none", calls: this.#calls, routes: [...this.#routes], example };
+    const hasLeaderLasted = !this.#hasLeaderChanged;
+    return {
+      kind: "none",
+      calls: this.#calls,
+      routes: [...this.#routes],
+      example,
+      hasLeaderLasted,
+    };
   }
 
   /** The writes that the leader has sent on, or has at least not refused. */
@@ -301,13 +311,14 @@ export class ClientTrials {
     const signal = AbortSignal.any([this.#signal, timeout.signal]);
     const result = await this.#environment.ask(node, call, keyAndValue, signal);
     clearTimeout(timer);
-    this.#wasDisturbed ||=
-      timeout.signal.aborted || this.#environment.leader() !== this.#firstLeader;
+    this.#hasTimedOut ||= timeout.signal.aborted;
+    this.#hasLeaderChanged ||= this.#environment.leader() !== this.#firstLeader;
     return result.kind === "answered" ? result.response : undefined;
   }
 
   /** Undefined if no further call may be made. */
   async #leader(): Promise<number | undefined> {
+    this.#hasLeaderChanged ||= this.#environment.leader() === undefined;
     await this.#until(() => this.#environment.leader() !== undefined, Infinity);
     return this.#isOver ? undefined : this.#environment.leader();
   }
@@ -354,9 +365,14 @@ function isNoSuchCall({ protocol, code = 0 }: WireResponse): boolean {
 function mayBeTooEarly(response: WireResponse): boolean {
   return (
     response.status !== "failed" ||
-    saysNotLeader(response) ||
+    refersElsewhere(response) ||
     [9, 14, 503].includes(response.code ?? 0)
   );
+}
+
+/** Whether the node says that it does not lead, in words or by a redirect. */
+function refersElsewhere(response: WireResponse): boolean {
+  return saysNotLeader(response) || [302, 303, 307].includes(response.code ?? 0);
 }
 
 function mostInformative(replies: readonly TrialReply[]): TrialReply | undefined {

@@ -2,7 +2,7 @@ import { createServer as createHttpServer, type IncomingMessage, type Server } f
 import { createServer as createHttp2Server, type Http2Server } from "node:http2";
 import { createServer, Socket, type Server as NetServer } from "node:net";
 import { sleep } from "../../../../platform/index.ts";
-import { otherProtocolTopic, type WireRouter } from "../../wire.ts";
+import { displayNameOfNodeId, otherProtocolTopic, type WireRouter } from "../../wire.ts";
 import type { CalleeRegistry } from "./callees.ts";
 import { proxyGrpcCall } from "./grpc-call.ts";
 import type { GrpcMethods } from "./grpc-methods.ts";
@@ -108,7 +108,12 @@ export class RelayPorts {
       [...this.#callees.endpoints, ...this.#leadsTo.keys()],
       address,
     );
-    return endpoint && (this.#leadsTo.get(endpoint) ?? endpoint);
+    if (endpoint !== undefined) return this.#leadsTo.get(endpoint) ?? endpoint;
+    // Under Docker Compose, a node's id is often its host name.
+    const { ids, endpoints } = this.#callees;
+    return endpoints.find(
+      ({ node, port }) => `${ids[node]}:${port}`.toLowerCase() === address.toLowerCase(),
+    );
   }
 
   async close(): Promise<void> {
@@ -190,10 +195,15 @@ export class RelayPorts {
     if (endpoint !== undefined) return endpoint;
     const { ids, endpoints } = this.#callees;
     const ports = endpoints.map(({ node, port }) => `${port} (${ids[node]})`).join(", ");
+    const onPort = endpoints.find(({ port }) => address.endsWith(`:${port}`));
+    const why =
+      onPort === undefined
+        ? `the nodes of this run have the ports ${ports}. If your program expects a node there, correct "nodes" or "address"`
+        : `the port is that of ${displayNameOfNodeId(ids[onPort.node] ?? "")}, but the host name is not. Let your program call ${onPort.host}, or make the host name that node's "id"`;
     this.#router.warn(
       from,
       "no node",
-      `${ids[from]} called ${address.slice(0, 100)}, and was refused: the nodes of this run have the ports ${ports}. If your program expects a node there, correct "nodes" or "address".`,
+      `${displayNameOfNodeId(ids[from] ?? "")} called ${address.slice(0, 100)}, and was refused: ${why}.`,
     );
     return undefined;
   }
@@ -204,7 +214,7 @@ export class RelayPorts {
     this.#router.warn(
       from,
       otherProtocolTopic,
-      `${this.#callees.ids[from]} sent something that is neither plain gRPC nor plain HTTP. Raft Lab cannot forward TLS, WebSockets or a protocol of your own.`,
+      `${displayNameOfNodeId(this.#callees.ids[from] ?? "")} sent something that is neither plain gRPC nor plain HTTP. Raft Lab cannot forward TLS, WebSockets or a protocol of your own.`,
     );
   }
 

@@ -1,7 +1,11 @@
 import type { MessageId } from "../../../../trace/index.ts";
+import { fieldsOfMessage } from "../../message-reading/index.ts";
+import { setupName } from "../../setup/index.ts";
 import {
+  displayNameOfNodeId,
   handlerFailureTopic,
   messageBytesLimit,
+  selfCallTopic,
   type WireMessage,
   type WireRouter,
 } from "../../wire.ts";
@@ -41,6 +45,8 @@ export function passToRouter(
     direction === "request" ? [route.from, route.to.node] : [route.to.node, route.from];
   if (direction === "request") route.callees.countCallBy(from);
   if (from === to) {
+    if (direction === "request" && fieldsOfMessage(message.values).numbers.has("term"))
+      warnOfSelfCall(route, message.name);
     message.deliver(undefined);
     return;
   }
@@ -53,12 +59,20 @@ export function passToRouter(
   });
 }
 
+function warnOfSelfCall({ from, callees, router }: CallRoute, name: string): void {
+  router.warn(
+    from,
+    selfCallTopic,
+    `${displayNameOfNodeId(callees.ids[from] ?? "")} sends ${name.slice(0, 100)} to itself, so it may count itself twice. Findings about votes and majorities are therefore only hints. If it does not recognise its own address, correct "address" or "id" in ${setupName}, or give it {peers} in place of {all}.`,
+  );
+}
+
 export function warnOfSize(route: CallRoute, direction: CallDirection, name: string): void {
   const sender = direction === "request" ? route.from : route.to.node;
   route.router.warn(
     sender,
     "too large",
-    `${route.callees.ids[sender]} sent a ${direction} of more than ${messageBytesLimit / 2 ** 20} MB in ${name}. The call was ended.`,
+    `${displayNameOfNodeId(route.callees.ids[sender] ?? "")} sent a ${direction} of more than ${messageBytesLimit / 2 ** 20} MB in ${name}. The call was ended.`,
   );
 }
 
@@ -68,6 +82,6 @@ export function warnOfFailure(route: CallRoute, name: string, failure: string): 
   route.router.warn(
     node,
     handlerFailureTopic(name),
-    `${route.callees.ids[node]} answered ${name} with ${failure.slice(0, 300)}.`,
+    `${displayNameOfNodeId(route.callees.ids[node] ?? "")} answered ${name} with ${failure.slice(0, 300)}.`,
   );
 }

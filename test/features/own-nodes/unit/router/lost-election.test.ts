@@ -30,3 +30,24 @@ test("a later election, a leader, or a request from before the fault gives no hi
   assert.equal(findingAfter(undefined, [2, "2", true]), undefined);
   assert.equal(findingAfter(5, [2, "2", true]), undefined);
 });
+
+test("elections that fail for 20 s give a hint that says who refused whom", () => {
+  const detector = new LostElectionDetector(["1", "2", "3", "4"]);
+  const failElection = (term: number, refuser: string) => {
+    const time = 1000 * term;
+    const sent = { kind: "sent", seq: term, id: term, time, arrival: time } as const;
+    const request = { from: "1", to: refuser, term, lastLogIndex: 0, lastLogTerm: 0 };
+    detector.take({ ...sent, node: "1", message: { kind: "RequestVote", ...request } });
+    for (const from of [refuser, "2"]) {
+      const reply = { from, to: "1", term, voteGranted: from !== refuser };
+      detector.take({ ...sent, node: from, message: { kind: "RequestVoteReply", ...reply } });
+    }
+    detector.look(time, 5000);
+    return detector.finding;
+  };
+  assert.equal(failElection(1, "4"), undefined);
+  assert.equal(failElection(24, "3"), undefined);
+  const finding = failElection(25, "3");
+  assert.equal(finding?.certainty, "likely");
+  assert.match(finding.text, /Most recently, node 3 refused node 1 in term 25$/);
+});

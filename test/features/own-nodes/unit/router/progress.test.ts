@@ -3,6 +3,7 @@ import { test, type TestContext } from "node:test";
 import {
   handlerFailureTopic,
   otherProtocolTopic,
+  selfCallTopic,
 } from "../../../../../src/features/own-nodes/wire.ts";
 import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
 
@@ -162,5 +163,24 @@ test("ok with a newer term does not accept an old bare heartbeat, but ok with th
       nodes.run.history.findings.map(({ rule }) => rule),
       rules,
     );
+  }
+});
+
+test("a leader with too few votes is only a hint once a node has called itself", async (context) => {
+  for (const callsItself of [false, true]) {
+    const nodes = await memoryNodes(context, { ids: ["a", "b", "c", "d"] });
+    if (callsItself) nodes.router.warn(0, selfCallTopic, "a calls itself.");
+    for (const [leader, voter] of [
+      ["a", "b"],
+      ["c", "d"],
+    ] as const)
+      nodes.vote(voter, leader, 1);
+    nodes.heartbeat("a", "b");
+    nodes.heartbeat("c", "d");
+    await nodes.settled();
+    const { selfCall } = await nodes.stop();
+    const certainties = new Set(nodes.run.history.findings.map(({ certainty }) => certainty));
+    assert.deepEqual([...certainties], [callsItself ? "likely" : "proved"]);
+    assert.equal(selfCall, callsItself ? "a calls itself." : undefined);
   }
 });

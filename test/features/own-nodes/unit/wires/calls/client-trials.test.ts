@@ -14,10 +14,11 @@ async function learned(
   context: TestContext,
   receipt: object,
   sends: "first" | "later" | "never",
-  { heartbeatMillis = 20, hangsAtFirstKey = false } = {},
+  { heartbeatMillis = 20, hangsAtFirstKey = false, redirects = 0, losesLeader = false } = {},
 ) {
   const lab = await wiredNodes(context, { files: { "README.md": readme } });
   const data = new Map<string, string>();
+  let requests = 0;
   const verbs = new Set<string>();
   const unsent: (() => Promise<unknown>)[] = [];
   const append = async (value: string) => {
@@ -45,9 +46,11 @@ async function learned(
   await lab.run(
     0,
     createServer(({ url = "" }, response) => {
-      void respond(url).then((body) =>
-        response.writeHead(sends === "never" ? 400 : 200).end(JSON.stringify(body)),
-      );
+      if (requests++ < redirects) response.writeHead(302).end("{}");
+      else
+        void respond(url).then((body) =>
+          response.writeHead(sends === "never" ? 400 : 200).end(JSON.stringify(body)),
+        );
     }),
   );
   await lab.run(
@@ -58,7 +61,10 @@ async function learned(
   );
   await append("first heartbeat");
   const learning = lab.wire.client?.learning ?? assert.fail("no learning");
-  await learning.run({ leader: () => 0, isRaftCall: () => false }, new AbortController().signal);
+  await learning.run(
+    { leader: () => (losesLeader && requests > 0 ? undefined : 0), isRaftCall: () => false },
+    new AbortController().signal,
+  );
   return { ...lab, verbs, reading: learning.summary };
 }
 
@@ -102,6 +108,28 @@ test("if no call writes, there is no client, the routes are named, and none is o
     lab.reading?.lines?.[1],
     '  "write": { "call": "?", "request": { "?": "{value}" } },',
   );
+});
+
+test("a write that is redirected to nowhere is tried again", async (context) => {
+  const lab = await learned(context, { note: "kept" }, "first", { redirects: 1 });
+  assert.deepEqual(lab.wire.client?.operations, ["write", "read"]);
+});
+
+test("if no leader lasts, the summary says so, and does not ask for the write", async (context) => {
+  const { millis } = trialLimits;
+  trialLimits.millis = 300;
+  context.after(() => void (trialLimits.millis = millis));
+  const { reading } = await learned(context, {}, "never", { losesLeader: true });
+  assert.match(reading?.problem ?? "", /No leader lasted/);
+  assert.equal(reading?.lines, undefined);
+});
+
+test("if no trial write is confirmed, the summary says which later writes count", async (context) => {
+  const receipt = { success: false };
+  const lab = await learned(context, receipt, "first");
+  receipt.success = true;
+  assert.equal((await lab.perform(0, write)).kind, "ok");
+  assert.match(lab.reading?.problem ?? "", /A later write counts as confirmed only if/);
 });
 
 function shortenSteps(context: TestContext): void {

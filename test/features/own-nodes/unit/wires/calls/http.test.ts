@@ -257,6 +257,27 @@ test("a node is reached on its second port, and its call to itself is no message
   assert.equal(lab.seen().length, 2);
 });
 
+test("a node's id serves as its host name, and another host name is said to be the trouble", async (context) => {
+  const lab = await wiredNodes(context, {});
+  await lab.run(1, voter());
+  assert.equal(await post(lab.proxy(0), `http://node2:${lab.port(1)}/vote`), granted);
+  await post(lab.proxy(0), `http://node3:${lab.port(1)}/vote`);
+  assert.equal(lab.seen().length, 2);
+  assert.match(lab.warnings.join(), /the port is that of node2, but the host name is not/);
+});
+
+test("a program in Node.js that sends a request with a term to itself is told so", async (context) => {
+  const nodes = [0, 1, 2].map(() => ({ command: ["node", "raft.js"], environment: {} }));
+  const lab = await wiredNodes(context, { nodes });
+  await lab.run(0, voter());
+  const script = `for (const [path, body] of [["put", "{}"], ["vote", '{"term":1}']])
+    await fetch("http://127.0.0.1:${lab.port(0)}/" + path, { method: "POST", body });`;
+  const env = { ...process.env, ...lab.nodeAt(0).environment };
+  await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script], { env });
+  assert.match(lab.warnings.join(), /^node1 sends \S*vote to itself/);
+  assert.deepEqual(lab.seen(), []);
+});
+
 test("a node that listens only on IPv6 is reached", async (context) => {
   const addresses = Object.values(networkInterfaces()).flat();
   if (!addresses.some((each) => each?.address === "::1"))

@@ -241,7 +241,7 @@ export class DiagnosisBuilder {
       repeats: 0,
       places: locationsOf(mistake),
     };
-    return { ...unknown, cause, lastEvents: [] };
+    return { ...unknown, cause };
   }
 }
 
@@ -307,7 +307,10 @@ function diagnosisOf(
   if (cause !== undefined) {
     return { ...known, cause: causeOf(cause, test), seq: cause.at.seq + 1, lastEvents: [] };
   }
-  const lastEvents = [...events.sentences, ...test.lastQuotes];
+  const ofCommand = test.findings
+    .filter(({ rule }) => rule === "command-is-agreed-on")
+    .map(({ text, parts }) => `at the end, ${parts?.fact ?? text}`);
+  const lastEvents = [...events.sentences, ...ofCommand, ...test.lastQuotes];
   const effect = test.findings.find((each) => each.certainty === "proved" && isOnlySymptom(each));
   const seq = effect === undefined ? lastMoment : effect.at.seq + 1;
   return { ...known, cause: null, seq, lastEvents };

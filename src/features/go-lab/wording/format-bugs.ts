@@ -54,7 +54,7 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly reasons: readonly string[];
   /** What is not certain about it; empty if nothing. */
   readonly doubt: string;
-  /** The tester's complaint, an earlier mistake, the other failures of its line, and why a broken rule matters. */
+  /** How the test ended, an earlier mistake, the other failures of its line, and why a broken rule matters. */
   readonly remarks: readonly string[];
   /** Who has found it, how often, and its seed. */
   readonly foundBy: string;
@@ -97,6 +97,7 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
     doubt,
     remarks: [
       ...complaint,
+      ...lastEventTexts(bug),
       ...earlierTexts(bug, listed, t),
       ...otherFailureTexts(item, t),
       ...riskTexts(item, t),
@@ -177,6 +178,15 @@ function doubtText(bug: LabBug, t: Translate): string {
     return t("This run is not shortened or diagnosed yet.");
   if (!hasObservedFact(bug.cause)) return t("The cause is not known.");
   return bug.cause?.isHint === true ? t("The cause is not certain.") : "";
+}
+
+/** Enough for the last state of five nodes, of the command, and of the leader's variables. */
+const maxLastEvents = 7;
+
+/** If no rule explains a failed test, how it has ended is all that the student can start from. */
+function lastEventTexts({ kind, cause, failure: { diagnosis } }: LabBug): readonly string[] {
+  if (kind !== "course" || hasObservedFact(cause) || diagnosis.service !== undefined) return [];
+  return diagnosis.lastEvents.slice(-maxLastEvents).map(asSentence);
 }
 
 /** Another mistake or a hint that came first in the same run, unless the list has it already. */

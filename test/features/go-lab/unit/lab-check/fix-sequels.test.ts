@@ -125,3 +125,13 @@ test("the result names what the check has left unfinished", () => {
     /Not finished: the diagnosis of a failure in TestA3A and the run in real time that decides TestB3B\./,
   );
 });
+
+test("a failure without a known cause shows how its run has ended", () => {
+  const check = checkOf([b], always(b, null));
+  const lastEvents = ["at the end, node 0 is down"];
+  const failures = check.failures.map((each) => ({
+    ...each,
+    diagnosis: { ...each.diagnosis, lastEvents },
+  }));
+  assert.match(textOf({ ...check, failures }), /not known\.\n +At the end, node 0 is down\.\n/);
+});

@@ -175,7 +175,9 @@ for (const [bug, kind, rule] of [
     const ending = kind === "panic" ? [diagnosis.complaint] : [];
     const violation = { kind, steps: [...formatRoundSteps(round.trace), ...ending] };
     const told = withMistakeAndLogs({ ...diagnosis, harm: violation }, round.trace, undefined);
-    assert.deepEqual(diagnosis.harm.steps, told.harm?.steps);
+    // It also shows where the indexes of a panic were set.
+    const steps = diagnosis.harm.steps.filter((step) => !/^Node \d sets .* at raft\.go/.test(step));
+    assert.deepEqual(steps, told.harm?.steps);
     const rules = [diagnosis.cause?.check, diagnosis.earlier?.check];
     assert(rule === undefined || rules.includes(rule), rules.join());
   });

@@ -41,7 +41,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   ],
   "wrong-prev-term-and-a-template-request": [
     "TestBasicAgree2B",
-    /PrevLogTerm -1, but that entry is of term 1$/,
+    /PrevLogTerm -1, but that entry is of term 1; at that moment, [^;]*; it had .* in Start$/,
     /^send: args := AppendEntriesArgs/,
   ],
   "wrong-forgets-the-snapshot-at-start": [

@@ -243,10 +243,10 @@ test("two votes in a term lead to the line that cleared the first", async () => 
     "one-vote-per-term",
     "TestManyElections2A",
   );
-  assert(
-    locations.includes("set votedFor to -1 at raft, in RequestVote: rf.forget()"),
-    locations.join("\n"),
-  );
+  assert.deepEqual(locations.slice(0, 2), [
+    "set votedFor to -1 at raft, in forget: func (rf *Raft) forget() { rf.votedFor = -1 }",
+    "called from raft, in RequestVote: rf.forget()",
+  ]);
 });
 
 test("an unsaved vote leads to the line that noted it", async () => {

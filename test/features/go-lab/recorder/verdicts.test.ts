@@ -146,7 +146,7 @@ const scripted: Readonly<Record<string, readonly [script: string, text: RegExp, 
   ],
   "wrong-deposed-leader-sends-again": [
     "N3wS1aP1wS1cHp500",
-    /it does not check that it still leads/,
+    /its role was follower, .* It must check that it still leads/,
     "send: args := AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.termAt(prev), entries, rf.commitIndex}",
   ],
 };

@@ -45,7 +45,7 @@ export function isBuilt({ kind }: ProjectFile, { target }: Pick<DeclaredStart, "
 }
 
 /** The lines of a file that may hold a command. Each command is on one line, as a shell has it. */
-export function commandLinesOf(file: ProjectFile): readonly string[] {
+export function shellLinesOf(file: ProjectFile): readonly string[] {
   if (isComposeFile(file))
     return composeServicesIn(file).flatMap(({ command }) => shortLinesOf(command));
   return shortLinesOf(file.text.replaceAll(/\\\r?\n/g, " ")).map(withoutListSyntax);
@@ -58,7 +58,7 @@ function withoutListSyntax(line: string): string {
 }
 
 function commandsIn(file: ProjectFile): readonly string[] {
-  if (isComposeFile(file)) return commandLinesOf(file);
+  if (isComposeFile(file)) return shellLinesOf(file);
   const name = posix.basename(file.path);
   const start =
     name === "package.json"
@@ -67,7 +67,7 @@ function commandsIn(file: ProjectFile): readonly string[] {
         ? /^\s*(?:CMD|ENTRYPOINT) (.+)/g
         : undefined;
   if (start === undefined) return [];
-  return commandLinesOf(file).flatMap((line) =>
+  return shellLinesOf(file).flatMap((line) =>
     Array.from(line.matchAll(start), ([, command = ""]) => command),
   );
 }

@@ -8,7 +8,7 @@ import {
   type ProgramParameter,
 } from "./declared-parameters.ts";
 import { isConfiguredByVariables } from "./compose-variables.ts";
-import { commandLinesOf } from "./declared-starts.ts";
+import { shellLinesOf } from "./declared-starts.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import type { ProjectFile } from "./project-files.ts";
 
@@ -104,7 +104,7 @@ function examplesIn(
   const isDeclared = (word: string) =>
     flags.some((flag) => bare(flag.name) === bare(word.split("=")[0] ?? ""));
   const examples: (readonly string[])[] = [];
-  for (const line of commandLinesOf(file)) {
+  for (const line of shellLinesOf(file)) {
     if (!line.includes(name) && !/\.\/|go run|usage:/i.test(line)) continue;
     for (const command of line.split(/`| [#&|>(]| \/\/| 2>|; /)) {
       const joined = command.replaceAll(/<[\w .,:-]{1,40}>/g, (found) =>

@@ -10,13 +10,13 @@
 import { chmod, cp, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
-import { extensionPage } from "./tools/extension-page.mjs";
-import { repositoryUrl } from "./tools/repository-url.mjs";
-import { labFolder, prepareLab } from "./tools/lab-folder.mjs";
-import { buildLibrary } from "./tools/library.ts";
-import { noticesFor, packagesOf } from "./tools/notices.mjs";
-import { watchBuilds } from "./tools/watch-builds.ts";
-import { webPage } from "./tools/web-page.ts";
+import { extensionPage } from "./tools/build/extension-page.mjs";
+import { repositoryUrl } from "./tools/build/repository-url.mjs";
+import { labFolder, prepareLab } from "./tools/start/lab-folder.mjs";
+import { buildLibrary } from "./tools/build/library.ts";
+import { noticesFor, packagesOf } from "./tools/build/notices.mjs";
+import { watchBuilds } from "./tools/build/watch-builds.ts";
+import { webPage } from "./tools/build/web-page.ts";
 
 const root = import.meta.dirname;
 
@@ -25,13 +25,13 @@ const root = import.meta.dirname;
  * entry.
  */
 const bundles: Readonly<Record<string, string>> = {
-  extension: "src/hosts/vscode/extension.ts",
-  features: "src/hosts/vscode/features.ts",
-  logs: "src/hosts/vscode/logs/logs-entry.ts",
-  worker: "src/hosts/vscode/worker.ts",
+  extension: "src/extension.ts",
+  features: "src/entries/vscode/features.ts",
+  logs: "src/entries/vscode/logs-entry.ts",
+  worker: "src/entries/vscode/worker.ts",
   "language-client": "src/hosts/vscode/logs/node/language-client-entry.ts",
-  "language-server": "src/hosts/language-server/server.ts",
-  "raft-lab": "src/hosts/cli/main.ts",
+  "language-server": "src/entries/language-server/server.ts",
+  "raft-lab": "src/entries/cli/main.ts",
 };
 
 /** Turns the dynamic import of another bundle's entry into a load of that bundle. */
@@ -144,7 +144,7 @@ async function watchExtension(): Promise<void> {
 
 /** The extension's bundles stay: npm builds the command when it links it, while VS Code may be using them. */
 async function buildCommand(): Promise<void> {
-  await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/hosts/cli/main.ts" })));
+  await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/entries/cli/main.ts" })));
   await buildWebPage();
   await printSizes();
 }

@@ -5,7 +5,7 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runQuietly } from "../tools/npm.mjs";
+import { runQuietly } from "../tools/setup/npm.mjs";
 import { median } from "./median.ts";
 
 const starts = 3;

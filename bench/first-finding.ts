@@ -25,7 +25,7 @@ const megabytes = Number(process.argv[2] ?? 49);
 const rounds = Number(process.argv[3] ?? 3);
 const goal = 1_000;
 const languageId = "raft-output";
-const serverFile = join(import.meta.dirname, "../src/hosts/language-server/server.ts");
+const serverFile = join(import.meta.dirname, "../src/entries/language-server/server.ts");
 
 const text = logOf(megabytes * 1e6);
 // An editor knows where its lines begin, so finding them is not measured.

@@ -16,9 +16,9 @@ import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
-import { launchChromium } from "../tools/chromium.mjs";
+import { launchChromium } from "../tools/setup/chromium.mjs";
 import { figuresLine } from "../tools/fuzz/figures.ts";
-import { webPage } from "../tools/web-page.ts";
+import { webPage } from "../tools/build/web-page.ts";
 import { median } from "./median.ts";
 
 declare global {

@@ -1,6 +1,6 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { runQuietly } from "../tools/npm.mjs";
+import { runQuietly } from "../tools/setup/npm.mjs";
 
 const root = join(import.meta.dirname, "..");
 

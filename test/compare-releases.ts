@@ -8,7 +8,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { runCommandLine } from "../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../src/entries/cli/command-line.ts";
 import { listFoldersRecursively } from "../src/hosts/cli/folders.ts";
 
 const root = join(import.meta.dirname, "..");

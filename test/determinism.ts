@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { figuresLine } from "../tools/fuzz/figures.ts";
-import { installNode } from "../tools/node-package.mjs";
-import { root, runQuietly } from "../tools/npm.mjs";
+import { installNode } from "../tools/setup/node-package.mjs";
+import { root, runQuietly } from "../tools/setup/npm.mjs";
 
 /** The version of Node in the oldest VS Code that we support. */
 const otherNode = "20.20.2";

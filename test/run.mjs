@@ -12,7 +12,7 @@
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { bootstrap } from "../tools/bootstrap.mjs";
+import { bootstrap } from "../tools/setup/bootstrap.mjs";
 import { chooseStages, notCovered } from "./runner/choose-stages.mjs";
 import { describeUnmetNeed, programNames, programOf } from "./runner/needs.mjs";
 import { runStage } from "./runner/run-stage.mjs";

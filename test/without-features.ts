@@ -1,6 +1,6 @@
 /**
  * Shows that the features can be removed. In a copy of the project, this deletes src/features, its tests, and its
- * lines in the hosts' lists. Then it checks the types, builds the extension, and runs the main path in VS Code.
+ * lines in the entry points. Then it checks the types, builds the extension, and runs the main path in VS Code.
  */
 import { execFileSync } from "node:child_process";
 import {
@@ -14,14 +14,13 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, sep } from "node:path";
-import { root } from "../tools/npm.mjs";
-import { featureLists } from "./unit/layer-table.ts";
+import { root } from "../tools/setup/npm.mjs";
 
 const linked = ["node_modules", ".vscode-test"];
 const notCopied = [".git", "dist", "out", "lab", ...linked];
 const featureFolders = ["src/features", "test/features"];
 /** They name the entries of the features' pages. */
-const buildLists = ["build.ts", "tools/web-page.ts"];
+const buildLists = ["build.ts", "tools/build/web-page.ts"];
 
 const copy = mkdtempSync(join(tmpdir(), "raft-lab-without-features-"));
 try {
@@ -38,7 +37,7 @@ try {
   );
   for (const path of [...featureFolders, ...deleted])
     rmSync(join(copy, path), { recursive: true, force: true });
-  for (const list of [...featureLists.map((path) => `src/${path}`), ...buildLists]) {
+  for (const list of ["src/extension.ts", ...filesIn("src/entries"), ...buildLists]) {
     writeFileSync(join(copy, list), withoutFeatureLines(read(list)));
   }
 

@@ -26,7 +26,7 @@ jobs:
         with:
           node-version: 24
       - run: npm ci --ignore-scripts
-      - run: node tools/page.ts
+      - run: node tools/build/page.ts
       - name: Put the page at the site's address, and under its own name
         run: |
           mkdir site

@@ -4,7 +4,7 @@
 // - A `Host`, which asks the user and shows messages: `ui/host.ts` in both.
 // - A subclass of `Panel`, which opens the page, posts updates and passes on requests: `window/panel.ts` in both.
 // - The global `acquireVsCodeApi`, the page's end of that connection: VS Code's webview; `ui/page-frame.ts`.
-// - The page's HTML, with script, styles and codicons: `ui/panel-html.ts`; `tools/web-page.ts`.
+// - The page's HTML, with script, styles and codicons: `ui/panel-html.ts`; `tools/build/web-page.ts`.
 // - The theme, as `--vscode-*` variables: VS Code's own; `media/web/theme.css`.
 // - Context menus and keys: `package.json`; `menus/`.
 //

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { runQuietly } from "../../tools/npm.mjs";
+import { runQuietly } from "../../tools/setup/npm.mjs";
 import { customPuzzle } from "../features/teaching/support/practice-class.ts";
 import { until } from "../support/until.ts";
 import { engines } from "./engines.ts";

@@ -59,7 +59,7 @@ export class WebDriver {
   static async start({ driver, capabilities }: Engine, home: string): Promise<WebDriver> {
     const port = await freePort();
     // The guard ends the screen, the driver and the browser when its input closes, also if we are killed.
-    const guard = join(import.meta.dirname, "../../tools/guard.mjs");
+    const guard = join(import.meta.dirname, "../../tools/start/guard.mjs");
     const screen = ["xvfb-run", "--auto-servernum", "--server-args=-screen 0 1400x1000x24"];
     const child = spawn(process.execPath, [guard, ...screen, driver, `--port=${port}`], {
       detached: true,

@@ -13,7 +13,7 @@ import type { Checklist } from "../../src/features/teaching/pages/checklist/inde
 import type { MarksUpdate } from "../../src/features/teaching/pages/marks/index.ts";
 import type { PageExportRequest, PanelUpdate } from "../../src/views/panel/index.ts";
 import type { PracticeUpdate } from "../../src/features/teaching/pages/practice/index.ts";
-import { launchChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/setup/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
 import { themeVariables, type PreviewTheme } from "./themes.ts";
 

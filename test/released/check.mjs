@@ -5,7 +5,7 @@
 import { execFile } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { nodeForTools } from "../../tools/bootstrap.mjs";
+import { nodeForTools } from "../../tools/setup/bootstrap.mjs";
 import { builtCommand } from "./built-command.mjs";
 
 /** The folders of each release. They are listed here, so that a missing folder is a failure. */

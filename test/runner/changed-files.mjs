@@ -1,4 +1,4 @@
-import { root, runQuietly } from "../../tools/npm.mjs";
+import { root, runQuietly } from "../../tools/setup/npm.mjs";
 
 /**
  * @typedef {object} Change

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { root } from "../../tools/npm.mjs";
+import { root } from "../../tools/setup/npm.mjs";
 import { shardsOf, unitTests } from "./test-files.mjs";
 import { relatedTests } from "./related-tests.mjs";
 

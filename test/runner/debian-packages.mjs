@@ -1,5 +1,5 @@
 /** Prints the Debian packages that the stages of a set need. .ci/run installs them. */
-import { programs } from "../../tools/programs.mjs";
+import { programs } from "../../tools/setup/programs.mjs";
 import { chooseStages } from "./choose-stages.mjs";
 
 /** @type {readonly string[]} */

@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { setPriority } from "node:os";
 import { delimiter, dirname } from "node:path";
 import { createInterface } from "node:readline";
-import { cleanEnvironment, compileCache, root } from "../../tools/npm.mjs";
-import { lowPriority, setSessionPriority } from "../../tools/priority.mjs";
+import { cleanEnvironment, compileCache, root } from "../../tools/setup/npm.mjs";
+import { lowPriority, setSessionPriority } from "../../tools/setup/priority.mjs";
 
 /**
  * Runs one process of a stage. A computing stage has a low priority. Its output is printed at its end, as is that

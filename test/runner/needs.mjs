@@ -1,9 +1,9 @@
 /** Looks for the programs that stages need. It fetches only packages of npm, each once. */
-import { programs, whyMissing } from "../../tools/programs.mjs";
-import { prepareServer } from "../../tools/vscode-server.mjs";
-import { nodeForWindows } from "../../tools/wine.mjs";
+import { programs, whyMissing } from "../../tools/setup/programs.mjs";
+import { prepareServer } from "../../tools/start/vscode-server.mjs";
+import { nodeForWindows } from "../../tools/testing/wine.mjs";
 
-/** @typedef {import("../../tools/programs.mjs").ProgramName | "server newest" | "server 1.100"} Need */
+/** @typedef {import("../../tools/setup/programs.mjs").ProgramName | "server newest" | "server 1.100"} Need */
 
 /** The names that `--without` takes. */
 export const programNames = [...Object.keys(programs), "server"];

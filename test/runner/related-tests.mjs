@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { root } from "../../tools/npm.mjs";
+import { root } from "../../tools/setup/npm.mjs";
 import { testsAt, unitFolderOf } from "./test-files.mjs";
 
 /** These tests read the whole source or all documents, so any change can break them. */

@@ -1,4 +1,4 @@
-import { isTapComplete, testsInTap } from "../../tools/tap.mjs";
+import { isTapComplete, testsInTap } from "../../tools/testing/tap.mjs";
 
 /**
  * @typedef {{ title: string, millis: number }} TestTime

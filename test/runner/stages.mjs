@@ -133,7 +133,7 @@ export const forAll = [
     name: "start",
     kind: "exclusive",
     isMainPath: true,
-    parameters: ["tools/start.mjs", "--check"],
+    parameters: ["tools/start/start.mjs", "--check"],
     needs: ["chromium", "server newest"],
     after: ["build"],
   },
@@ -150,7 +150,7 @@ export const forRelease = [
   whole(nodeTests("series", "timed", testsWithSeries, [oneByOne])),
   seeds("seeds:1000", 1, 1000),
   whole(nodeTests("environments:20", "timed", testsAt("environments"))),
-  { name: "package", kind: "exclusive", parameters: ["tools/package.mjs"], after: ["build"] },
+  { name: "package", kind: "exclusive", parameters: ["tools/build/package.mjs"], after: ["build"] },
   {
     ...inVsCode("packaged", "newest", ["--vsix"]),
     report: "vsix.json",
@@ -176,7 +176,7 @@ export const forRelease = [
   {
     name: "windows",
     kind: "timed",
-    parameters: ["tools/windows.mjs"],
+    parameters: ["tools/testing/windows.mjs"],
     report: "windows.json",
     needs: ["wine"],
   },
@@ -313,7 +313,7 @@ function seeds(name, first, last) {
  * Tests that drive a VS Code from outside.
  *
  * @param {string} name
- * @param {import("../../tools/vscode-server.mjs").VersionName} version
+ * @param {import("../../tools/start/vscode-server.mjs").VersionName} version
  * @param {readonly string[]} files
  * @param {readonly Need[]} [needs] beside the window
  * @returns {Stage}
@@ -333,7 +333,7 @@ function journey(name, version, files, needs = []) {
  * Tests that run inside a VS Code.
  *
  * @param {string} name
- * @param {import("../../tools/vscode-server.mjs").VersionName} version
+ * @param {import("../../tools/start/vscode-server.mjs").VersionName} version
  * @param {readonly string[]} flags
  * @param {readonly Need[]} [needs] beside the window
  * @returns {Stage}

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { root } from "../../tools/npm.mjs";
+import { root } from "../../tools/setup/npm.mjs";
 
 /**
  * @typedef {import("./stage-verdict.mjs").Verdict & { name: string, began: number, seconds: number }} Outcome

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { root } from "../../tools/npm.mjs";
+import { root } from "../../tools/setup/npm.mjs";
 
 /** The folders below a `unit` folder whose tests wait for disks, sockets, processes and clocks. */
 const runtime = [

@@ -9,7 +9,7 @@ const isBuilt = process.env["RAFT_LAB_BUILT"] === "1";
 const root = join(import.meta.dirname, "../..");
 
 /** The command `raft-lab`. */
-export const commandFile = join(root, isBuilt ? "dist/raft-lab.cjs" : "src/hosts/cli/main.ts");
+export const commandFile = join(root, isBuilt ? "dist/raft-lab.cjs" : "src/entries/cli/main.ts");
 
 /** The module of the extension's threads. */
-export const workerFile = join(root, isBuilt ? "dist/worker.cjs" : "src/hosts/vscode/worker.ts");
+export const workerFile = join(root, isBuilt ? "dist/worker.cjs" : "src/entries/vscode/worker.ts");

@@ -1,5 +1,5 @@
 import { after } from "node:test";
-import { versionNamed } from "../../tools/vscode-server.mjs";
+import { versionNamed } from "../../tools/start/vscode-server.mjs";
 import { WindowPool } from "./window-pool.ts";
 import { Workbench, type WorkbenchOptions } from "./workbench.ts";
 

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
 import type { TestContext } from "node:test";
-import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../src/entries/cli/command-line.ts";
 
 /** A line of one of three nodes of Vault. Most such lines do not name their node. */
 export interface VaultLine {

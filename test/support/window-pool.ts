@@ -2,15 +2,15 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BrowserContext, Page, ViewportSize } from "playwright-core";
-import { launchChromiumWithProfile } from "../../tools/chromium.mjs";
-import { withLaptopFileEvents } from "../../tools/file-events.mjs";
+import { launchChromiumWithProfile } from "../../tools/setup/chromium.mjs";
+import { withLaptopFileEvents } from "../../tools/testing/file-events.mjs";
 import {
   installExtension,
   prepareServer,
   startServer,
   type RunningServer,
   type VersionName,
-} from "../../tools/vscode-server.mjs";
+} from "../../tools/start/vscode-server.mjs";
 import { recordContexts } from "./window-contexts.ts";
 import { keepStill } from "./still-window.ts";
 

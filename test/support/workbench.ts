@@ -8,7 +8,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import type { Frame, Locator, Page } from "playwright-core";
-import { quietSettings, type VersionName } from "../../tools/vscode-server.mjs";
+import { quietSettings, type VersionName } from "../../tools/start/vscode-server.mjs";
 import { runsFewerCases } from "./case-count.ts";
 import {
   answerInput,

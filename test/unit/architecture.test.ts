@@ -5,14 +5,14 @@ import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
 import { visibleNamesIn } from "../support/visible-names.ts";
 import { groupBy } from "../../src/platform/index.ts";
-import { featureLists, layerTable } from "./layer-table.ts";
+import { layerTable } from "./layer-table.ts";
 
 const root = join(import.meta.dirname, "../..");
 const layers = new Map(layerTable.map((layer) => [layer.folder, layer]));
 
 /** The innermost layer that holds this path under src. */
 function layerOf(path: string): string {
-  return [...layers.keys()].findLast((folder) => path.startsWith(`${folder}/`)) ?? "";
+  return [...layers.keys()].findLast((folder) => `${path}/`.startsWith(`${folder}/`)) ?? "";
 }
 
 function featureOf(path: string): string | undefined {
@@ -57,8 +57,8 @@ test("there are files to look at", () => {
   assert(files.every(({ text }) => text.length > 0));
 });
 
-test("every folder under src has its place in the layers, and src has at most twelve", () => {
-  assert(visibleNamesIn(src).length <= 12);
+test("every folder under src has its place in the layers, and src has at most fourteen names", () => {
+  assert(visibleNamesIn(src).length <= 14);
   for (const { path, folder } of files)
     assert(layers.has(folder), `${path} has no layer in layer-table.ts`);
   for (const folder of layers.keys()) {
@@ -73,18 +73,14 @@ function wrongImportsIn(file: SourceFile): readonly string[] {
     const other = layerOf(resolved);
     if (other === folder) return [];
     const feature = featureOf(resolved);
-    if (feature !== undefined && feature !== featureOf(path)) {
-      if (featureLists.includes(path)) return [];
-      if (featureOf(path) === undefined)
-        return [`${path} imports ${feature}, but is no host's list`];
-      if (resolved !== `features/${feature}/index.ts`)
-        return [`${path} reaches into ${feature} past its index`];
-    }
+    const isOfOtherFeature = feature !== undefined && feature !== (featureOf(path) ?? feature);
+    if (isOfOtherFeature && resolved !== `features/${feature}/index.ts`)
+      return [`${path} reaches into ${feature} past its index`];
     if (!mayImport(folder, other)) {
       return [`${path} imports ${resolved}: layer-table.ts does not let ${folder} import ${other}`];
     }
-    // A host has no index: it would load all of the host at activation.
-    if (other.startsWith("hosts/")) return [];
+    // A host, its entries and a feature's part of it have no index: it would load everything at activation.
+    if (/^hosts\/|^entries$|\/(?:cli|vscode|web)$/.test(other)) return [];
     // Parts of a folder that need Node or a page are in their own folder, with their own index.
     return resolved.endsWith("/index.ts") ? [] : [`${path} reaches into ${other} past its index`];
   });
@@ -108,16 +104,14 @@ function importing(path: string, target: string): SourceFile {
   return { path, folder: layerOf(path), text: `import "${up}${target}";` };
 }
 
-test("outside the features, only a host's list may import one", () => {
+test("outside the features, only an entry may import one", () => {
   const faults = (path: string) =>
     wrongImportsIn(importing(path, "features/go-lab/index.ts")).join();
-  assert.equal(faults("hosts/cli/features.ts"), "");
-  assert.match(faults("hosts/cli/page.ts"), /is no host's list/);
-  assert.match(faults("views/panel/main.ts"), /is no host's list/);
-  const importers = files.filter(
-    (file) => !featureOf(file.path) && importedBy(file).some(featureOf),
-  );
-  assert.deepEqual(importers.map(({ path }) => path).toSorted(), featureLists);
+  assert.equal(faults("entries/cli/features.ts"), "");
+  for (const { folder } of layerTable.filter(
+    (layer) => !/^(?:features|entries|extension)/.test(layer.folder),
+  ))
+    assert.match(faults(`${folder}/planted.ts`), /does not let/);
 });
 
 test("a feature may use another only through the index at its top, and never in a circle", () => {
@@ -184,8 +178,6 @@ function circleOfFolders(all: readonly SourceFile[]): readonly string[] | undefi
   const targets = new Map<string, string[]>();
   for (const file of all) {
     for (const target of importedBy(file)) {
-      // A feature builds on its host, and the host's list names the feature.
-      if (featureLists.includes(file.path) && featureOf(target) !== undefined) continue;
       const [own, others] = [foldersOf(file.path), foldersOf(target)];
       const depth = own.findIndex((folder, at) => folder !== others[at]);
       const [from, to] = [own[depth], others[depth]];
@@ -324,6 +316,7 @@ const withFiles = [
   "features/teaching/checklist",
   "features/teaching/marking",
   "features/teaching/report",
+  "entries",
   "hosts/cli",
   "hosts/language-server",
   "hosts/vscode",

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { rules } from "../../src/raft/index.ts";
 import { bugs } from "../sabotage/bugs.ts";
-import { namedPrograms } from "../../tools/named-programs.mjs";
+import { namedPrograms } from "../../tools/testing/named-programs.mjs";
 import { book } from "../../src/rules/index.ts";
 
 // The documents name files, headings, scenarios, rules and commands. All of them must exist.

@@ -1,5 +1,5 @@
 export interface Layer {
-  /** The folder under src. A folder inside another one comes after it. */
+  /** The folder or file under src. A folder inside another one comes after it. */
   readonly folder: string;
   readonly job: string;
   /** The layers that it may import. A name includes the layers inside its folder. */
@@ -533,16 +533,20 @@ const featureLayers: readonly Layer[] = [
   },
 ];
 
-/** Who may import whom, from the bottom up. architecture.test.ts fails when the code breaks this table. */
-export const layerTable = [...mainLayers, ...featureLayers];
-
-/** The only files outside src/features that import a feature. The extension has one for each bundle. */
-export const featureLists = [
-  "hosts/cli/features.ts",
-  "hosts/language-server/server.ts",
-  "hosts/vscode/extension.ts",
-  "hosts/vscode/features.ts",
-  "hosts/vscode/logs/logs-entry.ts",
-  "hosts/vscode/worker.ts",
-  "hosts/web/main.ts",
+const entryLayers: readonly Layer[] = [
+  {
+    folder: "entries",
+    job: "the entry points, which join each host with its features",
+    imports: [...forWindow, "hosts", "features"],
+    packages: ["node", "vscode", "vscode-languageserver"],
+  },
+  {
+    folder: "extension.ts",
+    job: "activates the extension",
+    imports: ["trace", "commands", "hosts/vscode", "features", "entries"],
+    packages: ["vscode"],
+  },
 ];
+
+/** Who may import whom, from the bottom up. architecture.test.ts fails when the code breaks this table. */
+export const layerTable = [...mainLayers, ...featureLayers, ...entryLayers];

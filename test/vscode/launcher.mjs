@@ -13,13 +13,13 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { launchChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/setup/chromium.mjs";
 import {
   installExtension,
   quietSettings,
   startServer,
   versionNamed,
-} from "../../tools/vscode-server.mjs";
+} from "../../tools/start/vscode-server.mjs";
 import { serveWindowRequests } from "./window.mjs";
 import { recordContexts } from "../support/window-contexts.ts";
 import { keepStill, plainEditorSettings } from "../support/still-window.ts";

@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { runTests } from "@vscode/test-electron";
-import { versionNamed, versions } from "../../tools/vscode-server.mjs";
+import { versionNamed, versions } from "../../tools/start/vscode-server.mjs";
 
 const root = join(import.meta.dirname, "..", "..");
 

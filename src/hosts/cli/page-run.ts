@@ -1,14 +1,15 @@
 import { errorName } from "../../cluster/index.ts";
 import type { Run } from "../../run/index.ts";
 import { mayHoldRunAt, openRun } from "../../sources/saved/index.ts";
+import type { CliFeature } from "./cli-feature.ts";
 import { fail, formatReadError, UsageError, warnAboutFile } from "./failure.ts";
-import { cliFeatures } from "./features.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** The run for a page: that of one saved run, report or page, or that of logs. A number is the exit code. */
 export async function loadRunForPage(
   paths: readonly string[],
   terminal: Terminal,
+  features: readonly CliFeature[],
 ): Promise<Run | number> {
   for (const path of paths) {
     if (!(await mayHoldRunAt(path))) continue;
@@ -16,7 +17,7 @@ export async function loadRunForPage(
       throw new UsageError(`a page can contain only one run: name ${path} alone`);
     return await savedRunAt(path, terminal);
   }
-  const load = cliFeatures.find((feature) => feature.loadLogsForPage)?.loadLogsForPage;
+  const load = features.find((feature) => feature.loadLogsForPage)?.loadLogsForPage;
   if (load === undefined) throw new UsageError("this build of Raft Lab cannot play logs");
   return await load(paths, terminal);
 }

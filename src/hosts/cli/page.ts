@@ -15,8 +15,8 @@ import {
 } from "../../sources/saved/index.ts";
 import { exportPrivacyNotice } from "../../views/wording/index.ts";
 import { inEnglish } from "../../views/wording/sentences/index.ts";
+import type { CliFeature } from "./cli-feature.ts";
 import { fail, UsageError } from "./failure.ts";
-import { cliFeatures } from "./features.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { loadRunForPage } from "./page-run.ts";
 import { subcommand, type ParsedArguments } from "./subcommand.ts";
@@ -45,11 +45,19 @@ const options = {
   force: { type: "boolean", default: false },
 } as const;
 
-export const pageSubcommand = subcommand({ name: "page", options, help, run: page });
+export function pageSubcommand(features: readonly CliFeature[]) {
+  return subcommand({
+    name: "page",
+    options,
+    help,
+    run: (parsed, terminal) => page(parsed, terminal, features),
+  });
+}
 
 async function page(
   { values: { out, task, force: isForced }, positionals }: ParsedArguments<typeof options>,
   terminal: Terminal,
+  features: readonly CliFeature[],
 ): Promise<number> {
   if (out === undefined) throw new UsageError("name the file to write: --out raft-lab.html");
   if (!isNamedAsPage(out)) throw new UsageError("the name after --out must end with .html");
@@ -64,8 +72,9 @@ async function page(
       `${plainPageName} is missing beside this program. Install Raft Lab again`,
     );
   }
-  const course = task === undefined ? undefined : await loadCourse(task, terminal);
-  const run = positionals.length === 0 ? undefined : await loadRunForPage(positionals, terminal);
+  const course = task === undefined ? undefined : await loadCourse(task, terminal, features);
+  const run =
+    positionals.length === 0 ? undefined : await loadRunForPage(positionals, terminal, features);
   if (typeof run === "number") return run;
   const content: PageContent = { run: run && announced(run, terminal), course };
   try {
@@ -81,8 +90,12 @@ async function page(
   }
 }
 
-function loadCourse(task: string, terminal: Terminal): Promise<PageContent["course"]> {
-  const load = cliFeatures.find((feature) => feature.loadTaskFilesForPage)?.loadTaskFilesForPage;
+function loadCourse(
+  task: string,
+  terminal: Terminal,
+  features: readonly CliFeature[],
+): Promise<PageContent["course"]> {
+  const load = features.find((feature) => feature.loadTaskFilesForPage)?.loadTaskFilesForPage;
   if (load === undefined) throw new UsageError("this build of Raft Lab cannot read tasks");
   return load(task, terminal);
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join, sep } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 
 // Folders as users really have them, with files that a browser, a zip program, PowerShell or a typing
 // error has changed.

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { chmod, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 import { saveRunToOutFile } from "../../../src/hosts/cli/save-run-file.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 import { folderWith } from "../../features/teaching/support/class-fixtures.ts";

@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 import { folderFor } from "../../unit/sources/live/folders.ts";
 
 // All commands find logs in the same way, and say what they have read.

@@ -4,7 +4,7 @@ import { join, sep } from "node:path";
 import { visibleNamesIn } from "../../support/visible-names.ts";
 import { runCommandOnFiles } from "../../support/vault-logs.ts";
 import { test } from "node:test";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 
 // Logs that were once read wrongly, one of each kind. In each folder, `expected.txt` tells what went wrong and
 // what is right. `index.tsv` has the command, and what it must and must not print. A case may have several rows.

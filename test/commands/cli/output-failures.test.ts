@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { parse } from "jsonc-parser";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 import { folderWith, fullMarks, prefixed } from "../../features/teaching/support/class-fixtures.ts";
 import { commandFile } from "../../support/entry-points.ts";

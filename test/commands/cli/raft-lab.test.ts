@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 import * as v from "valibot";
 import { visibleNamesIn } from "../../support/visible-names.ts";
 import { listFoldersRecursively } from "../../../src/hosts/cli/folders.ts";
-import { runCommandLine, subcommands } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine, subcommands } from "../../../src/entries/cli/command-line.ts";
 import { commandFile } from "../../support/entry-points.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a

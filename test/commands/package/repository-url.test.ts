@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runQuietly } from "../../../tools/npm.mjs";
-import { repositoryUrl } from "../../../tools/repository-url.mjs";
+import { runQuietly } from "../../../tools/setup/npm.mjs";
+import { repositoryUrl } from "../../../tools/build/repository-url.mjs";
 import { longTest } from "../../support/long-test.ts";
 
 const onGitHub = "https://github.com/course/lab";

@@ -18,7 +18,7 @@ import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import { SubmissionReadBudget } from "../../../src/features/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../src/features/teaching/marking/reading/zip-files.ts";
-import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
+import { cleanEnvironment, npmCommand } from "../../../tools/setup/npm.mjs";
 
 // Builds the package that users install in a copy of the project, so that no other build is disturbed.
 
@@ -63,7 +63,7 @@ test("vsce builds the extension, and packs exactly the files that it uses, witho
   await run("git", ["init"], { cwd: project });
   await run("git", ["remote", "add", "origin", "git@github.com:course/lab.git"], { cwd: project });
   await writeFile(join(project, "scenarios/.DS_Store"), "");
-  const packed = await run(process.execPath, ["tools/package.mjs"], { cwd: project });
+  const packed = await run(process.execPath, ["tools/build/package.mjs"], { cwd: project });
   assert.match(packed.stdout, /Packaged: raft-lab\.vsix/);
   assert.doesNotMatch(packed.stdout + packed.stderr, /warning/i);
   assert.match(

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testsInTap } from "../../../tools/tap.mjs";
+import { testsInTap } from "../../../tools/testing/tap.mjs";
 
 const file = `
   import { test } from "node:test";

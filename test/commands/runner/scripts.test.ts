@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { namedPrograms } from "../../../tools/named-programs.mjs";
-import { missingSentence } from "../../../tools/programs.mjs";
+import { namedPrograms } from "../../../tools/testing/named-programs.mjs";
+import { missingSentence } from "../../../tools/setup/programs.mjs";
 import { longTest } from "../../support/long-test.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -38,8 +38,8 @@ test("stages that are left out on request are counted in the last line", () => {
 longTest("an unknown program, benchmark or trial is refused with the names that there are", () => {
   for (const [names, ...args] of [
     [/chromium, go, /, "test/run.mjs", "--without", "golang"],
-    [/^ {2}virtual /m, "tools/run-named.mjs", "bench", "virtuel"],
-    [/^ {2}logs:seeds /m, "tools/run-named.mjs", "trial", "constructor"],
+    [/^ {2}virtual /m, "tools/testing/run-named.mjs", "bench", "virtuel"],
+    [/^ {2}logs:seeds /m, "tools/testing/run-named.mjs", "trial", "constructor"],
   ] as const) {
     const { status, printed } = withOnlyNode(...args);
     assert.match(printed, names);
@@ -49,8 +49,8 @@ longTest("an unknown program, benchmark or trial is refused with the names that 
 
 longTest("a trial gets the words after its name, and its exit code is passed on", () => {
   const { status, printed } = withOnlyNode(
-    "tools/run.mjs",
-    "tools/run-named.mjs",
+    "tools/setup/run.mjs",
+    "tools/testing/run-named.mjs",
     "trial",
     "branches",
     "none",

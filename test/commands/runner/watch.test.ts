@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import launch from "../../../.vscode/launch.json" with { type: "json" };
 import tasks from "../../../.vscode/tasks.json" with { type: "json" };
-import { watchBuilds } from "../../../tools/watch-builds.ts";
+import { watchBuilds } from "../../../tools/build/watch-builds.ts";
 import { until } from "../../support/until.ts";
 
 const matcher = tasks.tasks.find(

@@ -10,7 +10,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { alignColumns } from "../../../src/views/wording/index.ts";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 import { checkLog } from "./check-log.ts";
 import { hasPrints, recordLogs } from "./record-logs.ts";
 import { trueTestsIn } from "./true-tests.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
 import { openRunFromBytes } from "../../../src/sources/saved/index.ts";
 import { repeatedTestOptions } from "../../support/case-count.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";

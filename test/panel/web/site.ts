@@ -7,8 +7,8 @@ import { basename, join } from "node:path";
 import { after, type TestContext } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { BrowserContextOptions, FrameLocator, Page } from "playwright-core";
-import { launchChromium } from "../../../tools/chromium.mjs";
-import { webPage } from "../../../tools/web-page.ts";
+import { launchChromium } from "../../../tools/setup/chromium.mjs";
+import { webPage } from "../../../tools/build/web-page.ts";
 import { pageTimeoutMillis } from "../preview.ts";
 
 export const origins = ["disk", "server"] as const;

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { codicons } from "../../../tools/icon-font.ts";
+import { codicons } from "../../../tools/build/icon-font.ts";
 import { addressOf, siteFolder, visitor } from "./site.ts";
 
 test("the page has at most 500 KB, gzipped", async () => {

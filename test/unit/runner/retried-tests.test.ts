@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { root } from "../../../tools/npm.mjs";
+import { root } from "../../../tools/setup/npm.mjs";
 import { retriedTests, retriesOf } from "../../runner/retried-tests.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
 

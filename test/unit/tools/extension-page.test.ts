@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { extensionPage } from "../../../tools/extension-page.mjs";
+import { extensionPage } from "../../../tools/build/extension-page.mjs";
 
 const text = "Before.\n\n![A lab](../media/readme/lab.gif)\n\nAfter.\n";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { iconStyles } from "../../../tools/icon-font.ts";
+import { iconStyles } from "../../../tools/build/icon-font.ts";
 
 async function iconsFor(code: string): Promise<readonly string[]> {
   const rules = (await iconStyles(code)).matchAll(/^\.codicon-([\w-]+):before/gm);

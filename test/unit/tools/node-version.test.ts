@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 
-const file = join(import.meta.dirname, "../../../tools/node-version.cjs");
+const file = join(import.meta.dirname, "../../../tools/setup/node-version.cjs");
 
 /** The output and the exit code of the script in this version of Node. */
 async function saidBy(node: string): Promise<{ readonly said: string; readonly code: number }> {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { timed } from "../../../tools/npm.mjs";
+import { timed } from "../../../tools/setup/npm.mjs";
 
 test("long work says that it is still going on, and stops saying so when it ends", async (t) => {
   const log = t.mock.method(console, "log", () => {});

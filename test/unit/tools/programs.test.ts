@@ -3,10 +3,10 @@ import { chmod, copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs
 import { tmpdir } from "node:os";
 import { delimiter, dirname, extname, join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findDesktop } from "../../../tools/desktop.mjs";
-import { isNewEnough, nodePackageFor } from "../../../tools/node-package.mjs";
-import { npmCommand, runQuietly } from "../../../tools/npm.mjs";
-import { missingSentence } from "../../../tools/programs.mjs";
+import { findDesktop } from "../../../tools/start/desktop.mjs";
+import { isNewEnough, nodePackageFor } from "../../../tools/setup/node-package.mjs";
+import { npmCommand, runQuietly } from "../../../tools/setup/npm.mjs";
+import { missingSentence } from "../../../tools/setup/programs.mjs";
 
 /** A folder with these files, as programs are installed on Windows. */
 async function installed(t: TestContext, files: Readonly<Record<string, string>>): Promise<string> {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { imitateOneDrive } from "../../support/one-drive.ts";
-import { unlessUpToDate } from "../../../tools/source-stamp.mjs";
+import { unlessUpToDate } from "../../../tools/start/source-stamp.mjs";
 
 async function builtProject(t: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-stamp-"));

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { startDesktop } from "../../../tools/start-desktop.mjs";
+import { startDesktop } from "../../../tools/start/start-desktop.mjs";
 import { longTest } from "../../support/long-test.ts";
 
 /** Stands in for `code`. A VSIX is a text with the extension's id. Like WSL's `code`, it always exits with 0. */

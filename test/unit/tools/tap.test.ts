@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { isTapComplete, testsInTap } from "../../../tools/tap.mjs";
+import { isTapComplete, testsInTap } from "../../../tools/testing/tap.mjs";
 
 const tests = `
 const { suite, test } = require("node:test");

@@ -12,7 +12,12 @@ import {
 import { isLogDetectionMode, settingDefaults, type LogDetectionMode } from "../ui/manifest.ts";
 import { notifyWithButtons } from "../ui/notifications.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
-import { detectedLanguage, languageOfNodeFile, requestedLanguage } from "./log-language.ts";
+import {
+  detectedLanguage,
+  languageOfNodeFile,
+  requestedLanguage,
+  type LogReadersLoader,
+} from "./log-language.ts";
 
 /** The state of the workspace keeps the user's answers about files and folders under this key, by their URIs. */
 const answersKey = "raftLab.detectedLogs";
@@ -35,6 +40,7 @@ type Answer = "yes" | "no";
  */
 export class LogDetection implements Disposable {
   readonly #extension: ExtensionContext;
+  readonly #loadReaders: LogReadersLoader;
   readonly #disposables: readonly Disposable[];
   /** The folders that the user has been asked about. The question comes once while this window is open. */
   readonly #asked = new Set<string>();
@@ -46,8 +52,9 @@ export class LogDetection implements Disposable {
   #justClosed: TextDocument | undefined;
   #editTimer: NodeJS.Timeout | undefined;
 
-  constructor(extension: ExtensionContext) {
+  constructor(extension: ExtensionContext, loadReaders: LogReadersLoader) {
     this.#extension = extension;
+    this.#loadReaders = loadReaders;
     this.#disposables = [
       window.onDidChangeActiveTextEditor((editor) => {
         if (editor !== undefined) void this.#detect(editor.document);
@@ -106,7 +113,7 @@ export class LogDetection implements Disposable {
     if (detection === "never" || !mayGetLanguage(document)) return;
     const answer = this.#answers[document.uri.toString()];
     if (answer === "no") return;
-    const { language, isGuess } = (await detectedLanguage(document)) ?? {};
+    const { language, isGuess } = (await detectedLanguage(document, this.#loadReaders)) ?? {};
     if (language === undefined || isAssociated(document)) return;
     if (!isUnclaimed(document) && language !== "raft-log") return;
     if (answer === "yes" || detection === "always")

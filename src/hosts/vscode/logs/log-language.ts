@@ -1,6 +1,10 @@
 import type { TextDocument } from "vscode";
 import { fileKindOfName, originalName } from "../../../sources/text/index.ts";
 import { electionLinesOf, identifyDocument, startOfDocument } from "../ui/document-start.ts";
+import type { wordingOfLog } from "./taught-forms.ts";
+
+/** Loads the bundle that reads the logs of other programs. */
+export type LogReadersLoader = () => Promise<{ readonly wordingOfLog: typeof wordingOfLog }>;
 
 export interface DetectedLanguage {
   readonly language: string;
@@ -11,14 +15,15 @@ export interface DetectedLanguage {
 /** The language that a document's text suggests; undefined if it does not seem to be about Raft. */
 export async function detectedLanguage(
   document: TextDocument,
+  loadReaders: LogReadersLoader,
 ): Promise<DetectedLanguage | undefined> {
   const language = languageOfNodeFile(document);
   if (language !== undefined) return { language, isGuess: false };
   const excerpt = electionLinesOf(document);
   // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.
   if (excerpt === "") return undefined;
-  const { wordingOfLog } = await import("./logs-entry.ts");
-  const wording = await wordingOfLog(document.uri, startOfDocument(document), excerpt);
+  const readers = await loadReaders();
+  const wording = await readers.wordingOfLog(document.uri, startOfDocument(document), excerpt);
   return wording === null ? undefined : { language: "raft-output", isGuess: wording === "guessed" };
 }
 

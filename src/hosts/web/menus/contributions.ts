@@ -1,7 +1,7 @@
 import { clauseHolds, type ContextValues } from "../../../commands/index.ts";
 import { groupBy } from "../../../platform/index.ts";
 
-/** What package.json contributes to the panel. tools/web-menus.ts takes it from there. */
+/** What package.json contributes to the panel. tools/build/web-menus.ts takes it from there. */
 export interface PanelContributions {
   readonly items: readonly ContributedItem[];
   readonly keys: readonly ContributedKey[];

@@ -11,7 +11,7 @@ import {
 } from "./contributions.ts";
 import { eventTargetElement, onMenuRequest, type MenuRequest } from "./menu-requests.ts";
 
-/** tools/web-page.ts puts the value into the script. */
+/** tools/build/web-page.ts puts the value into the script. */
 declare const contributedToPanel: PanelContributions;
 
 /** Gives the panel the context menus and the keys that it has in VS Code. */

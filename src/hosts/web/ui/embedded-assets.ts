@@ -1,6 +1,6 @@
 import { invariant } from "../../../raft/index.ts";
 
-/** The texts that tools/web-page.ts puts into the file, beside this script. The browser runs none by itself. */
+/** The texts that tools/build/web-page.ts puts into the file, beside this script. The browser runs none by itself. */
 type AssetName =
   | `${"panel" | "practice"}.${"js" | "css"}`
   | "shell.css"

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as v from "valibot";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { openRun } from "../../../../src/sources/saved/index.ts";
 import { commandFile } from "../../../support/entry-points.ts";
 import { longTest } from "../../../support/long-test.ts";

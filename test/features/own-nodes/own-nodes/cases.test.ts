@@ -14,7 +14,7 @@ import {
 } from "../../../../src/features/own-nodes/cli/own-nodes-report.ts";
 import type { Run } from "../../../../src/run/index.ts";
 import { readSetup } from "../../../../src/features/own-nodes/setup/index.ts";
-import { debianPython } from "../../../../tools/python.mjs";
+import { debianPython } from "../../../../tools/setup/python.mjs";
 
 interface Case {
   readonly name: string;

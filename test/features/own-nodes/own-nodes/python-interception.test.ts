@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { createServer } from "node:http";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { debianPython } from "../../../../tools/python.mjs";
+import { debianPython } from "../../../../tools/setup/python.mjs";
 import { wiredNodes } from "../unit/wires/calls/wired-nodes.ts";
 
 test("a program in Python that uses no proxy still calls through the router", async (context) => {

@@ -3,7 +3,7 @@ import { delimiter, join } from "node:path";
 import { test } from "node:test";
 import { NodeProcess } from "../../../../src/features/own-nodes/processes/index.ts";
 import { openRaftosWire } from "../../../../src/features/own-nodes/wires/raftos/index.ts";
-import { debianPython } from "../../../../tools/python.mjs";
+import { debianPython } from "../../../../tools/setup/python.mjs";
 import { until } from "../../../support/until.ts";
 import { FakeRouter, threeNodes } from "../unit/wires/fake-router.ts";
 

@@ -1,6 +1,6 @@
 /** The small Rafts of test/features/own-nodes/own-nodes/rafts, as the content of a `raft-nodes.jsonc`. */
 import { join } from "node:path";
-import { debianPython } from "../../../../tools/python.mjs";
+import { debianPython } from "../../../../tools/setup/python.mjs";
 
 export const testedWires = ["maelstrom", "udp", "grpc", "http"] as const;
 

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { a, b, etcd, wins as winsOf } from "../../../unit/sources/logs/log-builders.ts";
 
 const dialects = join(import.meta.dirname, "../../../fixtures/dialects");

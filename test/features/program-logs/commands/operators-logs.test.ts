@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 
 // Operators bring logs of many days, logs of many Raft groups, and excerpts of a few lines.
 

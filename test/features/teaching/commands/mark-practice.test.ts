@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import {
   serializeAnswers,
   withAnswer,

@@ -14,7 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { folderWith, fullMarks, prefixed, reportWith, zipWith } from "../support/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { commandFile } from "../../../support/entry-points.ts";

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { typedIn } from "../../../../src/features/teaching/report/index.ts";
 import { labStudent } from "../unit/checklist/lab-student.ts";
 import { longTest } from "../../../support/long-test.ts";

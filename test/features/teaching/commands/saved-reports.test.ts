@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { embeddedFiles, embedFileAsHtml, openRun } from "../../../../src/sources/saved/index.ts";
 import { defaultTask, markClass } from "../../../../src/features/teaching/marking/index.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { newLab } from "../../../unit/commands/lab/live-lab.ts";
 
 test("a cluster that is stopped and continued shows a stop, and earns no points for a crash", async (context) => {

@@ -18,7 +18,7 @@ import { toHtml } from "../../../../src/features/teaching/report/to-html.ts";
 import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { standardLab } from "../unit/report/reported-run.ts";
-import { chromiumPath, launchChromium } from "../../../../tools/chromium.mjs";
+import { chromiumPath, launchChromium } from "../../../../tools/setup/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { findAxeViolations } from "../../../panel/axe.ts";
 import { measureContrast } from "../../../panel/contrast.ts";

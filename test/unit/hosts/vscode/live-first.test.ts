@@ -75,7 +75,7 @@ function extension(shows: PanelContent) {
   const features = [
     { commands: Reflect.apply(recordingCommands, undefined, [() => recordings]) },
     ownNodesInWindow,
-    programLogsInWindow(() => import("../../../../src/hosts/vscode/logs/logs-entry.ts")),
+    programLogsInWindow(() => import("../../../../src/entries/vscode/logs-entry.ts")),
     { commands: Reflect.apply(teachingCommands, undefined, [{}, practice]) },
   ];
   const state = { language: { restart: nothing }, contextValues: () => ({}) };

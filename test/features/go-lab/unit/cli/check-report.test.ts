@@ -5,7 +5,7 @@ import {
   readCheckArguments,
   recordOptions,
 } from "../../../../../src/features/go-lab/cli/record-arguments.ts";
-import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../../src/entries/cli/command-line.ts";
 import {
   formatCheckProgress,
   isCheckPassed,

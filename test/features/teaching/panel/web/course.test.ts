@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import type { FrameLocator, Page } from "playwright-core";
-import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../../src/entries/cli/command-line.ts";
 import { answersFileText, customPuzzle } from "../../support/practice-class.ts";
 import { findAxeViolations } from "../../../../panel/axe.ts";
 import { repeatedTestOptions } from "../../../../support/case-count.ts";

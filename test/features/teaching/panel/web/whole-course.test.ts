@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../../src/entries/cli/command-line.ts";
 import { questionSeed } from "../../../../../src/features/teaching/answers/index.ts";
 import {
   builtInLevel,

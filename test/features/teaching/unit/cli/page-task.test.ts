@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../../../src/entries/cli/command-line.ts";
 import { findPageDataInHtml } from "../../../../../src/sources/saved/packed/page-data.ts";
 import { unpackTask } from "../../../../../src/features/teaching/practice/index.ts";
 import { isWonBy, readLevel } from "../../../../../src/features/teaching/puzzles/index.ts";

@@ -10,7 +10,7 @@ import {
   type LockOptions,
   type Unlock,
 } from "../../../../../src/sources/live/folder-lock/folder-lock.ts";
-import { prepareLab } from "../../../../../tools/lab-folder.mjs";
+import { prepareLab } from "../../../../../tools/start/lab-folder.mjs";
 import { until } from "../../../../support/until.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";

@@ -7,7 +7,7 @@ standInForVscode();
 const { detectedLanguage, requestedLanguage } =
   await import("../../../../../src/hosts/vscode/logs/log-language.ts");
 
-function ask(question: (document: never) => unknown, text: string, name = "some.log"): unknown {
+function ask(question: (...given: never[]) => unknown, text: string, name = "some.log"): unknown {
   const lines = text.split("\n");
   const document = {
     uri: { scheme: "untitled", path: `/copy/${name}` },
@@ -15,7 +15,10 @@ function ask(question: (document: never) => unknown, text: string, name = "some.
     lineAt: (line: number) => ({ text: lines[line] }),
     getText: () => lines.slice(0, 100).join("\n"),
   };
-  return Reflect.apply(question, undefined, [document]);
+  return Reflect.apply(question, undefined, [
+    document,
+    () => import("../../../../../src/entries/vscode/logs-entry.ts"),
+  ]);
 }
 
 test("a log is recognised if its first election comes after thousands of other lines", async () => {

@@ -7,7 +7,7 @@ import {
   menuGroups,
   type PressedKey,
 } from "../../../../../src/hosts/web/menus/contributions.ts";
-import { contributedToPanel } from "../../../../../tools/web-menus.ts";
+import { contributedToPanel } from "../../../../../tools/build/web-menus.ts";
 import { viewOf } from "../../../commands/cluster/three-nodes.ts";
 
 const contributed = contributedToPanel();

@@ -1,0 +1,6 @@
+/**
+ * Entry of the bundle that reads the logs of other programs. It is apart from features.ts, because its
+ * readers would make the first command of every user wait a quarter longer.
+ */
+export { programLogsCommands } from "../../features/program-logs/vscode/program-logs-commands.ts";
+export { wordingOfLog } from "../../hosts/vscode/logs/taught-forms.ts";

@@ -60,7 +60,7 @@ async function isWork(folder: string, { name, kind }: ClassFolderEntry): Promise
   if (!isJsonName(name)) {
     const start = await readFileStart(join(folder, name)).catch(() => null);
     if (start === null) return false;
-    const { reportForm, contentKind = "" } = detectContent(name, start);
+    const { reportForm, contentKind = "" } = await detectContent(name, start);
     return (
       reportForm !== undefined ||
       ["zip", "tar", "otherArchive", "run", "answers"].includes(contentKind)

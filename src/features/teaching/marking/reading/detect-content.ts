@@ -7,11 +7,11 @@ import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
 type DetectedContent = Pick<SubmissionFile, "reportForm" | "contentKind">;
 
 /** Recognises a file by its start. Students rename files, often because a course site refuses their ending. */
-export function detectContent(name: string, start: Uint8Array): DetectedContent {
+export async function detectContent(name: string, start: Uint8Array): Promise<DetectedContent> {
   const text = withLineFeeds(textOfBytes(start));
   if (text.startsWith("PK\u0003\u0004"))
     return renamedZip.test(name) || isOtherArchive(name) ? { contentKind: "zip" } : {};
-  const archive = detectArchive(start);
+  const archive = await detectArchive(start);
   if (archive !== undefined) return { contentKind: archive };
   const reportForm = detectReportFormat(start);
   if (reportForm !== null) return { reportForm };
@@ -40,7 +40,7 @@ export async function withDetectedContent(
   for (const file of largest) {
     // If the file matters, reading it whole fails too, and says why.
     const start = await file.readStart?.().catch(() => null);
-    if (start) detected.set(file, detectContent(submissionFileName(file), start));
+    if (start) detected.set(file, await detectContent(submissionFileName(file), start));
   }
   return files.map((file) => ({ ...file, ...detected.get(file) }));
 }

@@ -33,12 +33,17 @@ const ties: readonly Tie[] = [
   },
   {
     row: "reported a false bug",
-    phrase: (_, [wrong, all]) => `a false bug in ${wrong} of ${all} finished solutions`,
+    phrase: (_, [wrong, all]) => `a false bug in ${wrong} of ${all} other solutions`,
   },
   {
-    row: "real bugs that the check showed",
-    phrase: (_, [shown, all]) => `showed ${shown} of ${all} known bugs`,
+    row: "said what to change",
+    phrase: (_, [said, all]) => `what to change in ${said} of ${all} rounds`,
   },
+  {
+    row: "passed their written parts",
+    phrase: (_, [passed, all]) => `repaired ${passed} of ${all} failing labs`,
+  },
+  { row: "were marked wrongly", phrase: (_, [wrong]) => `and ${wrong} wrong` },
   {
     row: "diagnosis names the right function",
     phrase: (_, [right, all]) => `the right function for ${right} of ${all} injected bugs`,
@@ -58,7 +63,7 @@ const ties: readonly Tie[] = [
   },
   {
     row: "our write was seen in an entry",
-    phrase: (_, [seen, all]) => `without an edit in ${seen} of ${all} projects`,
+    phrase: (_, [seen, all]) => `past elections in ${seen} of ${all} projects`,
   },
   {
     row: "projects with a false error",

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { newLab } from "../../../unit/commands/lab/live-lab.ts";
 
-test("a cluster that is stopped and continued shows a stop, and earns no points for a crash", async (context) => {
+test("a cluster that is stopped and continued shows a stop, which the marking does not take for a crash", async (context) => {
   const { lab, parts, start, folder } = await newLab(context, { preset: "raftos" });
   for (const node of ["n1", "n2"]) {
     await start();
@@ -29,5 +29,5 @@ test("a cluster that is stopped and continued shows a stop, and earns no points 
   const leaders = await printedBy("leaders");
   assert.match(leaders, /was stopped/);
   assert.doesNotMatch(leaders, /without a stop/);
-  assert.match(await printedBy("mark", "--single"), /\b8(?:\/| of )10\b/);
+  assert.match(await printedBy("mark", "--single"), /^✗ .* never crashed|^½ .* no node crashed/m);
 });

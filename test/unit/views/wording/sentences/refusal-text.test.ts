@@ -8,7 +8,7 @@ test("a refusal says what to do about it where something can be done", () => {
   const refusals: readonly (readonly [Refusal, RegExp])[] = [
     [{ kind: "notRunning", node: "n1" }, /node1 is not running\. Restart it/],
     [{ kind: "alreadyRunning", node: "n1" }, /node1 is already running/],
-    [{ kind: "noLeader" }, /a majority of the nodes is running/],
+    [{ kind: "noLeader" }, /^There is no leader to accept the request\.$/],
     [{ kind: "unknownNode", node: "n9" }, /no node n9/],
     [{ kind: "tooLong", limit: 65_536 }, /limit is 65536 characters/],
     [{ kind: "badSpeed", slowest: 0.01, fastest: 100 }, /between 0\.01 and 100/],

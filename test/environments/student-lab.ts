@@ -110,10 +110,11 @@ export class StudentLab {
         this.view = running.history.view;
         this.#take(event);
         if (event.node === null) return;
-        const { outputLines } = this.truth;
-        const file = basename(cluster.filesOf(event.node).nodeOutput);
-        const count = outputs.get(event.node)?.linesFor(event).length ?? 0;
-        outputLines.set(file, (outputLines.get(file) ?? 0) + count);
+        this.#countOutput(
+          cluster,
+          event.node,
+          outputs.get(event.node)?.linesFor(event).length ?? 0,
+        );
       },
       onFinding: ({ text }) => failed("a finding")(text),
     });
@@ -132,6 +133,11 @@ export class StudentLab {
   async stop(): Promise<void> {
     const started = this.#started;
     await started?.running.stop();
+    // A running node prints its stop, for which the trace has no event.
+    for (const { id, life } of started?.running.history.view.nodes.values() ?? []) {
+      if (started !== undefined && life.kind === "running")
+        this.#countOutput(started.cluster, id, 1);
+    }
     await started?.storage.close();
     this.#started = undefined;
     this.#refresher.ask();
@@ -146,6 +152,12 @@ export class StudentLab {
     this.#refresher.dispose();
     this.#isBusy = true;
     await this.stop();
+  }
+
+  #countOutput(cluster: LiveCluster, node: string, lines: number): void {
+    const { outputLines } = this.truth;
+    const file = basename(cluster.filesOf(node).nodeOutput);
+    outputLines.set(file, (outputLines.get(file) ?? 0) + lines);
   }
 
   #take(event: TraceEvent): void {

@@ -250,19 +250,13 @@ suite("the lab", () => {
       quickElections: true,
       snapshotAfterEntries: 2,
     });
-    const update = (key: string, value: unknown) =>
-      vscode.workspace
-        .getConfiguration("raftLab")
-        .update(key, value, vscode.ConfigurationTarget.Global);
     try {
-      for (const [key, value] of settings) await update(key, value);
+      for (const [key, value] of settings) await changeSetting(key, value);
       await timing("raftos");
       const watched = await Watched.extension();
       await startCluster(3);
       for (const value of [1, 2, 3, 4, 5]) await run<Stored>("submitEntry", `x=${value}`);
-      await until("a snapshot", () =>
-        [...watched.view.nodes.values()].find(({ logStart }) => logStart > 0),
-      );
+      await until("a snapshot", () => watched.events.find(({ kind }) => kind === "snapshotTaken"));
       assert(
         watched.events.some((event) => event.kind === "sent" && event.message.kind === "PreVote"),
       );
@@ -271,7 +265,7 @@ suite("the lab", () => {
         watched.events.find(({ kind }) => kind === "disconnected"),
       );
     } finally {
-      for (const [key] of settings) await update(key, undefined);
+      for (const [key] of settings) await changeSetting(key, undefined);
     }
   });
 

@@ -15,15 +15,18 @@ import { repositoryUrl } from "./repository-url.mjs";
 const node = await bootstrap();
 const manifest = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
 manifest.repository ??= await repositoryUrl(root);
-await npm(["run", "vscode:prepublish"], root);
 const copy = await mkdtemp(join(tmpdir(), "raft-lab-package-"));
 try {
+  await npm(["run", "vscode:prepublish"], root);
   await copyCandidates(copy);
   const vsce = join(root, "node_modules", "@vscode", "vsce", "vsce");
   const parameters = ["package", "--out", "raft-lab.vsix"];
   if (manifest.repository === undefined) parameters.push("--allow-missing-repository");
   console.log((await runQuietly(node, [vsce, ...parameters], { cwd: copy })).trim());
   await cp(join(copy, "raft-lab.vsix"), join(root, "raft-lab.vsix"));
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = 1;
 } finally {
   await rm(copy, { recursive: true, force: true, maxRetries: 5 });
 }

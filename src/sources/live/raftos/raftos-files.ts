@@ -216,6 +216,8 @@ export class RaftosFiles implements WalSubscriber {
     // One more round may be trying a failed write again. It must end while the folder is still locked.
     await this.#writing;
     this.#retry.cancel();
+    clearTimeout(this.#flushTimer);
+    this.#flushTimer = undefined;
     const file = this.#logFile;
     this.#logFile = undefined;
     if (file !== undefined) await this.#attempt(this.#options.paths.log, () => file.close());

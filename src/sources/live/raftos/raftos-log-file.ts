@@ -157,11 +157,7 @@ export class RaftosLogFile {
     if (isEmpty) await retryWhileHeld(path, () => rm(path, { force: true }));
     const kept = isEmpty ? null : await moveAsideIfExists(path);
     onNotice(logFileBeginsNotice(path, after, kept));
-    const handle = await create(path);
-    const content = { log: logAfter(after, 0), beginning: emptyLogFileBeginning(after) };
-    const file = new RaftosLogFile(path, handle, content);
-    await file.#complete();
-    return file;
+    return await RaftosLogFile.#createAnew(path, logAfter(after, 0));
   }
 
   /**

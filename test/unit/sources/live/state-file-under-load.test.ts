@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { emptyLog } from "../../../../src/raft/index.ts";
@@ -29,9 +29,7 @@ test("the first change of a state is written at once, and quick ones after it to
   assert.equal(await readFile(path, "utf8"), '{"x": 200}');
 });
 
-test("a state that waits is written soon, though nothing more happens", async (t) => {
-  const folder = await folderFor(t);
-  const stem = join(folder, "127.0.0.1_8000");
+async function openFiles(stem: string, onError: (file: string, error: unknown) => void) {
   const { files } = await RaftosFiles.open({
     paths: {
       log: `${stem}.log`,
@@ -43,8 +41,29 @@ test("a state that waits is written soon, though nothing more happens", async (t
     wal: { log: emptyLog, logFile: uncompactedLogFileBeginning, logFileLost: async () => {} },
     onNotice: () => {},
     addressOf: (id) => id,
-    onError: (file, error) => assert.fail(`${file}: ${String(error)}`),
+    onError,
   });
+  return files;
+}
+
+test("a state that could not be written is not tried again after the files are closed", async (t) => {
+  const folder = await folderFor(t);
+  const files = await openFiles(join(folder, "127.0.0.1_8000"), () => {});
+  await rm(folder, { recursive: true });
+  const now = t.mock.method(performance, "now", () => 1e9);
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  files.applied(setTo(1));
+  await files.close();
+  await mkdir(folder);
+  now.mock.mockImplementation(() => 2e9);
+  t.mock.timers.runAll();
+  await files.settled();
+  assert.deepEqual(await readdir(folder), []);
+});
+
+test("a state that waits is written soon, though nothing more happens", async (t) => {
+  const stem = join(await folderFor(t), "127.0.0.1_8000");
+  const files = await openFiles(stem, (file, error) => assert.fail(`${file}: ${String(error)}`));
   t.after(() => files.close());
   for (let value = 1; value <= 20; value++) {
     files.applied(setTo(value));

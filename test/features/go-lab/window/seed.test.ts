@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import { openWindow, version } from "../../../support/open-window.ts";
+import { until } from "../../../support/until.ts";
 import type { Workbench } from "../../../support/workbench.ts";
 import { lateRequestLab } from "./late-request-lab.ts";
 
@@ -75,12 +76,15 @@ suite(`a rare failure in VS Code ${version}`, () => {
     await tool("Step Back");
     await stoppedAt(bugLine - 1);
     await atArrival();
-    // The view is filled a moment after the stop, and that folds what was opened before.
     await variable("prev")
       .filter({ hasText: /prev\W+0/ })
       .waitFor();
-    await variable("args").click();
-    await variable("PrevLogIndex").waitFor();
+    // The last stop had the same values. VS Code refills the view a moment after a stop, which folds the row again.
+    await until("the fields of args", async () => {
+      const args = variable("args");
+      if ((await args.getAttribute("aria-expanded")) !== "true") await args.click();
+      return (await variable("PrevLogIndex").isVisible()) || undefined;
+    });
     await workbench.picture("seed-debugger");
 
     await tool("Stop");

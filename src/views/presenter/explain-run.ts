@@ -157,7 +157,14 @@ function diagnosedText(
   const paper = cause.section === "" ? "" : ` (${t("Raft paper {0}", cause.section)})`;
   const whose =
     (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, t);
-  return [how, ...formatCause(whose, cause, paper), ...ending, ...second, ...evidence];
+  return [
+    how,
+    ...formatCause(whose, cause, paper),
+    ...ending,
+    ...listOf(lastEvents),
+    ...second,
+    ...evidence,
+  ];
 }
 
 function othersText(others: readonly Diagnosis[], { t }: FormatContext): readonly string[] {

@@ -100,12 +100,14 @@ function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly s
   const calls = serviceFailureTexts(diagnosis).map(findingDetail);
   const service =
     calls.length === 0 ? [] : [`${serviceFailureHeading(diagnosis, inEnglish)}:`, ...calls];
+  const last =
+    lastEvents.length === 0 ? [] : ["The last events:", ...lastEvents.map(findingDetail)];
   if (cause === null) {
     return [
       oneLine(diagnosisText(diagnosis, inEnglish)),
       findingDetail(diagnosisHeadline(diagnosis, inEnglish)),
       ...service,
-      ...(lastEvents.length === 0 ? [] : ["The last events:", ...lastEvents.map(findingDetail)]),
+      ...last,
       ...second,
       ...evidence,
     ];
@@ -113,7 +115,7 @@ function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly s
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
   const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis, inEnglish)}`;
   const lines = causeLines(cause, test, diagnosisTexts(diagnosis, inEnglish));
-  return [head, ...lines, ...ending, ...service, ...second, ...evidence];
+  return [head, ...lines, ...ending, ...service, ...last, ...second, ...evidence];
 }
 
 /** The end of each report. `search` is one without a failure, and `notes` come after the recording's own. */

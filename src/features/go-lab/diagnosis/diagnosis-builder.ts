@@ -27,6 +27,7 @@ import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { ExecutedLines, isLogVariable, isWriteOf } from "./executed-lines.ts";
 import { clueLocations, witnessedLocations } from "./witnessed-locations.ts";
 import { witnessContextOf, witnessesOf } from "./witnesses.ts";
+import { nothingAppliedFinding } from "./nothing-applied.ts";
 import { withOverwrittenState } from "./overwritten-state.ts";
 import { valuesOfPanic, withObservedValues } from "./observed-values.ts";
 import { isPanicBelowZero } from "./panic-origins.ts";
@@ -133,11 +134,13 @@ export class DiagnosisBuilder {
 
   /**
    * `failed` has the tests that have failed according to Go. The recording may lack some of them, and Go may
-   * fail a test after its end. `verdictOf` has the tester's words about these.
+   * fail a test after its end. `verdictOf` has the tester's words about these. `areAppliesKnown` is false if the
+   * recording may lack applied entries.
    */
   list(
     failed: ReadonlySet<string>,
     verdictOf: (test: string) => string | undefined,
+    areAppliesKnown: boolean,
   ): readonly Diagnosis[] {
     const diagnoses = new Map<string, Diagnosis>();
     for (const test of this.#tests) {
@@ -148,7 +151,9 @@ export class DiagnosisBuilder {
       const diagnosis = diagnosisOf(test, withoutLoggedLines(complaint ?? ""));
       diagnoses.set(
         began.name,
-        diagnosis.cause === null ? this.#guessed(diagnosis, test) : diagnosis,
+        diagnosis.cause === null
+          ? this.#withFallbackCause(diagnosis, test, areAppliesKnown)
+          : diagnosis,
       );
     }
     for (const test of failed) {
@@ -221,12 +226,21 @@ export class DiagnosisBuilder {
     return distinctLocations(isOfStack ? [...known, ...seen] : [...seen, ...known]);
   }
 
-  /** No finding explains the failure. A mistake in the source may, if it fits the tester's complaint. */
-  #guessed(unknown: Diagnosis, test: FollowedTest): Diagnosis {
+  /** No finding explains the failure. Says that nothing is applied, or guesses a mistake that fits the complaint. */
+  #withFallbackCause(unknown: Diagnosis, test: FollowedTest, areAppliesKnown: boolean): Diagnosis {
     // The test of a service may as well fail because of the service.
     const complaints =
       this.#withService === undefined ? parseTesterComplaints(unknown.complaint) : [];
     const symptoms = complaints.map(({ kind }) => kind);
+    const { hasApplied, lastLeaderSend } = test.events;
+    if (symptoms.includes("noAgreement") && areAppliesKnown && !hasApplied && lastLeaderSend) {
+      const finding = nothingAppliedFinding(lastLeaderSend, this.#lines);
+      // The mistake may be anywhere, so only a branch that never leads to the commit or the send is named.
+      const places = this.#locationsByClues(finding).filter(({ related = [] }) =>
+        related.some(({ role }) => role === "unreached"),
+      );
+      return { ...unknown, cause: { ...causeOf({ ...finding, places }, test), repeats: 0 } };
+    }
     const mistake = this.#mistakes.behind(symptoms, preconditionsOf(test));
     if (mistake === undefined) return unknown;
     const cause = {

@@ -23,6 +23,8 @@ export class LastEvents {
   readonly restarts = new Map<NodeNumber, Millis>();
   /** Whether any node has replaced entries by a snapshot. */
   hasSnapshot = false;
+  hasApplied = false;
+  lastLeaderSend: Extract<TraceEvent, { readonly kind: "sent" }> | undefined;
   readonly #began: Millis;
   readonly #nodes = new Map<NodeId, NodeState>();
   readonly #cut = new Set<string>();
@@ -84,6 +86,7 @@ export class LastEvents {
         state.lastIndex = event.from - 1;
         return;
       case "applied":
+        this.hasApplied = true;
         state.applied = event.first + event.entries.length - 1;
         return;
       case "compacted":
@@ -96,6 +99,7 @@ export class LastEvents {
         return;
       case "sent":
         state.sent = event.time;
+        if (state.role === "leader") this.lastLeaderSend = event;
         return;
       default:
     }

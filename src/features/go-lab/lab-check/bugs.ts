@@ -28,7 +28,7 @@ export function bugsIn(check: LabCheck): readonly LabBug[] {
   const ofShort = check.short === null ? [] : shortBugsIn(check.short);
   const violations = ofShort.filter((bug) => violationOfBug(bug) !== undefined);
   const brokenRules = ofShort.filter((bug) => violationOfBug(bug) === undefined);
-  return [
+  const sorted = [
     ...violations.map((bug) => withTestsOf(ofCourse, bug)),
     ...ofCourse.filter((bug) => !violations.some((each) => standsFor(each, bug))),
     ...brokenRules.filter(
@@ -38,6 +38,20 @@ export function bugsIn(check: LabCheck): readonly LabBug[] {
     (one, other) =>
       blockingRankOf(one, check) - blockingRankOf(other, check) || rankOf(one) - rankOf(other),
   );
+  return withLocatedFirst(sorted);
+}
+
+/** A failure of the short tests is frequent if it shows in at least this share of their runs. */
+const minFrequentShare = 0.1;
+
+/** Nobody can fix a failure without a known cause. A frequent one with a line goes first, and may be that cause. */
+function withLocatedFirst(bugs: readonly LabBug[]): readonly LabBug[] {
+  const isFirstUnknown = bugs[0]?.cause === null || bugs[0]?.cause.parts?.fact === null;
+  const located = bugs.find(({ cause, reach, shown, runs }) => {
+    const isFrequent = reach === "fails" || (shown > 1 && shown >= minFrequentShare * runs);
+    return isFrequent && cause !== null && cause.parts?.fact !== null && cause.places.length > 0;
+  });
+  return isFirstUnknown && located ? [located, ...bugs.filter((each) => each !== located)] : bugs;
 }
 
 /** Tests block their part if they fail in at least this share of their runs, and more than once in all. */
@@ -63,9 +77,11 @@ function blockingRankOf(
   const first = tests.findIndex(({ name }) => labPartOfTest(name) === blocked.part);
   // The first test of part B asks only for one agreement, without any fault.
   const neverAgrees = blocked.part.endsWith("B") && tests[first]?.name === blocked.name;
-  return neverAgrees && cause !== null && isAboutIdleEntry({ rule: ruleOfExported(cause) })
-    ? -1
-    : first;
+  const isIdle =
+    cause !== null &&
+    (cause.parts?.reason === "nothing-applied" ||
+      isAboutIdleEntry({ rule: ruleOfExported(cause) }));
+  return neverAgrees && isIdle ? -1 : first;
 }
 
 function shortBugsIn({ failures, runs, judged }: ShortTestRecord): readonly ShortBug[] {

@@ -197,7 +197,11 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
       coverage,
       findings,
       diagnoses: diagnoses
-        .list(output.failed, (test) => output.verdictOf(test))
+        .list(
+          output.failed,
+          (test) => output.verdictOf(test),
+          reader.isWhole && missing.length === 0,
+        )
         .map((each) => {
           if (each.test !== cutTest?.test) return evidence.addTo(withRequests(each));
           // We have not seen the end of this test, so we know neither its last events nor its last state.

@@ -18,6 +18,7 @@ import {
   complaintBelowHeadline,
   diagnosisTexts,
   earlierCauseLabel,
+  evidenceTexts,
   formatCauseLocation,
   formatSourceLocation,
   formatSupportingLine,
@@ -97,7 +98,7 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
     doubt,
     remarks: [
       ...complaint,
-      ...lastEventTexts(bug),
+      ...lastEventTexts(bug, t),
       ...earlierTexts(bug, listed, t),
       ...otherFailureTexts(item, t),
       ...riskTexts(item, t),
@@ -184,9 +185,13 @@ function doubtText(bug: LabBug, t: Translate): string {
 const maxLastEvents = 7;
 
 /** If no rule explains a failed test, how it has ended is all that the student can start from. */
-function lastEventTexts({ kind, cause, failure: { diagnosis } }: LabBug): readonly string[] {
-  if (kind !== "course" || hasObservedFact(cause) || diagnosis.service !== undefined) return [];
-  return diagnosis.lastEvents.slice(-maxLastEvents).map(asSentence);
+function lastEventTexts(
+  { kind, isEarlier, failure: { diagnosis } }: LabBug,
+  t: Translate,
+): readonly string[] {
+  const { lastEvents, service } = diagnosis;
+  if (kind !== "course" || isEarlier || lastEvents.length === 0 || service !== undefined) return [];
+  return [...lastEvents.slice(-maxLastEvents), ...evidenceTexts(diagnosis, t)].map(asSentence);
 }
 
 /** Another mistake or a hint that came first in the same run, unless the list has it already. */

@@ -62,7 +62,8 @@ function recording(source = "", text = "no leader", lines?: ExecutedLines) {
       for (const node of members) take(time, { node, kind: "crashed", unsaved: 0, action: null });
       take(time, { node: null, kind: "testEnded", outcome, text });
     },
-    list: (...failed: readonly string[]) => diagnoses.list(new Set(failed), () => "a race"),
+    list: (...failed: readonly string[]) => diagnoses.list(new Set(failed), () => "a race", true),
+    listWithoutApplies: () => diagnoses.list(new Set(), () => "", false),
     ofBrokenRules: () => diagnoses.ofBrokenRules(),
   };
 }
@@ -227,4 +228,24 @@ test("code that handles a success is not suspected before any follower has said 
 
 test("an effect gets no guess if the recording shows a cause", () => {
   assert.equal(divergence({ hasCause: true }), "at 500");
+});
+
+test("a Raft that has a leader and never applies is told so, whatever its messages look like", () => {
+  const runWith = (...happenings: readonly Happening[]) => {
+    const run = recording("", "config.go:539: one(100) failed to reach agreement");
+    run.begin(0, "TestA");
+    for (const each of happenings) run.take(100, each);
+    run.reply(200, "n1");
+    run.end(2000, "failed");
+    return run;
+  };
+  const leads = { node: "n1", kind: "roleChanged", role: "leader", term: 1 } as const;
+  const entries = [{ kind: "command", term: 1, command: "100" }] as const;
+  const applies = { node: "n2", kind: "applied", first: 1, entries } as const;
+  const [told] = runWith(leads).list();
+  assert.match(told?.cause?.text ?? "", /no node ever sends an entry on applyCh/);
+  assert.match(told?.lastEvents.join() ?? "", /node 1 was last seen as leader/);
+  assert.equal(runWith().list()[0]?.cause, null);
+  assert.equal(runWith(leads, applies).list()[0]?.cause, null);
+  assert.equal(runWith(leads).listWithoutApplies()[0]?.cause, null);
 });

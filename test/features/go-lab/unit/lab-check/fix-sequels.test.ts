@@ -111,10 +111,27 @@ test("what blocks the earliest part comes before a rare failure, and a Raft that
   const short = shortRecordOf([failedShortRun(inApply)]);
   const orderOf = (runs: Parameters<typeof checkOf>[1]) =>
     labResultOf(checkOf([a, b], runs, { short })).bugs.map(({ cause }) => cause);
-  assert.deepEqual(orderOf([...always(a, null), ...always(b, inSend)]), [null, inSend, inApply]);
+  const timer = { ...seenIn("tick", "timeout-starts-election", 9), isHint: true };
+  assert.deepEqual(orderOf([...always(a, timer), ...always(b, inSend)]), [timer, inSend, inApply]);
+  assert.deepEqual(orderOf(always(a, null)), [null, inApply]);
   assert.deepEqual(orderOf([...always(a, null), ...passing(a, 9)]), [inApply, null]);
   const idle = { ...seenIn("matched", "majority-commits", 4), isHint: true };
   assert.deepEqual(orderOf([...always(a, null), ...always(b, idle)]), [idle, null, inApply]);
+  const parts = { fact: "nothing is applied", reason: "nothing-applied" };
+  const unapplied = { ...idle, check: "command-is-agreed-on", parts, places: [] };
+  assert.deepEqual(orderOf([...always(a, timer), ...always(b, unapplied)]), [
+    unapplied,
+    timer,
+    inApply,
+  ]);
+});
+
+test("a failure without a known cause yields to a frequent one with a line", () => {
+  const firstOf = (check: LabCheck) => labResultOf(check).bugs[0]?.cause;
+  assert.deepEqual(firstOf(checkOf([a, b], [...always(a, null), ...always(b, inSend)])), inSend);
+  const short = shortRecordOf([failedShortRun(inApply), failedShortRun(inApply)]);
+  assert.deepEqual(firstOf(checkOf([a], always(a, null), { short })), inApply);
+  assert.equal(firstOf(checkOf([a], always(a, null), { short: { ...short, runs: 100 } })), null);
 });
 
 test("the result names what the check has left unfinished", () => {
@@ -131,7 +148,10 @@ test("a failure without a known cause shows how its run has ended", () => {
   const lastEvents = ["at the end, node 0 is down"];
   const failures = check.failures.map((each) => ({
     ...each,
-    diagnosis: { ...each.diagnosis, lastEvents },
+    diagnosis: { ...each.diagnosis, lastEvents, evidence: [{ text: "node 1 sleeps" }] },
   }));
-  assert.match(textOf({ ...check, failures }), /not known\.\n +At the end, node 0 is down\.\n/);
+  assert.match(
+    textOf({ ...check, failures }),
+    /not known\.\n +At the end, node 0 is down\.\n +Node 1 sleeps\.\n/,
+  );
 });

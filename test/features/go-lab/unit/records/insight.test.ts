@@ -317,7 +317,7 @@ test("a diagnosis quotes the variables at its cause, or else those of the leader
     diagnoses.take(request);
     if (finding !== undefined) assert.equal(diagnoses.note(finding).text, finding.text);
     diagnoses.take({ ...cluster, seq: 6, kind: "testEnded", outcome: "failed", text: "" });
-    return diagnoses.list(new Set(), () => "")[0];
+    return diagnoses.list(new Set(), () => "", true)[0];
   };
   assert.equal(
     diagnosed(findingAbout("it must lower nextIndex", "nextIndex"))?.cause?.text,

@@ -12,7 +12,7 @@ export function nothingAppliedFinding(
   lines: ExecutedLines,
 ): Finding {
   const fact =
-    "a leader is elected, but no node ever sends an entry on applyCh with CommandValid set";
+    "a leader is elected, but in the whole test no node sends an entry on applyCh with CommandValid set";
   const hasCommitted = lines
     .writesOf(leaderSend.node, leaderSend.seq)
     .some((each) => isWriteOf("commitIndex", each) && Number(each.text) > 0);

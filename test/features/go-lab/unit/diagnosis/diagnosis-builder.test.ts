@@ -243,7 +243,7 @@ test("a Raft that has a leader and never applies is told so, whatever its messag
   const entries = [{ kind: "command", term: 1, command: "100" }] as const;
   const applies = { node: "n2", kind: "applied", first: 1, entries } as const;
   const [told] = runWith(leads).list();
-  assert.match(told?.cause?.text ?? "", /no node ever sends an entry on applyCh/);
+  assert.match(told?.cause?.text ?? "", /no node sends an entry on applyCh/);
   assert.match(told?.lastEvents.join() ?? "", /node 1 was last seen as leader/);
   assert.equal(runWith().list()[0]?.cause, null);
   assert.equal(runWith(leads, applies).list()[0]?.cause, null);

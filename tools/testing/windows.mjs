@@ -17,8 +17,8 @@ import { startWine } from "./wine.mjs";
 /** A process that takes longer is ended. The editor's tests need nine minutes on two slow cores. */
 const timeoutMillis = 900_000;
 
-/** So many files of tests that only compute share a process. Starting one takes seconds. */
-const filesTogether = 40;
+/** So many test files share a process. Starting one takes seconds. */
+const filesPerProcess = { pure: 40, timed: 10 };
 
 /** The code of these tests is deterministic and does no I/O, so it is the same on every system. */
 const onlyComputing =
@@ -47,8 +47,7 @@ if (typeof opened === "string") {
 }
 
 /**
- * The test files to run: each group runs in one process. Tests without a clock, a socket or a
- * cluster share a process.
+ * The test files to run: each group runs in one process.
  *
  * @returns {(readonly string[])[]}
  */
@@ -58,17 +57,24 @@ function chosenRuns() {
   const { runtime, editor, pure } = unitTests(
     testsAt("unit").filter((file) => !onlyComputing.test(file)),
   );
-  const alone = [...runtime, ...testsAt("commands")].map((file) => [file]);
-  const together = Array.from({ length: Math.ceil(pure.length / filesTogether) }, (_, at) =>
-    pure.slice(at * filesTogether, (at + 1) * filesTogether),
-  );
+  const timed = inGroupsOf(filesPerProcess.timed, [...runtime, ...testsAt("commands")]);
   printList(
     "Not run",
     Array.from(skippedTestFiles, ([file, why]) => `${file}: ${why}`),
   );
-  return [editor, ...alone, ...together]
+  return [editor, ...timed, ...inGroupsOf(filesPerProcess.pure, pure)]
     .map((files) => files.filter((file) => !skippedTestFiles.has(file)))
     .filter((files) => files.length > 0);
+}
+
+/**
+ * @param {number} size
+ * @param {readonly string[]} files
+ */
+function inGroupsOf(size, files) {
+  return Array.from({ length: Math.ceil(files.length / size) }, (_, at) =>
+    files.slice(at * size, (at + 1) * size),
+  );
 }
 
 /**

@@ -196,6 +196,9 @@ const otherHands = { skip: isWindows && "nobody can delete or replace an open fi
 async function layHand(t: TestContext, hand: (wal: string) => Promise<void>): Promise<void> {
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
+  // On a slow machine, the wal would look at its file before each append.
+  const now = performance.now();
+  t.mock.method(performance, "now", () => now);
   await wal.append([voteChange(1, null), logChange(1, "1 1a")]);
   await hand(path);
   await wal.append([logChange(3, "1b")]);

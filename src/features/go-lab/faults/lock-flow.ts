@@ -45,6 +45,21 @@ export function analyzeLockFlow(
   return { marked: walk.marked, leaks: walk.isLockLent ? [] : walk.leaks };
 }
 
+/** If a function releases a lock that it has not taken: the names of its earlier calls, which may take it on purpose. */
+export function callsBeforeUnpairedUnlock(
+  owner: GoNode,
+  { lock, names }: Question,
+): readonly string[] {
+  const called: string[] = [];
+  for (const call of nodesWithin(owner).filter(({ type }) => type === "call_expression")) {
+    const kind = lockCallsIn([call], names).find((each) => each.lock === lock)?.kind;
+    if (kind !== undefined) return kind === "unlock" ? called : [];
+    const path = codeOf(childByField(call, "function"));
+    called.push(path.slice(path.lastIndexOf(".") + 1));
+  }
+  return [];
+}
+
 /** Collects the paths that jump out of the innermost loop or switch. */
 interface Jumps {
   readonly broken: LockPath[];

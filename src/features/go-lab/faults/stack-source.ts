@@ -19,7 +19,7 @@ import {
 import type { StackFrame } from "../output/goroutines.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { lockCallsIn, type LockCall, type LockNameTable } from "./lock-calls.ts";
-import { analyzeLockFlow, type LockPath } from "./lock-flow.ts";
+import { analyzeLockFlow, callsBeforeUnpairedUnlock, type LockPath } from "./lock-flow.ts";
 
 /** Reads the Go files of Raft, and those of the service on top of it. */
 export async function readStackSource({ raftFolder, serviceFolders }: GoLab): Promise<StackSource> {
@@ -186,8 +186,15 @@ export class StackSource {
   leaksOf(lock: string): readonly LockLeak[] {
     const { namesIn } = this.#source;
     const free = [{ taken: null, isDeferred: false }];
-    const leaksIn = (file: GoSourceFile, { node }: ParsedFunction) =>
-      [...nodesWithin(node).filter(isLiteral), node]
+    const bodiesOf = ({ node }: ParsedFunction) => [...nodesWithin(node).filter(isLiteral), node];
+    const files = this.files.filter(({ isStudents }) => isStudents);
+    const lockingForCaller = files.flatMap((file) =>
+      file.functions
+        .flatMap(bodiesOf)
+        .flatMap((body) => callsBeforeUnpairedUnlock(body, { lock, names: namesIn(file) })),
+    );
+    const leaksIn = (file: GoSourceFile, found: ParsedFunction) =>
+      bodiesOf(found)
         .flatMap((body) => analyzeLockFlow(body, { lock, names: namesIn(file) }, free).leaks)
         .filter(({ left }) => !isAfterKill(left))
         .map(({ taken, left, by }) => ({
@@ -195,13 +202,12 @@ export class StackSource {
           left: programLine(file, left.line),
           by,
         }));
-    const leaks = this.files
-      .filter(({ isStudents }) => isStudents)
-      .flatMap((file) => {
-        return file.functions
-          .filter((found) => !namesIn(file).wrappers.has(fullNameOf(found)))
-          .flatMap((found) => leaksIn(file, found));
-      });
+    const leaks = files.flatMap((file) => {
+      return file.functions
+        .filter((found) => !namesIn(file).wrappers.has(fullNameOf(found)))
+        .filter(({ name }) => !lockingForCaller.includes(name))
+        .flatMap((found) => leaksIn(file, found));
+    });
     return [
       ...new Map(leaks.map((leak) => [`${leak.left.file}:${leak.left.line}`, leak])).values(),
     ];

@@ -47,7 +47,17 @@ export const noPanic: ObservedDetector = {
         const text = `${who} ends the program with log.Fatal${words}`;
         const because = past.eventsOf(node);
         const blame = blameOnLines(node, [at, ...callers]);
-        found({ about: functionText(at), text, details, panic: message, because, ...blame });
+        // All assertions of a program may end in one line, so only their messages tell them apart.
+        const reason = `exit ${message?.replaceAll(/\d+/g, "") ?? ""}`;
+        found({
+          about: functionText(at),
+          text,
+          reason,
+          details,
+          panic: message,
+          because,
+          ...blame,
+        });
       }
     };
   },

@@ -185,7 +185,12 @@ function dumps(count: number, stacks: readonly string[]): readonly Step[] {
 /** A test with three nodes. A step is a fact, a piece of output, or the stacks of one dump. */
 function checked(
   steps: readonly Step[],
-  { source = raft, hasFailed = true, past = [] as readonly ClusterFact[] } = {},
+  {
+    source = raft,
+    hasFailed = true,
+    past = [] as readonly ClusterFact[],
+    findings = [] as Finding[],
+  } = {},
 ) {
   const files = parsedFiles([
     ["/lab/raft/raft.go", source],
@@ -204,7 +209,6 @@ function checked(
   }
   const { isHopeless } = finder;
   const faults = finder.end("TestA", { isLast: true, wasCutShort: true });
-  const findings: Finding[] = [];
   const ended = { kind: "testEnded", time: 0, name: "TestA", text: "", complaints: [] } as const;
   const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
   const checker = new ObservedChecker(
@@ -287,6 +291,26 @@ test("of several returns without Unlock, the list comes after the wait", () => {
     checked(dumps(5, [tester]), { source: leaky + other }).texts[0] ?? "",
     /^node 1 hangs: GetState \(@state\) waits for a lock that nobody will release; AppendEntries .* without Unlock, or Vote .* without Unlock$/,
   );
+});
+
+test("a function that takes the lock for its caller is not reported as keeping it", () => {
+  const helper = `func (rf *Raft) enter() bool {
+	rf.mu.Lock()
+	if rf.old {
+		rf.mu.Unlock()
+		return false
+	}
+	return true
+}
+`;
+  const textWith = (caller: string) => {
+    const source = `${raft}${helper}func (rf *Raft) beat() {\n${caller}\n}\n`;
+    return checked(dumps(30, [tester]), { source }).texts.join();
+  };
+  assert.match(textWith("if rf.enter() { rf.mu.Unlock() }"), /cannot tell which function/);
+  assert.match(textWith("if rf.enter() { defer rf.mu.Unlock() }"), /cannot tell which function/);
+  assert.match(textWith("rf.enter()"), /enter .* without Unlock/);
+  assert.match(textWith("rf.mu.Unlock(); rf.enter(); rf.mu.Lock()"), /enter .* without Unlock/);
 });
 
 test("code that releases the lock on every path is not reported as keeping it", () => {
@@ -500,6 +524,20 @@ test("the student's log.Fatal is found by its text, and the tester's is not blam
     'Snapshot (@fatal) ends the program with log.Fatal: "snapshot -4 is before the log"',
   ]);
   assert.deepEqual(checked(["2026/01/02 10:00:00 apply error: 1\nexit status 1\n"]), nothing);
+});
+
+test("two assertions that end the program in one line are different causes", () => {
+  const source = raft.replace("snapshot %d is before the log", "an assertion has failed: %s");
+  const reasonOf = (message: string) => {
+    const findings: Finding[] = [];
+    checked([`2026/01/02 10:00:00 an assertion has failed: ${message}\nexit status 1\n`], {
+      source,
+      findings,
+    });
+    return findings[0]?.parts?.reason;
+  };
+  assert.equal(reasonOf("term 3 is old"), reasonOf("term 12 is old"));
+  assert.notEqual(reasonOf("term 3 is old"), reasonOf("the log is empty"));
 });
 
 function standstill(words: string, calls: readonly string[]): string {

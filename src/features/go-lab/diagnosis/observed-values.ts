@@ -97,7 +97,7 @@ function withRivalSends(finding: Finding, { lines, at }: NodeExecutionHistory): 
   if (other === undefined) return finding;
   const where = one === other ? `both ${one}` : `one ${one}, and one ${other}`;
   const shown = withDetails(finding, [
-    `two goroutines were sending on applyCh at the same time: ${where}`,
+    `two goroutines were sending an ApplyMsg at the same time: ${where}`,
   ]);
   if (!finding.parts?.possibleCauses?.some(({ reason }) => reason === "several-senders"))
     return shown;

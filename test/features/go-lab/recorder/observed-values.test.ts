@@ -76,7 +76,7 @@ const moreCases: Readonly<Record<string, Case>> = {
   "handler-and-applier-both-send": [
     "N3E2wC4S1p250L4S1p20a",
     83629,
-    /Two goroutines .* in apply, and one at raft.go:257, in InstallSnapshot/,
+    /Two goroutines were sending an ApplyMsg .* in apply, and one at raft.go:257, in InstallSnapshot/,
   ],
   "two-returns-keep-the-lock": ["N3E2wP1wP1w", 10819, /and returns at raft.go:381 without Unlock/],
   "log-has-no-placeholder": [

@@ -20,6 +20,7 @@ interface Traffic {
   heartbeats: number;
 }
 
+const selfCalls = "the tester also counts a node's calls to itself, which are not recorded";
 const waitLonger = "The lab allows ten, so the leader must wait longer between them";
 
 /**
@@ -78,7 +79,7 @@ export const messagesAreFew: ObservedDetector = {
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
       const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}`;
       const blame = { about: "", call, certainty: "likely", node: call.from } as const;
-      if (rate === undefined) return found({ ...blame, text });
+      if (rate === undefined) return found({ ...blame, text, details: [selfCalls] });
       found({
         ...blame,
         text,

@@ -64,7 +64,7 @@ test("if the tester complains about a command or about too many RPCs, a hint say
     "as far as the messages show, no log holds the command 101; the last leader was node 0, in term 1",
   ]);
   assert.deepEqual(said(led, "test_test.go:640: too many RPCs (90) for 1 second of idleness"), [
-    "node 0 sent the most messages: 2 calls of AppendEntries, 2 of them without entries",
+    "node 0 sent the most messages: 2 calls of AppendEntries, 2 of them without entries; the tester also counts a node's calls to itself, which are not recorded",
   ]);
 });
 

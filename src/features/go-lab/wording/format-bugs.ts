@@ -18,7 +18,6 @@ import {
   complaintBelowHeadline,
   diagnosisTexts,
   earlierCauseLabel,
-  evidenceTexts,
   formatCauseLocation,
   formatSourceLocation,
   formatSupportingLine,
@@ -98,7 +97,7 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
     doubt,
     remarks: [
       ...complaint,
-      ...lastEventTexts(bug, t),
+      ...lastEventTexts(bug),
       ...earlierTexts(bug, listed, t),
       ...otherFailureTexts(item, t),
       ...riskTexts(item, t),
@@ -185,13 +184,10 @@ function doubtText(bug: LabBug, t: Translate): string {
 const maxLastEvents = 7;
 
 /** If no rule explains a failed test, how it has ended is all that the student can start from. */
-function lastEventTexts(
-  { kind, isEarlier, failure: { diagnosis } }: LabBug,
-  t: Translate,
-): readonly string[] {
+function lastEventTexts({ kind, isEarlier, failure: { diagnosis } }: LabBug): readonly string[] {
   const { lastEvents, service } = diagnosis;
   if (kind !== "course" || isEarlier || lastEvents.length === 0 || service !== undefined) return [];
-  return [...lastEvents.slice(-maxLastEvents), ...evidenceTexts(diagnosis, t)].map(asSentence);
+  return lastEvents.slice(-maxLastEvents).map(asSentence);
 }
 
 /** Another mistake or a hint that came first in the same run, unless the list has it already. */

@@ -148,10 +148,7 @@ test("a failure without a known cause shows how its run has ended", () => {
   const lastEvents = ["at the end, node 0 is down"];
   const failures = check.failures.map((each) => ({
     ...each,
-    diagnosis: { ...each.diagnosis, lastEvents, evidence: [{ text: "node 1 sleeps" }] },
+    diagnosis: { ...each.diagnosis, lastEvents },
   }));
-  assert.match(
-    textOf({ ...check, failures }),
-    /not known\.\n +At the end, node 0 is down\.\n +Node 1 sleeps\.\n/,
-  );
+  assert.match(textOf({ ...check, failures }), /not known\.\n +At the end, node 0 is down\.\n/);
 });

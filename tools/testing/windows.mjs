@@ -36,11 +36,16 @@ if (typeof opened === "string") {
   await report({ passed: [], failed: [], skipped: [], obstacle: opened });
   process.exitCode = 1;
 } else {
+  const runs = chosenRuns();
   for (const signal of ["SIGINT", "SIGTERM"]) {
-    process.once(signal, () => void opened.end().finally(() => process.exit(1)));
+    process.once(signal, () => {
+      // Otherwise the next run would start Wine again, and nobody would end it.
+      runs.length = 0;
+      void opened.end().finally(() => process.exit(1));
+    });
   }
   try {
-    await runAll(opened, chosenRuns());
+    await runAll(opened, runs);
   } finally {
     await opened.end();
   }

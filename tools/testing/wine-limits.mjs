@@ -44,6 +44,7 @@ const testsByCause = {
   ],
   "Wine 8 refuses a socket with a keep-alive time, which fetch sets": [
     "a program for Node keeps the true addresses, and its calls still come to the router",
+    "a program in Node.js that sends a request with a term to itself is told so",
   ],
   "Wine deletes an open file only when it is closed, and Windows at once": [
     "a log file that is saved, then deleted while its node looks, is written anew",

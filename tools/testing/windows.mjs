@@ -14,8 +14,8 @@ import { isTapComplete, testsInTap } from "./tap.mjs";
 import { expectedFailures, skippedTestFiles } from "./wine-limits.mjs";
 import { startWine } from "./wine.mjs";
 
-/** A process that takes longer is ended. The editor's tests need nine minutes on two slow cores. */
-const timeoutMillis = 900_000;
+/** A process that takes longer is ended. The command's tests need twelve minutes on two slow cores. */
+const timeoutMillis = 1_500_000;
 
 /** So many test files share a process. Starting one takes seconds. */
 const filesPerProcess = { pure: 40, timed: 10 };

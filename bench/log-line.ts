@@ -27,6 +27,8 @@ const workbench = await Workbench.open({
   settings: {
     "editor.minimap.enabled": false,
     "[raft-log]": { "editor.scrollBeyondLastLine": true },
+    // The peer has the same entries, so Raft Lab would take it for a log.
+    "files.associations": { "*.txt": "plaintext" },
   },
 });
 try {

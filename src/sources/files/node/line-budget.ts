@@ -27,8 +27,8 @@ export class LineBudget {
 export function heapBytesOfEntries(text: string, hasWal: boolean): number {
   let entries = 0;
   for (let at = text.indexOf("\n"); at !== -1; at = text.indexOf("\n", at + 1)) entries++;
-  // These sizes are measured. Finding the cause of a conflict takes further copies of the text.
-  return hasWal ? 4 * text.length + entries * 400 : 3 * text.length + entries * 330;
+  // Measured with logs that agree. A conflict takes more, but a reserve for it would refuse logs that fit.
+  return (hasWal ? 2 : 1) * text.length + entries * 330;
 }
 
 /** A line takes most if each one begins a leadership: about 1,700 bytes. The garbage collector needs the rest. */

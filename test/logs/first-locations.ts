@@ -14,6 +14,7 @@ export function firstLocationsIn(lab: LabFolder) {
 export function checkTextOf(lab: LabFolder): string {
   const found = {
     toLab: () => lab,
+    entryLogs: new Map(),
     paths: new Map(),
     lines: null,
     notices: [],

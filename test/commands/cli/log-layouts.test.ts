@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/entries/cli/command-line.ts";
@@ -122,9 +123,40 @@ for (const [files, line] of [
   });
 }
 
+test("in a copy of a terminal, both the printed events and the entries are checked", async (t) => {
+  const events = [1, 2].flatMap((node) =>
+    ["candidate", "leader"].map((role) => `12:00:0${node} node ${node} became ${role} in term 1\n`),
+  );
+  const text = `$ ./run\n${events.join("")}$ cat n1.log\n${right}$ cat n2.log\n${forged}`;
+  for (const name of ["terminal.log", "terminal.txt"]) {
+    const folder = await folderWith(t, { [name]: text });
+    for (const words of [[folder], [folder, "--recursive"], [join(folder, name)]]) {
+      const output = await outputOf("check", ...words);
+      assert.match(output, /:5:1 \w+ election-safety/);
+      assert.match(output, /:11:\d+ error log-matching/);
+      assert.match(output, /^1 file/m);
+    }
+  }
+});
+
+test("a named WAL that was used is not called unchecked", async () => {
+  const folder = "./test/fixtures/own-clusters/crash-and-restart";
+  const paths = (await readdir(folder)).map((name) => `${folder}/${name}`);
+  const output = await outputOf("check", ...paths);
+  assert.match(output, /Used 3 WALs/);
+  assert.doesNotMatch(output, /Not checked/);
+});
+
 test("entries in an archive get the advice to unpack it", async (t) => {
   const folder = await folderWith(t, { "a.zip": createZip([{ name: "n1.log", content: right }]) });
   assert.match(await outputOf("check", folder), /unpack the archive: n1\.log/);
+});
+
+test("long entries that fill half of the heap are not refused", async (t) => {
+  const text = log(`1:"${"a".repeat(1_000)}"`).repeat(6_000);
+  const budget = new LineBudget(0);
+  await findInFolder(await folderWith(t, filesIn("n#.log", [text, text])), { budget });
+  assert.ok(!budget.isExceeded);
 });
 
 test("entries that do not fit in the heap together are refused before any is checked", async (t) => {

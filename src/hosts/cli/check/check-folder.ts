@@ -68,27 +68,41 @@ export async function checkFolder(folder: string): Promise<FolderCheckResult> {
 export function checkFoundFiles(
   found: Pick<
     FoundFiles,
-    "toLab" | "paths" | "lines" | "notices" | "skipped" | "below" | "wals" | "unusedWals"
+    | "toLab"
+    | "entryLogs"
+    | "paths"
+    | "lines"
+    | "notices"
+    | "skipped"
+    | "below"
+    | "wals"
+    | "unusedWals"
   >,
   linesFolder = "",
 ): FolderCheckResult {
   const lab = found.toLab();
   const named = (file: string) => found.paths.get(file) ?? file;
   const printed = (problem: Problem) => withPaths(fromProblem(problem), named);
-  const findings = lab.files.flatMap((file) => lab.problems(file).map(printed));
+  // A folder reads each file in one way, but a copy of a terminal may hold both events and entries.
+  const printedLogs = lab.view().labLogs.map(({ file }) => file);
+  const entryLab = printedLogs.some((file) => found.entryLogs.has(file)) ? found.toLab([]) : lab;
+  const findings = [
+    ...entryLab.files.flatMap((file) => entryLab.problems(file)),
+    ...(entryLab === lab ? [] : printedLogs.flatMap((file) => lab.problems(file))),
+  ].map(printed);
   const read = lab.readStatistics();
   return {
     files: lab.checked.length - read.dropped,
     findings: [...readErrorFindings(found, linesFolder), ...findings].toSorted(inOrder),
-    causes: causesToPrint(lab).map((cause) => ({
+    causes: causesToPrint(entryLab).map((cause) => ({
       ...printed(cause),
       consequences: (cause.consequences ?? []).map(printed),
     })),
     analysesIn: (folder) => lab.leaderAnalyses((file) => join(folder, named(file))),
     comparison: {
       below: found.below,
-      scopes: comparisonScopesOf(lab.analysis()),
-      otherLines: lab.otherLineCount,
+      scopes: comparisonScopesOf(entryLab.analysis()),
+      otherLines: entryLab.otherLineCount,
       usedWals: found.wals.size,
       unusedWals: found.unusedWals,
     },

@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import { readdir, realpath, stat } from "node:fs/promises";
-import { basename, dirname, join, posix, resolve, sep } from "node:path";
+import { basename, dirname, join, normalize, posix, resolve, sep } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { getOrInsert, groupBy } from "../../../platform/index.ts";
 import { runFoldersIn, listFolder, pathExists } from "../../../platform/node/index.ts";
@@ -86,7 +86,7 @@ export class FoundFiles {
   logs: LabLog[] = [];
   /** The files that were not read, or only in part. */
   readonly notices: OmittedFile[] = [];
-  readonly skipped: SkippedFile[] = [];
+  skipped: SkippedFile[] = [];
   /** The Markdown files. One may quote a log, but it is read only if the user names it. */
   readonly documents: string[] = [];
   /** The archives in the folder. Each is read as a folder of its own. */
@@ -101,14 +101,14 @@ export class FoundFiles {
     this.lines = lines;
   }
 
-  /** Makes a folder of the files, which checks them. */
-  toLab(): LabFolder {
+  /** Makes a folder of the files, which checks them. A file with entries that is among `logs` counts as printed. */
+  toLab(logs: readonly LabLog[] = this.logs): LabFolder {
     const lab = new LabFolder();
     lab.forms = this.lines?.forms ?? [];
     lab.setWals(this.wals);
     for (const [name, text] of this.texts) lab.set(name, text);
     for (const [path, text] of this.entryLogs) lab.set(path, text, "detectedLog");
-    for (const log of this.logs) lab.put(log);
+    for (const log of logs) lab.put(log);
     return lab;
   }
 }
@@ -454,6 +454,9 @@ async function readFilesBeside(found: FoundFiles): Promise<void> {
   const [folder, ...others] = new Set([...paths.values()].map((path) => dirname(path)));
   if (folder === undefined || others.length > 0) return;
   await readWals(found, folder);
+  // `check *` names the wals, too.
+  const wals = new Set([...found.wals.keys()].map((stem) => join(folder, `${stem}.wal`)));
+  found.skipped = found.skipped.filter(({ file }) => !wals.has(normalize(file)));
   if ([...texts.keys()].some(isMembersFile)) return;
   const path = join(folder, membersFileName);
   const read = await readLabFile(path);
@@ -613,11 +616,12 @@ async function readLog(
     const text = textOfBytes(start);
     const { kind, basis } = identifyFile(name, text);
     const wantsEntries = options.onlyLogs !== true && (isNamed || mayBeEntryLog(name));
-    // The other text around an excerpt may still be a printed log.
-    const isForEntryReader = basis === "excerpt" ? wantsEntries : basis === "text" || text === "";
-    if (kind === "log" && isForEntryReader) {
+    if (kind === "log" && (basis === "text" || basis === "excerpt" || text === "")) {
       if (wantsEntries) await readEntryLog(found, file, path, options);
-    } else if (isNamed || (await mayHoldLogs(name, start))) {
+      // The other text around an excerpt may still be a printed log.
+      if (basis !== "excerpt" || options.budget.isExceeded) return;
+    }
+    if (isNamed || (await mayHoldLogs(name, start))) {
       const read = await readLabLog(path, options.forms ?? found.lines?.forms, options);
       const isBinary = text.includes("\0") && !name.endsWith(".gz");
       take(found, file, read, isNamed, isBinary || looksLikeStoredEntries(text));
@@ -651,6 +655,7 @@ function take(
 ): void {
   const log = read && { ...read.document, file };
   const isLog = log !== null && (isLogOfRaft(log) || (isWanted && log.statements.length > 0));
+  if (!isLog && found.entryLogs.has(file) && read?.notice?.kind !== "tooManyLines") return;
   if (read?.notice?.kind === "empty") {
     if (isWanted || isNamedAsLog(basename(file)))
       found.notices.push({ name: file, notice: read.notice });

@@ -1,7 +1,7 @@
 /** A student without the Go extension chooses another Go, in a real VS Code. The tests need Go. */
 import assert from "node:assert/strict";
-import { mkdir, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { mkdir, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Locator } from "playwright-core";
 import { findGo } from "../../../../src/features/go-lab/index.ts";
@@ -65,12 +65,16 @@ suite(`the folder of Go in VS Code ${version}`, () => {
     const future = join(workbench.workspace, "..", "future");
     await mkdir(join(future, "bin"), { recursive: true });
     await writeFile(join(future, "bin", "go"), futureGo, { mode: 0o755 });
+    // The dialog lists only folders. Without one, nothing shows when it has finished reading.
+    const programs = join(workbench.workspace, "..", "programs");
+    await mkdir(join(programs, "plugins"), { recursive: true });
+    await symlink(go.path, join(programs, "go"));
 
     await findFailure();
     await (await offer("This lab needs Go 1.99")).click();
     await choose(workbench.workspace);
     await (await offer("workspace contains no working Go")).click();
-    await choose(dirname(go.path));
+    await choose(programs);
     const confirmation = await waitForText(`now run with Go ${go.version}`);
 
     await confirmation.getByRole("button", { name: "Open Settings" }).click();

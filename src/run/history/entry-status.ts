@@ -38,6 +38,8 @@ export interface EntryStatus {
   /** The entry that was asked for, or else the valid one: see `authoritativeEntryLookup`. Null if no log is that long. */
   readonly entry: Entry | null;
   readonly copies: readonly ReplicaStatus[];
+  /** The running nodes that have the entry, but no vote: learners, and a leader that is being removed. */
+  readonly nonVoters: readonly NodeId[];
   /** How many durable copies make a majority. */
   readonly needed: number;
   /** The two majorities that are needed during a change of the members (§6); null at other times. */
@@ -157,6 +159,10 @@ export function computeEntryStatus(
   const copies = voters.map((id) =>
     replicaStatusAt(id, index, { expectedEntry: entry, validEntry }, moment),
   );
+  const nonVoters = [...moment.view.nodes.values()]
+    .filter(({ id, life }) => life.kind === "running" && !voters.includes(id))
+    .filter(({ log }) => entry !== null && entryAt(log, index)?.term === entry.term)
+    .map(({ id }) => id);
   const needed = majorityOf(configuration.voters.length);
   const joint = jointMajorities(configuration, copies);
   const fate = entry && evidence && entryFate({ index, term: entry.term }, evidence);
@@ -166,6 +172,7 @@ export function computeEntryStatus(
     index,
     entry,
     copies,
+    nonVoters,
     needed,
     joint,
     fate,

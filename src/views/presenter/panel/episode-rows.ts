@@ -254,13 +254,13 @@ function seriesRows(
     ...series.earlierObstacles,
     ...failed.map(({ obstacle }) => obstacle),
   ]);
-  const [shared = null] = obstacles.size === 1 ? obstacles : [];
+  const [first = null] = obstacles;
   const count = series.earlier + failed.length;
   const text =
     count === 1 && failed[0] !== undefined
       ? failedText(failed[0], format)
       : t("{0} elections fail", count);
-  const explained = t("{0}: {1}", text, obstacleText(shared, t));
+  const explained = obstacles.size > 1 ? text : t("{0}: {1}", text, obstacleText(first, t));
   return [row({ ...start, moments }, explained, "§5.2"), ...rows];
 }
 

@@ -22,6 +22,13 @@ export function explainCommitStatus(
       : verdictTexts(verdict, status, format)),
     ...fateTexts(status, format),
     ...(verdict.kind === "doomed" ? [] : copiesTexts(copies, format)),
+    ...status.nonVoters.map((node) => ({
+      text: format.t(
+        "{0} has the entry, but is not counted: it is not a voter.",
+        format.nameOf(node),
+      ),
+      section: "§6",
+    })),
   ];
 }
 
@@ -106,7 +113,7 @@ function whereTexts(status: EntryStatus, format: FormatContext): readonly CitedS
     return [
       {
         text: format.t(
-          "Entry {0} of term {1} is not known to be on any disk yet.",
+          "Entry {0} of term {1} is not known to be on any voter's disk yet.",
           index,
           entry.term,
         ),

@@ -213,6 +213,10 @@ test("§6: who counts is told by the configuration: learners do not, and of join
   const alone = statusOf(2, configured(moment, learning), undefined);
   assert.deepEqual(kindsOf(alone), ["saved", "saved", "lacks"]);
   assert.deepEqual([alone.needed, alone.joint, alone.verdict.kind], [2, null, "uncounted"]);
+  assert.deepEqual(alone.nonVoters, []);
+
+  const leaving = { voters: ["n2", "n3", "n4"], outgoing: [], learners: [] };
+  assert.deepEqual(statusOf(2, configured(moment, leaving), undefined).nonVoters, ["n1"]);
 
   const joint = { voters: ["n3", "n4", "n5"], outgoing: ["n1", "n2", "n3"], learners: [] };
   const both = statusOf(2, configured(moment, joint), undefined);

@@ -156,6 +156,17 @@ test("two candidates are a split vote only if they could reach a majority", () =
   }
 });
 
+test("elections that fail for different reasons are not given one reason", () => {
+  const cluster = elected();
+  cluster.act({ kind: "cutLink", from: "n1", to: "n3" });
+  submit(cluster, "n1", 1);
+  cluster.act({ kind: "crash", node: "n1" });
+  timeOut(cluster, "n3");
+  timeOut(cluster, "n2", "n3");
+  timeOut(cluster, "n2");
+  assert.match(rowsOf(cluster).join("\n"), /^2 elections fail$/m);
+});
+
 test("a burst of entries is one row, and many later rows do not hide a stuck entry", () => {
   const cluster = elected();
   cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });

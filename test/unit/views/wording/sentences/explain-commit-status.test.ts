@@ -18,6 +18,7 @@ function status(verdict: CommitVerdict, copies: readonly ReplicaStatus[] = [hold
     index: 4,
     entry,
     copies,
+    nonVoters: [],
     needed: 2,
     joint: null,
     verdict,
@@ -32,6 +33,11 @@ function why(verdict: CommitVerdict, copies?: readonly ReplicaStatus[]): string 
     .map(({ text, section }) => `${text} ${section}`)
     .join("\n");
 }
+
+test("§6: a copy that does not count is named", () => {
+  const texts = explainCommitStatus({ ...status({ kind: "noLeader" }), nonVoters: ["n4"] }, format);
+  assert.equal(texts.at(-1)?.text, "n4 has the entry, but is not counted: it is not a voter.");
+});
 
 test("§6: while two configurations are joint, both majorities are told", () => {
   const joint = {
@@ -99,7 +105,7 @@ test("of each node without a durable copy it is told why", () => {
     { node: "n7", isUp: true, what: { ...lacks, nextIndex: 3 } },
     { node: "n8", isUp: true, what: { ...lacks, isCut: true, nextIndex: 3 } },
   ]);
-  assert.match(texts, /not known to be on any disk yet/);
+  assert.match(texts, /not known to be on any voter's disk yet/);
   assert.match(texts, /n1 is still saving it/);
   assert.match(texts, /n2 went down while saving it/);
   assert.match(texts, /n3 has a different entry there, from term 1/);

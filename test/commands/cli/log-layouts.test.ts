@@ -139,6 +139,15 @@ test("in a copy of a terminal, both the printed events and the entries are check
   }
 });
 
+test("an entry near the start of a node's output does not hide its later events", async (t) => {
+  const outputOfNode = (node: number) =>
+    `${log("1:1")}${"loading\n".repeat(100)}12:00:0${node} node ${node} became leader in term 1\n`;
+  const folder = await folderWith(t, filesIn("node#.log", [1, 2].map(outputOfNode)));
+  const output = await outputOf("check", folder);
+  assert.match(output, /election-safety/);
+  assert.doesNotMatch(output, /malformed-line/);
+});
+
 test("a named WAL that was used is not called unchecked", async () => {
   const folder = "./test/fixtures/own-clusters/crash-and-restart";
   const paths = (await readdir(folder)).map((name) => `${folder}/${name}`);

@@ -568,7 +568,7 @@ async function readNodeFile(
     return;
   }
   if (start !== null && isLogByText(name, textOfBytes(start)))
-    return readEntryLog(found, shown, path, options);
+    return readLog(found, shown, path, true, options);
   if (start !== null && mayBeProgramOutput(name, textOfBytes(start))) {
     const log = await readLabLog(path, options.forms ?? found.lines?.forms, options);
     if (options.budget.isExceeded) return take(found, shown, log, true);
@@ -625,6 +625,9 @@ async function readLog(
       const read = await readLabLog(path, options.forms ?? found.lines?.forms, options);
       const isBinary = text.includes("\0") && !name.endsWith(".gz");
       take(found, file, read, isNamed, isBinary || looksLikeStoredEntries(text));
+      // In a log that begins with an entry, each printed event would count as a broken entry.
+      if (found.logs.at(-1)?.file === file && text.trimStart().startsWith("{"))
+        found.entryLogs.delete(file);
     }
   } catch (error) {
     const notice = { kind: "unreadable", error: errorName(error) } as const;

@@ -124,9 +124,15 @@ function atShownMoment(command: ClusterCommand): CommandHandler {
     if (!isPast && shown !== "scenario") return await inPresent(raw, context, isByHand);
     // A past that is played moves on during the question.
     const { seq: event, selection } = panel.session ?? {};
-    const where = isPast ? await chooseBranchOrPresent(lab.running, host) : "branch";
-    if (where !== "branch") return where && (await inPresent(raw, context, isByHand));
-    const branched = await goOnFromHere({ event }, context);
+    const question = new AbortController();
+    const where = isPast
+      ? await chooseBranchOrPresent(lab.running, host, question.signal)
+      : "branch";
+    if (where !== "branch") {
+      question.abort();
+      return where && (await inPresent(raw, context, isByHand));
+    }
+    const branched = await goOnFromHere({ event }, context).finally(() => question.abort());
     const branch = lab.front;
     if (branched === undefined || "refused" in branched || branch === undefined) return branched;
     if (selection != null) panel.session?.select(selection);

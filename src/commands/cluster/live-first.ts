@@ -21,6 +21,7 @@ export function panelContentKind(panel: Panel): PanelContentKind {
 export async function chooseBranchOrPresent(
   { isSimulated, isOwnProgram }: RunningCluster,
   host: Host,
+  closeSignal: AbortSignal,
 ): Promise<"branch" | "present" | undefined> {
   if (isSimulated) return "branch";
   const { t } = host;
@@ -39,7 +40,7 @@ export async function chooseBranchOrPresent(
     placeholder: t("When should this happen?"),
   };
   const items = isOwnProgram ? [present] : [branch, present];
-  return (await host.pickOne({ ...question, items, active: undefined }))?.where;
+  return (await host.pickOne({ ...question, items, active: undefined, closeSignal }))?.where;
 }
 
 /** Makes the panel show the cluster as it is now. */

@@ -19,6 +19,11 @@ export interface PickOptions<Item extends PickItem> {
   readonly active: Item | undefined;
   /** The only item to show for a typed text. It need not be among `items`. */
   readonly exactMatch?: (text: string) => Item | undefined;
+  /**
+   * Keeps the list open after the answer until this signal, so that a further question can take its place. A list that
+   * closes gives the focus back to the panel. In VS Code that may happen late, and then closes the next list.
+   */
+  readonly closeSignal?: AbortSignal;
 }
 
 export interface PickSomeOptions<Item extends PickItem> extends Omit<PickOptions<Item>, "active"> {

@@ -38,7 +38,7 @@ export function pickOne<Item extends PickItem>(
       pick.items = (match === undefined ? options.items : [match]).map(toQuickPickItem);
     });
   }
-  return showSinglePick(pick);
+  return showSinglePick(pick, options.closeSignal);
 }
 
 /** Lets the user tick several items, or none. */
@@ -94,8 +94,11 @@ function toQuickPickItem<Item extends PickItem>(item: Item): WrappedItem<Item> {
 }
 
 /** Shows the list and returns the chosen item, or undefined if the user closes the list. */
-function showSinglePick<Item>(pick: QuickPick<WrappedItem<Item>>): Promise<Item | undefined> {
-  return showUntilAccepted(pick, () => pick.selectedItems[0]?.item);
+function showSinglePick<Item>(
+  pick: QuickPick<WrappedItem<Item>>,
+  closeSignal?: AbortSignal,
+): Promise<Item | undefined> {
+  return showUntilAccepted(pick, () => pick.selectedItems[0]?.item, closeSignal);
 }
 
 /**
@@ -105,14 +108,17 @@ function showSinglePick<Item>(pick: QuickPick<WrappedItem<Item>>): Promise<Item 
 function showUntilAccepted<Item extends QuickPickItem, Answer>(
   pick: QuickPick<Item>,
   answer: () => Answer,
+  closeSignal?: AbortSignal,
 ): Promise<Answer | undefined> {
+  // The timer lets the caller show its next question first.
+  closeSignal?.addEventListener("abort", () => setTimeout(() => pick.hide()));
   return new Promise((resolve) => {
     pick.onDidAccept(() => {
       const given = answer();
       // No item matches the text that the user has typed.
       if (given === undefined) return;
       resolve(given);
-      pick.hide();
+      if (closeSignal === undefined) pick.hide();
     });
     pick.onDidHide(() => {
       resolve(undefined);

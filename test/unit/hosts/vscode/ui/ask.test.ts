@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
 const { askText, pickOne } = await import("../../../../../src/hosts/vscode/ui/ask.ts");
 
-test("Enter leaves a list open while no item matches the typed text", async () => {
+function mockQuickPick() {
   let accept = (): void => {};
   let close = (): void => {};
   const pick = {
@@ -14,11 +14,32 @@ test("Enter leaves a list open while no item matches the typed text", async () =
     selectedItems: [] as readonly unknown[],
     onDidAccept: (listener: () => void) => void (accept = listener),
     onDidHide: (listener: () => void) => void (close = listener),
-    hide: () => close(),
+    hide: mock.fn(() => close()),
     show() {},
     dispose() {},
   };
   Object.assign(vscode.window, { createQuickPick: () => pick });
+  return { pick, accept: () => accept() };
+}
+
+test("an answered list stays open until its caller can ask the next question", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const { pick, accept } = mockQuickPick();
+  const question = new AbortController();
+  const options = { title: "", placeholder: "", items: [{ label: "Now" }], active: undefined };
+  const chosen = pickOne({ ...options, closeSignal: question.signal });
+  pick.selectedItems = pick.items;
+  accept();
+  await chosen;
+  t.mock.timers.runAll();
+  question.abort();
+  assert.equal(pick.hide.mock.callCount(), 0);
+  t.mock.timers.runAll();
+  assert.equal(pick.hide.mock.callCount(), 1);
+});
+
+test("Enter leaves a list open while no item matches the typed text", async () => {
+  const { pick, accept } = mockQuickPick();
   const item = { label: "node1" };
   const chosen = pickOne({ title: "", placeholder: "", items: [item], active: undefined });
   accept();

@@ -71,7 +71,8 @@ test("one vote request is dropped on its way", repeatedTestOptions(), async (con
   // Near their sender, the messages cover each other.
   await requests.last().press("Enter");
   await panel.locator('.inspector [data-command="dropMessage"]').click();
-  await panel.locator(".inspector .lead", { hasText: "dropped by hand" }).waitFor();
+  await panel.locator('.inspector [data-command="dropMessage"]').waitFor({ state: "hidden" });
+  await panel.locator(".events", { hasText: "dropped" }).waitFor();
   await pressTool(panel, "playOrPause");
   await speed.click();
   await dialog.getByText("normal speed").click();

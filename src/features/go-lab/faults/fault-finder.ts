@@ -191,7 +191,9 @@ export class FaultFinder {
       const line = frame === top ? lineWithinLoops(frame.line, loops) : frame.line;
       return loops.filter(({ head }) => head.line <= line).toReversed();
     });
-    const loop = around.find(({ isCounted }) => !isCounted) ?? around[0];
+    // An instruction that reloads a variable has the line of the variable's next use, which can be after the loop.
+    const passed = this.#code.loopsOf(top).filter(({ lastLine }) => lastLine < top.line);
+    const loop = leastBoundedOf(around) ?? leastBoundedOf(passed.toReversed());
     const at = loop?.head ?? this.#code.lineOf(top);
     return { kind: "endlessLoop", node: this.#watch?.nodeIn(own), at };
   }
@@ -281,6 +283,11 @@ const maxHelperLines = 12;
 
 /** A panic is followed through at most this many helpers. */
 const maxHelpers = 3;
+
+/** The first loop without a counter or a range, else the first of all. */
+function leastBoundedOf(loops: readonly Loop[]): Loop | undefined {
+  return loops.find(({ isCounted }) => !isCounted) ?? loops[0];
+}
 
 /**
  * Go's compiler assigns some instructions of a loop, such as reloading a parameter, to a line before the loop.

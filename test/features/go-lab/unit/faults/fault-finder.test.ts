@@ -106,6 +106,14 @@ func (rf *Raft) spin() { // spin
 	}
 }
 
+func (rf *Raft) await(index int) int {
+	for rf.commitIndex < index { // awaiting
+	}
+	for range rf.peers {
+	}
+	return index // awaited
+}
+
 func (rf *Raft) idle() {
 	for !rf.killed() {
 		time.Sleep(time.Second)
@@ -560,6 +568,12 @@ test("an endless loop is found from an inner loop with a range, and from the lin
   assert.deepEqual(cluesAt("termAt index"), ["index"]);
   assert.deepEqual(cluesAt("spin rounds"), ["spinning"]);
   assert.deepEqual(cluesAt("spin spin"), ["spinning"]);
+});
+
+test("an endless loop is found from a line after it, unless a caller is in a loop", () => {
+  const cluesOf = (calls: string[]) => checked([standstill("endless loop: it runs", calls)]).clues;
+  assert.deepEqual(cluesOf(["await awaited"]), ["awaiting"]);
+  assert.deepEqual(cluesOf(["await awaited", "campaign asking"]), ["campaigning"]);
 });
 
 test("an empty loop is found although Go reports line 1 for it", () => {

@@ -137,8 +137,7 @@ export function createChecklist(
 
 /** The step of the report may be closed, and the points above the list must not pass for those of the report. */
 function withStaleReport(note: ChecklistNote | null, stale: string): ChecklistNote {
-  if (note?.isProblem === true) return note;
-  const text = note === null || note.text === stale ? stale : `${note.text} ${stale}`;
+  const text = note === null ? stale : `${note.text} ${stale}`;
   return { text, isProblem: true, button: note?.button ?? null };
 }
 
@@ -346,8 +345,9 @@ function reportStatus(progress: LabProgress, t: Translate): StepStatus {
     const hasWork = points > 0 || requirements.some(({ verdict }) => verdict === "met");
     return { ...step, text: "", action: hasWork ? { kind: "writeReport" } : null };
   }
-  const stale = staleReportText(progress, t);
-  if (stale !== "") return { ...step, text: stale, action: { kind: "updateReport" } };
+  // The note above the list says what the report lacks.
+  if (staleReportText(progress, t) !== "")
+    return { ...step, text: "", action: { kind: "updateReport" } };
   const lacking = requirements.filter(({ id }) => !report.met.includes(id));
   const lacksPoints = report.points < maxPoints;
   // A step that earns no points here may earn some under the teacher's task.

@@ -369,7 +369,7 @@ longTest(
     assert.deepEqual((await one.sees()).lines, [
       "note: The report is out of date: it lacks a step that you have done.",
       "agree: The files agree. [Show Terms and Votes]",
-      "report: The report is out of date: it lacks a step that you have done. [Update the Report]!",
+      "report: [Update the Report]!",
     ]);
     await one.writesReport();
     assert.match(
@@ -377,10 +377,9 @@ longTest(
       /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
     );
     await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
-    assert.match(
-      (await one.sees()).lines.at(-1) ?? "",
-      /question that is not in the report yet. \[Update/,
-    );
+    const { lines } = await one.sees();
+    assert.match(lines[0] ?? "", /^note: .*question that is not in the report yet/);
+    assert.equal(lines.at(-1), "report: [Update the Report]!");
   },
 );
 
@@ -462,8 +461,12 @@ longTest("practice is one step, which counts what the answers reach", async () =
   ]);
   await writeReport({ source, folder: null, out, replaces: true, strings: {} });
   assert.deepEqual(await stepsWith(answersFileText("Anna", { results: "+-++" })), [
-    "report: The report is out of date: it earns 3 of 5 points. [Update the Report]!",
+    "report: [Update the Report]!",
   ]);
+  assert.equal(
+    (await one.sees()).lines[0],
+    "note: 5 of 5 points for the task in lab.jsonc. The report is out of date: it earns 3 of 5 points.",
+  );
   await writeReport({ source, folder: null, out, replaces: true, strings: {} });
   assert.deepEqual((await one.sees()).lines, [
     "note: 5 of 5 points for the task in lab.jsonc.",

@@ -183,10 +183,9 @@ longTest(
     await one.writesReport();
     assert.match((await one.sees()).lines.at(-1) ?? "", /does not show every step yet/);
     await one.does(...wholeLab);
-    assert.match(
-      (await one.sees()).lines.at(-1) ?? "",
-      /it lacks a step .*\[Update the Report\]!$/,
-    );
+    const { lines } = await one.sees();
+    assert.match(lines[0] ?? "", /^note: .*it lacks a step/);
+    assert.equal(lines.at(-1), "report: [Update the Report]!");
     await one.writesReport();
     assert.match((await one.sees()).lines.at(-1) ?? "", /^report: Your name is missing/);
   },

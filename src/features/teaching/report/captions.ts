@@ -184,11 +184,29 @@ export function leaderChangeText(
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
-  const lost = between.length > 2 ? [between.at(-1)].filter((each) => each !== undefined) : between;
+  const lost = lostElectionsToTell(between);
   const skipped = between.length - lost.length;
   const more = skipped === 0 ? [] : [format.t("No candidate wins the next {0} terms.", skipped)];
   const texts = lost.map((election) => electionText(election, format));
   return [first, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
+}
+
+/** Says how the first leader was elected, and which elections failed before. */
+export function firstElectionText(
+  details: ReportDetails,
+  won: Election,
+  format: FormatContext,
+): string {
+  const earlier = details.elections.filter(({ term }) => term < won.term);
+  const lost = lostElectionsToTell(earlier);
+  const skipped = earlier.length - lost.length;
+  const more = skipped === 0 ? [] : [format.t("The first {0} elections fail.", skipped)];
+  return [...more, ...[...lost, won].map((election) => electionText(election, format))].join(" ");
+}
+
+/** Of more than two lost elections, only the last one gets a sentence. */
+function lostElectionsToTell(lost: readonly Election[]): readonly Election[] {
+  return lost.length > 2 ? lost.slice(-1) : lost;
 }
 
 /** Says how long the logs of the nodes are, and whether they agree. */

@@ -13,6 +13,7 @@ import {
   clusterCaption,
   electionSince,
   electionText,
+  firstElectionText,
   leaderChangeText,
   logsCaption,
 } from "./captions.ts";
@@ -257,7 +258,8 @@ function firstElectionSections(context: ReportContext): readonly Section[] {
   const blocks = electionBlocks(context, first);
   const steps = electionDetails(context, first, messageFigures(context, first));
   if (isFirstElection(first)) {
-    return [{ heading, blocks: [paragraph(electionText(first, format)), ...blocks] }, steps];
+    const told = paragraph(firstElectionText(details, first, format));
+    return [{ heading, blocks: [told, ...blocks] }, steps];
   }
   const text =
     wasElectedBeforeRecording(first) && details.parts.length === 1

@@ -407,7 +407,7 @@ function claimsAbout(
   return [
     [String.raw`(node\d) wins the first election`, (node) => leaders[0]?.node === node],
     [
-      String.raw`"The first election","blocks":\[\{"kind":"paragraph".*?in term (\d+)`,
+      String.raw`"The first election","blocks":\[\{"kind":"paragraph"[^}]*?in term (\d+) and wins`,
       (term) => leaders[0]?.term === Number(term),
     ],
     [String.raw`No leader (?:is elected\.|was elected)`, () => leaders.length === 0],

@@ -40,7 +40,7 @@ export const experiments: Readonly<Record<string, (reader: Reader) => Promise<vo
     await reader.press("More…");
     await reader.chooseInMenu("Force Election Timeout");
     await reader.press("Resume");
-    await reader.findsQuoted("voters have newer logs");
+    await reader.findsQuoted("too many voters have a newer log");
   },
   async "Why may a leader not answer a read alone?"(reader) {
     const old = await reader.leader();

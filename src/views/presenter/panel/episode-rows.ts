@@ -493,7 +493,7 @@ function obstacleText(obstacle: ElectionObstacle, t: Translate): string {
     case "removed":
       return t("the candidate is not a voter for the others");
     case "logBehind":
-      return t("voters have newer logs");
+      return t("too many voters have a newer log");
     case "termBehind":
       return t("voters are in a newer term");
     case "votesTaken":

@@ -110,7 +110,7 @@ test("a node with an old log cannot win", async (context) => {
   await press("playOrPause");
   await press("restartNode", follower);
   await press("timeOutNode", follower);
-  await rowOfManual("voters have newer logs");
+  await rowOfManual("too many voters have a newer log");
 });
 
 test("a leader that is cut off refuses a read", async (context) => {

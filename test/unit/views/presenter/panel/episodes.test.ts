@@ -503,7 +503,7 @@ test("an election that fails for lack of a majority stays before the heal, and a
     [
       "node3 fails to win term 2: no majority is in reach",
       "All links are healed",
-      "node3 fails to win term 3: voters have newer logs",
+      "node3 fails to win term 3: too many voters have a newer log",
     ],
   );
 });

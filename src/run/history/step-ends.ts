@@ -202,7 +202,17 @@ function beginsTurn(event: TraceEvent, history: History): boolean {
   // A node takes a snapshot by itself when it has applied entries.
   if (event.kind === "snapshotTaken") return event.action !== null;
   if (event.kind === "started" || event.kind === "requested") return true;
+  if (event.kind === "saved" && followsForcedTimeout(event, history)) return false;
   return inputOf(event, (id) => history.journey(id)?.message) !== undefined;
+}
+
+/** When a user forces a timeout, the node's writes end in the same step of the simulator. */
+function followsForcedTimeout({ seq, node, time }: TraceEvent, history: History): boolean {
+  for (let at = seq; ; at--) {
+    const event = history.eventBefore(at);
+    if (event?.time !== time || (event.node !== node && !isOfNetwork(event))) return false;
+    if (event.kind === "timedOut") return true;
+  }
 }
 
 /** The network may lose or copy a message while the node still sends others. */

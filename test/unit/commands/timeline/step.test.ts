@@ -161,6 +161,22 @@ test("a Step is one wave of messages, so five nodes elect a leader in two after 
   assert.equal(session().seq, count - 2);
 });
 
+test("a branch begins before a forced timeout, or after its vote requests", async (context) => {
+  const { press, view, history, session, shown } = await simulated(context, 1);
+  const { count: before } = history();
+  await press("timeOutNode", { node: leaderIn(view())?.id === "n1" ? "n2" : "n1" });
+  const { count: after } = history();
+  assert(after > before + 5);
+  for (let seq = before; seq < after; seq++) {
+    session().seek(seq);
+    await press("goOnFromHere");
+    const branch = shown();
+    await press("closeSimulation");
+    assert.deepEqual(branch, shown(), `event ${seq}`);
+    assert([before, after].includes(session().seq), `event ${seq}`);
+  }
+});
+
 test("a Step without a running node leaves the cluster paused", async (context) => {
   const { press, view, host } = await simulated(context, 1, 1);
   await press("crashNode", { node: "n1" });

@@ -63,6 +63,6 @@ export function readingCommand(random: RandomGenerator, file: string, text: stri
 export const changingCommands: readonly Typed[] = [
   ["make clean", ""],
   ["./start.sh", "starting 3 nodes\n"],
-  ["cd ../other", ""],
+  ["git checkout .", ""],
   ["cp old/raft .", ""],
 ];

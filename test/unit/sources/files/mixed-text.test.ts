@@ -214,6 +214,11 @@ test("cd tells the node of a printed log, and keeps two runs apart", () => {
   assert.deepEqual(after("$ cd ../tue\n"), []);
   assert.equal(after("$ cd ../tue\nbash: cd: ../tue: No such file or directory\n").length, 2);
   assert.equal(after("$ cd ../tue\n$ cd ../mon\n").length, 2);
+  // A node's file that is alone in its folder is compared with the others, as on disk.
+  assert.deepEqual(
+    conflictsIn(`$ cat ${one.log}\n${kept}$ cd ../tue\n$ cat ${two.log}\n${changed}`),
+    ["log-matching warning", "log-matching warning"],
+  );
 });
 
 test("a log that the terminal has wrapped is named, and a broken line is still an error", () => {

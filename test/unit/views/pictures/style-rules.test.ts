@@ -58,7 +58,7 @@ function rulesIn(sheet: string): (readonly [string, Declarations])[] {
     );
     if (Object.keys(declarations).length === 0) return [];
     return selectors
-      .split(",")
+      .split(/,(?![^(]*\))/)
       .map((selector) => selector.trim())
       .filter((selector) => !unseen.test(selector))
       .map((selector) => [selector, declarations] as const);
@@ -111,6 +111,11 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   }
   assert(styleRules.length > 100, `only ${styleRules.length} rules`);
   assert.deepEqual({ variables: lightThemeVariables, rules: styleRules }, expected);
+  // The selectors of a picture have no `:is()`.
+  assert.deepEqual(
+    styleRules.filter(([selector]) => selector.includes(":is(")),
+    [],
+  );
 });
 
 test("every text of a picture has a colour", () => {

@@ -18,8 +18,8 @@ export function playView(play: PlayState, context: PracticeViewContext): Templat
   const { layout, beside } = arrangementOf(play, board.nodes.map(offersOf), context);
   const isRoomy = layout === "roomy";
   const hasMoves = beside === "nothing" && play.offers.length > 0;
-  // These are the widths that the style sheet gives to the rest of a row.
-  const others = isRoomy ? 572 : page.width < 600 ? 28 : hasMoves ? 392 : 226;
+  // These are the widths that the style sheet gives to the rest of a row, with room for its hidden heading.
+  const others = isRoomy ? 574 : page.width < 600 ? 28 : hasMoves ? 392 : 226;
   const logs = {
     board,
     marked: marked.filter(({ kind }) => kind !== "node"),

@@ -234,13 +234,9 @@ test("the status of a reply in chunks does not arrive before its message", async
 
 test("known fault: any program on this computer can send a message in a node's name", async (context) => {
   const lab = await wiredNodes(context, {});
-  await lab.run(
-    1,
-    createServer((_, response) => response.end("{}")),
-  );
+  await lab.run(1, voter());
   lab.start(0);
-  const url = `http://127.0.0.1:${lab.relay(0, 1)}/vote`;
-  assert.equal((await fetch(url, { method: "POST", body: '{"term":1}' })).status, 200);
+  assert.equal(await post(lab.relay(0, 1), "/vote", '{"term":1}'), granted);
   assert.deepEqual(lab.seen()[0]?.slice(0, 2), [0, 1]);
 });
 

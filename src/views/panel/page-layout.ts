@@ -104,19 +104,15 @@ type Body = Omit<Bands, "timeline" | "isPlayerInOneRow">;
 function bandsOf(room: PageLayoutOptions): Bands {
   const { kind, showsDetails } = room;
   if (["picture", "logs", "pictureAndLogs", "pictureAndLanes"].includes(kind)) return lesson(room);
-  const withLanes = wholePanel(room, "lanes");
-  if (kind === "log") return withLanes;
-  if (showsDetails && hasRoomForLanes(room)) return withLanes;
-  return wholePanel(
-    room,
-    showsDetails || kind === "observed" || kind === "debugged" ? "bar" : "slim",
-  );
+  if ((showsDetails || kind === "log") && hasRoomForLanes(room)) return wholePanel(room, "lanes");
+  return wholePanel(room, showsDetails || !["ours", "slide"].includes(kind) ? "bar" : "slim");
 }
 
 function hasRoomForLanes(room: PageLayoutOptions): boolean {
   const layout = wholePanel({ ...room, isStoryRaised: false }, "lanes");
   const { arrangement, logsHeight, storyHeight, hasPicture } = layout;
   const body = bodyHeight(room, "lanes");
+  if (room.kind === "log") return body >= logsHeight;
   if (arrangement === "quarters") return body >= goodPictureHeight + debugHeight.good;
   if (arrangement === "stacked")
     return body - logsHeight - highStory.min >= (hasPicture ? goodPictureHeight : 0);

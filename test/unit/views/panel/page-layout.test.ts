@@ -99,8 +99,13 @@ test("only Details has lanes and a column for the selection, and the lanes go be
 
 test("a played log keeps its lanes at every width, even at the cost of the picture", () => {
   for (const width of [400, 560, 800, 1400])
-    assert.equal(layoutOf(3, width, 420, { kind: "log" }).timeline, "lanes");
-  assert.equal(layoutOf(3, 400, 420, { kind: "log" }).hasPicture, false);
+    assert.equal(layoutOf(3, width, 460, { kind: "log" }).timeline, "lanes");
+  assert.equal(layoutOf(3, 400, 460, { kind: "log" }).hasPicture, false);
+});
+
+test("a played log gives up its lanes before they would cover the rows", () => {
+  const timelines = [447, 446].map((height) => layoutOf(3, 400, height, { kind: "log" }).timeline);
+  assert.deepEqual(timelines, ["lanes", "bar"]);
 });
 
 test("more nodes than a ring can hold have only their rows", () => {

@@ -83,7 +83,7 @@ async function writeOfLab(
   const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork() };
   const result = await writeAfterAsking(wanted, context);
   // If the report is open already, it may look just as before.
-  if (result?.kind === "written") showDoneStatus(l10n.t("The lab report is up to date."));
+  if (result?.kind === "written") showDoneStatus(l10n.t("The lab report has been written."));
   return await shown(toResult(result, wanted), out, context);
 }
 

@@ -20,6 +20,8 @@ test("a report that lacks a later step says so, even while the checklist is hidd
   await workbench.palette("Raft Lab: Focus on Your Lab View");
   await (await workbench.checklist()).locator(".note", { hasText: "out of date" }).waitFor();
   await workbench.picture("report-stale");
+  // The next election completes a step, which would make the updated report stale again.
+  await reader.leader(first);
   await report.getByRole("button", { name: "Update", exact: true }).click();
   await report.getByText("Hand in this HTML file").waitFor({ timeout: 60_000 });
 });

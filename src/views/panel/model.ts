@@ -87,10 +87,15 @@ export function applyPanelUpdate(before: PanelModel, update: PanelUpdate): Panel
   const given = update.kind === "opened" ? update.selection : undefined;
   const selection = given ?? newlyStopped(before, model) ?? newlyAtFault(before, model);
   if (selection !== undefined) return withSelection(model, selection);
-  // A step shows what the selected message does to its receiver.
-  const isOver =
-    model.isSelectionNew && model.selection?.kind !== "message" && hasActed(before, model);
+  const isOver = model.isSelectionNew && yieldsToAction(before) && hasActed(before, model);
   return isOver ? { ...model, isSelectionNew: false } : model;
+}
+
+function yieldsToAction({ selection, picture }: PanelModel): boolean {
+  // A step shows what the selected message does to its receiver.
+  if (selection?.kind !== "node") return selection?.kind !== "message";
+  // Until the host has described the node, an update shows what the user did before the click.
+  return picture?.detail?.kind === "node" && picture.detail.node === selection.node;
 }
 
 /** A finding and the rules are asked for to be read, which takes more than two lines. */

@@ -233,7 +233,8 @@ test("the event at which one stands has its place in the list, and stands there 
 });
 
 test("the story shows a new selection until the user acts, but follows a message through its steps", () => {
-  const running = picture([node("n1")]);
+  const detail = { kind: "node", node: "n1", entries: [], earlier: 0, state: null } as const;
+  const running = { ...picture([node("n1")]), detail };
   const paused = { ...running, clock: { ...running.clock, runs: false } };
   const isNewAfter = (
     shown: PanelPicture,
@@ -256,4 +257,6 @@ test("the story shows a new selection until the user acts, but follows a message
   assert.equal(isNewAfter(running, ofNode, { events: [{ ...line(5), isAction: true }] }), false);
   assert.equal(isNewAfter(paused, ofNode, step), false);
   assert.equal(isNewAfter(paused, { kind: "message", id: 1 }, step), true);
+  // On a slow connection, the result of an action may come after the click on the next node.
+  assert.equal(isNewAfter(paused, { kind: "node", node: "n2" }, step), true);
 });

@@ -56,8 +56,9 @@ export const experiments: Readonly<Record<string, (reader: Reader) => Promise<vo
 
 /** Begins with five running nodes. */
 export async function stageFigure8(reader: Reader, panel: Frame): Promise<void> {
-  const s1 = await reader.leader();
+  // The first leader may be replaced before its followers have heard of it.
   await panel.locator(".log-table .cell.is-committed").nth(4).waitFor();
+  const s1 = await reader.leader();
   const followers = [1, 2, 3, 4, 5].map((at) => `node${at}`).filter((name) => name !== s1);
   const [s2 = "", ...others] = followers;
   await reader.press("Pause");

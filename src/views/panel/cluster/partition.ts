@@ -60,10 +60,9 @@ export function labelledSides(picture: PanelPicture, t: Translate): readonly Lab
   return partitionSides(picture).map(({ nodes }) => {
     const up = nodes.filter((id) => !isDown(id));
     const isMajority = isQuorum(configurationOf(picture), (id) => up.includes(id));
+    // "2 of 5 up" would seem to count the running nodes of the whole cluster.
     const shortLabel =
-      up.length === nodes.length
-        ? t("{0} of {1}", up.length, all)
-        : t("{0} of {1} up", up.length, all);
+      up.length === nodes.length ? t("{0} of {1}", up.length, all) : t("{0} up", up.length);
     const label = isMajority ? t("majority: {0}", shortLabel) : t("minority: {0}", shortLabel);
     return { nodes, isMajority, label, shortLabel };
   });

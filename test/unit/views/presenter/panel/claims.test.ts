@@ -319,7 +319,11 @@ function checkSides(picture: PanelPicture, shown: Shown, tally: Tally): void {
     const [, side, count] = /^(majority|minority): (\d)/.exec(label) ?? [];
     if (side === undefined || truth.run.events.some(({ kind }) => kind === "membershipRequested"))
       continue;
-    const isTrue = Number(count) === up && up >= truth.majority === (side === "majority");
+    const unit = up === nodes.length ? `of ${now.members.length}` : "up";
+    const isTrue =
+      label.endsWith(`${count} ${unit}`) &&
+      Number(count) === up &&
+      up >= truth.majority === (side === "majority");
     tally.add(`side ${side}`, isTrue, shown, label);
   }
 }

@@ -332,7 +332,7 @@ function staleReportText(progress: LabProgress, t: Translate): string {
     earnsLess ||
     requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))
   )
-    return t("The report is out of date: it lacks a step that you have done.");
+    return t("The report is out of date: it lacks work that you have done.");
   return report.hasQuestions ? "" : t("Your task has a question that is not in the report yet.");
 }
 

@@ -367,7 +367,7 @@ longTest(
     assert.match((await one.sees()).lines.at(-1) ?? "", /The report does not show every step yet/);
     await one.does("crash n1", 'submit "x=1"', "restart n1");
     assert.deepEqual((await one.sees()).lines, [
-      "note: The report is out of date: it lacks a step that you have done.",
+      "note: The report is out of date: it lacks work that you have done.",
       "agree: The files agree. [Show Terms and Votes]",
       "report: [Update the Report]!",
     ]);

@@ -184,7 +184,7 @@ longTest(
     assert.match((await one.sees()).lines.at(-1) ?? "", /does not show every step yet/);
     await one.does(...wholeLab);
     const { lines } = await one.sees();
-    assert.match(lines[0] ?? "", /^note: .*it lacks a step/);
+    assert.match(lines[0] ?? "", /^note: .*it lacks work/);
     assert.equal(lines.at(-1), "report: [Update the Report]!");
     await one.writesReport();
     assert.match((await one.sees()).lines.at(-1) ?? "", /^report: Your name is missing/);

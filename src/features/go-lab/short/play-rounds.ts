@@ -95,8 +95,11 @@ function verdictOn(trace: RoundTrace, output: string, exitCode: number | null, f
   if (end === "passed" || end === "stalled") return { violation: "", mismatch: "" };
   if (end !== "open") return { violation: end, mismatch: "" };
   const printed = output.split("\n");
-  if (parseStandstillReport(printed) !== undefined)
+  const standstill = parseStandstillReport(printed);
+  if (standstill?.kind === "endless loop")
     return { violation: "", mismatch: "a loop that never waits stops virtual time" };
+  if (standstill !== undefined)
+    return { violation: "", mismatch: `virtual time has ended the test (${standstill.words})` };
   const mismatch = panicMismatch(trace, output);
   if (mismatch !== "") return { violation: "", mismatch };
   const stack = printed.findIndex((line) => parseGoroutineHeader(line) !== undefined);

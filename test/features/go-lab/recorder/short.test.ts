@@ -298,17 +298,22 @@ test("a program that is killed has not panicked", async () => {
 test("a process that is stopped keeps its finished rounds, and the cut one is no panic", async () => {
   const folder = await mkdtemp(join(root, "rounds-"));
   const stop = new AbortController();
-  const endless = roundOf(`N5w${"p99999".repeat(100)}`);
+  // No round is endless: the program gives up a round after two minutes of virtual time.
+  const slow = Array.from({ length: 63 }, () => roundOf("N5wp99999"));
   const playing = createRoundPlayer(
     { ...playerEnvironment, folder },
     stop.signal,
-  )([roundOf("N3w"), endless]);
+  )([roundOf("N3w"), ...slow]);
   while ((await readRoundTraces(folder)).length < 2) await setTimeout(10);
   stop.abort();
-  assert.deepEqual(
-    (await playing).map(({ trace }) => trace.end),
-    ["passed"],
-  );
+  const ends = (await playing).map(({ trace }) => trace.end);
+  assert.deepEqual(new Set(ends), new Set(["passed"]));
+  assert(ends.length <= slow.length, "the process has not been stopped");
+});
+
+test("a round that waits for too long is not blamed on a loop", async () => {
+  const [round] = await playerWith("")([roundOf("N3wp99999p99999")]);
+  assert.match(round?.mismatch ?? "", /^virtual time has ended the test \(deadlock: /);
 });
 
 test("shrinking takes away the faults and commands that the violation does not need", async () => {

@@ -82,6 +82,8 @@ test("after an action the story shows its rows again, and the selection keeps it
   cluster.elect();
   await post(cluster.update());
   await page.locator(".ring [data-node=n1]").click();
+  cluster.session.select({ kind: "node", node: "n1" });
+  await post(cluster.session.nextUpdate() ?? assert.fail());
   await page.locator(".summary").waitFor();
   cluster.act({ kind: "crash", node: "n1" });
   cluster.run(10);

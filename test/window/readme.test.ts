@@ -259,7 +259,11 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
         await workbench.palette("Raft Lab: More…");
         await page.waitForTimeout(1500);
         await workbench.choose("Read Value…");
+        // If this question came after the Escape, it would replace the palette of the next step.
+        const question = page.locator(".quick-input-title", { hasText: "Read" });
+        await question.waitFor({ timeout });
         await workbench.press("Escape");
+        await question.waitFor({ state: "hidden", timeout });
       },
     );
 

@@ -233,7 +233,7 @@ test("the event at which one stands has its place in the list, and stands there 
 });
 
 test("the story shows a new selection until the user acts, but follows a message through its steps", () => {
-  const detail = { kind: "node", node: "n1", entries: [], earlier: 0, state: null } as const;
+  const detail = { kind: "node", node: "n1", entries: [], earlier: 0, state: [] } as const;
   const running = { ...picture([node("n1")]), detail };
   const paused = { ...running, clock: { ...running.clock, runs: false } };
   const isNewAfter = (

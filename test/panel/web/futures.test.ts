@@ -4,14 +4,18 @@ import { test, type TestContext } from "node:test";
 import { pressTool } from "../../support/panel-controls.ts";
 import { addressOf, visitor } from "./site.ts";
 
+/**
+ * From this moment, a follower's RequestVote is the first message to tell the leader of the new term.
+ * From some others, the reply to a heartbeat overtakes it, and then no entries are compared.
+ */
+const pausedRun = "v=1&seed=383&do=4700:pause&at=end";
+
 async function withSelectedFollower(context: TestContext) {
   const open = await visitor(context, {
     reducedMotion: "reduce",
     viewport: { width: 700, height: 760 },
   });
-  const { page, panel } = await open(addressOf("disk"));
-  await panel.locator(".log-table .cell.is-committed").nth(2).waitFor();
-  await pressTool(panel, "playOrPause");
+  const { page, panel } = await open(`${addressOf("disk")}#${pausedRun}`);
   await panel.locator('[title^="Resume"]').waitFor();
   const leader = /node\d/.exec(await panel.locator(".say-title").innerText())?.[0] ?? assert.fail();
   const follower = leader === "node1" ? "node2" : "node1";

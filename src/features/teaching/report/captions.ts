@@ -197,9 +197,7 @@ export function firstElectionText(
   won: Election,
   format: FormatContext,
 ): string {
-  const earlier = details.elections.filter(
-    ({ term, leader }) => term < won.term && leader === null,
-  );
+  const earlier = details.elections.filter(({ term }) => term < won.term);
   const lost = lostElectionsToTell(earlier);
   const skipped = earlier.length - lost.length;
   const more = skipped === 0 ? [] : [format.t("The first {0} elections fail.", skipped)];

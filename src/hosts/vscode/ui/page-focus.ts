@@ -66,16 +66,19 @@ export class PageFocus {
         await roundTrip();
         await Promise.all([...silent].map(ping));
       };
-      const timers = [
-        setTimeout(() => void pingAll().catch(end), focusDelayMillis),
-        setTimeout(() => end(), timeoutMillis),
-      ];
+      const timers = [setTimeout(() => end(), timeoutMillis)];
+      const pingSoon = () => {
+        if (this.#onReply.has(onReply))
+          timers.push(setTimeout(() => void pingAll().catch(end), focusDelayMillis));
+      };
       const end = () => {
         timers.forEach(clearTimeout);
         this.#onReply.delete(onReply);
         resolve();
       };
       this.#onReply.add(onReply);
+      // A busy window closes our own list late, and VS Code's delay begins only then.
+      roundTrip().then(pingSoon, end);
     });
     this.#mayReturn = false;
   }

@@ -15,10 +15,11 @@ function windowWithPage(t: TestContext, isVisible = true) {
   });
   send({ kind: "focus", hasFocus: true });
   /** Begins a command. The result says whether it may go on after a further time. */
-  const command = () => {
+  const command = (roundTrip = () => Promise.resolve()) => {
     let isDone = false;
-    void focus.settled(() => Promise.resolve()).then(() => (isDone = true));
+    void focus.settled(roundTrip).then(() => (isDone = true));
     return async (millis = 0) => {
+      await setImmediate();
       t.mock.timers.tick(millis);
       await setImmediate();
       return isDone;
@@ -51,6 +52,29 @@ test("a command waits only once for a focus that does not return, until the page
   send({ kind: "focus", hasFocus: false, isReply: true });
   assert(await mayGoOn());
   assert(await command()());
+});
+
+test("in a busy window, the wait for VS Code's message begins when the list has closed", async (t) => {
+  const { command, blur, received } = windowWithPage(t);
+  const busy = new Promise<void>((resolve) => setTimeout(resolve, 200));
+  blur();
+  const mayGoOn = command(() => busy);
+  await mayGoOn(200);
+  await mayGoOn(50);
+  assert.deepEqual(received, [], "VS Code's own message must come first");
+  await mayGoOn(10);
+  assert.equal(received.length, 1);
+});
+
+test("a page that takes the focus before the window has responded gets no ping", async (t) => {
+  const { command, send, blur, received } = windowWithPage(t);
+  const busy = new Promise<void>((resolve) => setTimeout(resolve, 200));
+  blur();
+  const mayGoOn = command(() => busy);
+  send({ kind: "focus", hasFocus: true });
+  assert(await mayGoOn(200));
+  await mayGoOn(60);
+  assert.deepEqual(received, []);
 });
 
 test("a hidden page need not reply", async (t) => {

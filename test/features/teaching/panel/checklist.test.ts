@@ -140,6 +140,29 @@ test("an answer about an earlier cluster is kept with one click", async () => {
   await server.release(page);
 });
 
+test("in a low side bar, Next comes into sight with its question, and the student's scrolling stays", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 170 });
+  const done = {
+    ...sample,
+    items: sample.items.with(1, item("crash", "done")),
+    current: "entries",
+  };
+  const isNextInSight = async () => {
+    await waitUntilDrawn(page);
+    return page
+      .getByText("Next")
+      .evaluate((next) => next.getBoundingClientRect().bottom <= innerHeight);
+  };
+  await post(sample);
+  await waitUntilDrawn(page);
+  await post(done);
+  assert(await isNextInSight());
+  await page.locator("main").evaluate((main) => main.scrollTo(0, 0));
+  await post(done);
+  assert(!(await isNextInSight()));
+  await server.release(page);
+});
+
 test("the host can open a step", async () => {
   const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
   await post({ ...sample, opens: "entries" });

@@ -50,12 +50,12 @@ function draw(): void {
   host.saveState([...state.skipped]);
   const focused = document.activeElement;
   const hadFocus = document.hasFocus() && main.contains(focused);
-  const before = main.querySelector(".is-opened");
+  const before = main.querySelector(".is-opened .primary");
   render(checklistView(shown, state, actions), main);
-  const opened = main.querySelector<HTMLElement>(".is-opened");
-  // `scrollIntoView` would also scroll the parts of VS Code around this page.
-  const below = (opened?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
-  if (opened !== before && below > 0 && opened?.querySelector(".primary")) main.scrollBy(0, below);
+  const primary = main.querySelector(".is-opened .primary");
+  // A new button comes into sight. `scrollIntoView` would also scroll the parts of VS Code around this page.
+  const below = (primary?.closest("li")?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
+  if (primary !== before && below > 0) main.scrollBy(0, below);
   // A button goes away when its step is done. The keyboard then goes on with its question, or the next step.
   if (hadFocus && focused?.isConnected === false)
     main.querySelector<HTMLElement>("textarea, .primary")?.focus();

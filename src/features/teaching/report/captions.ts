@@ -20,7 +20,6 @@ import {
   type NodeView,
 } from "../../../trace/index.ts";
 import { joinWithAnd } from "../../../views/wording/index.ts";
-import { leaderDownText } from "./node-down-texts.ts";
 import { formatNodeList } from "./node-lists.ts";
 import { formatTimeInRun, type KnownCommit } from "./run-parts.ts";
 import { connectedComponents } from "./connected-components.ts";
@@ -174,7 +173,7 @@ export function electionSince(from: Millis, election: Election): Election {
   return { ...election, candidates: election.candidates.filter(({ time }) => time >= from) };
 }
 
-/** Says how one leader replaced another, as far as a picture that begins at `from` shows it. */
+/** Tells the elections between two leaders, as far as a picture that begins at `from` shows them. */
 export function leaderChangeText(
   details: ReportDetails,
   change: ReportedLeaderChange,
@@ -182,15 +181,10 @@ export function leaderChangeText(
   format: FormatContext,
 ): string {
   const { before, next, downEvent } = change;
-  const name = format.nameOf(before.leader.node);
   const all = details.elections.filter(({ term }) => term > before.term && term < next.term);
   const start = downEvent ?? all[0]?.candidates[0];
   const isCut = start !== undefined && start.time < from;
-  const first = isCut
-    ? format.t("The picture begins at {0}.", stopwatchText(from))
-    : downEvent === null
-      ? format.t("{0} was the leader of term {1}.", name, before.term)
-      : leaderDownText(downEvent, before.term, stopwatchText(downEvent.time), format);
+  const begin = isCut ? [format.t("The picture begins at {0}.", stopwatchText(from))] : [];
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
@@ -198,7 +192,7 @@ export function leaderChangeText(
   const skipped = between.length - lost.length;
   const more = skipped === 0 ? [] : [format.t("No candidate wins the next {0} terms.", skipped)];
   const texts = lost.map((election) => electionText(election, format));
-  return [first, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
+  return [...begin, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
 }
 
 /** Says how the first leader was elected, and which elections failed before. */

@@ -12,7 +12,13 @@ import {
   type ReportOutputLine,
 } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
-import { momentSortKey, type PartMoment, type ReportedPart } from "./run-parts.ts";
+import {
+  isKeptDownOnResume,
+  maxKeptDownEvents,
+  momentSortKey,
+  type PartMoment,
+  type ReportedPart,
+} from "./run-parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 import { withoutPaths } from "./without-paths.ts";
 import { stopwatchText } from "./time-texts.ts";
@@ -37,7 +43,7 @@ interface LineAtMoment {
   readonly order: number;
   readonly run: number;
   /** True if the columns leave the line out. */
-  readonly isOfCrowd: boolean;
+  readonly isLeftOut: boolean;
   readonly line: ReportOutputLine;
 }
 
@@ -112,7 +118,7 @@ export class QuotedOutput {
     const [first, end] = [from ? momentSortKey(from) : 0, to ? momentSortKey(to) : Infinity];
     return this.#lines
       .filter(
-        (each) => each.run === run && each.order >= first && each.order < end && !each.isOfCrowd,
+        (each) => each.run === run && each.order >= first && each.order < end && !each.isLeftOut,
       )
       .map(({ line }) => line);
   }
@@ -148,7 +154,7 @@ function linesOf(
   const { history, members, from, to, run } = part;
   const reader = new NodeOutputLines(history, members, { keep: Infinity, hasOwnLines });
   reader.read(() => false);
-  const crowd = crowdIn(history);
+  const leftOut = new Set([...crowdIn(history), ...keptDownIn(history)]);
   return reader.between(reader.start, reader.end).flatMap((outputLine) => {
     const { seq, time, node, term, role, sign } = outputLine;
     if (seq < from || seq >= to) return [];
@@ -157,8 +163,16 @@ function linesOf(
     const text = sign === "down" || hasOwnLines ? withoutPaths(outputLine.text) : outputLine.text;
     const said = { time: stopwatchText(time), node: format.nameOf(node), status, text };
     const line = { ...said, isImportant: isImportantLine(outputLine) };
-    return [{ order: momentSortKey({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
+    return [{ order: momentSortKey({ part, seq }), run, isLeftOut: leftOut.has(seq), line }];
   });
+}
+
+/** A node that stays down has a start and a crash only so that the trace has its log. The student caused neither. */
+function keptDownIn(history: ReportDetails["history"]): readonly number[] {
+  return history
+    .events(0, maxKeptDownEvents)
+    .filter((event) => isKeptDownOnResume(history, event))
+    .map(({ seq }) => seq);
 }
 
 /** The events about the clients of a student's nodes, if they are too many to show. */

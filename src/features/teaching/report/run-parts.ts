@@ -78,15 +78,17 @@ export function startsWithSavedState(history: History): boolean {
   return false;
 }
 
+/** The nodes that Continue keeps down come first in their run, within this many events. */
+export const maxKeptDownEvents = 64;
+
 /** Whether an event is the start or the crash of a node that Continue has kept down. Both are at the same time. */
 export function isKeptDownOnResume(
   history: History,
   { kind, node, time, seq }: TraceEvent,
 ): boolean {
-  // These nodes come first in their run.
-  if (seq >= 64 || (kind !== "started" && kind !== "crashed")) return false;
+  if (seq >= maxKeptDownEvents || (kind !== "started" && kind !== "crashed")) return false;
   const kinds = history
-    .events(0, 64)
+    .events(0, maxKeptDownEvents)
     .filter((each) => each.node === node && each.time === time)
     .flatMap((each) => ("action" in each && each.action === null ? each.kind : []));
   return kinds.join() === "started,crashed";

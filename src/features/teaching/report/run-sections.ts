@@ -260,10 +260,11 @@ function firstElectionSections(context: ReportContext): readonly Section[] {
     return [{ kind, heading, blocks: [paragraph(text)] }];
   }
   const blocks = electionBlocks(context, first);
-  const steps = electionDetails(context, first, messageFigures(context, first));
   if (isFirstElection(first)) {
     const told = paragraph(firstElectionText(details, first, format));
-    return [{ kind, heading, blocks: [told, ...blocks] }, steps];
+    const caption = t("The messages that elect {0}.", format.nameOf(first.leader.node));
+    const figures = messageFigures(context, first, undefined, () => caption);
+    return [{ kind, heading, blocks: [told, ...blocks] }, electionDetails(context, first, figures)];
   }
   const text =
     wasElectedBeforeRecording(first) && details.parts.length === 1
@@ -273,7 +274,7 @@ function firstElectionSections(context: ReportContext): readonly Section[] {
         );
   return [
     { kind, heading: t("The earliest known leader"), blocks: [paragraph(text), ...blocks] },
-    steps,
+    electionDetails(context, first, messageFigures(context, first)),
   ];
 }
 
@@ -491,17 +492,20 @@ function whyTexts(
         momentSortKey(nodeMoment) <= momentSortKey(to),
     )
     .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
-  const shown =
-    moments.length <= maxReasons
-      ? moments
-      : [...moments.slice(0, 2), ...moments.slice(2 - maxReasons)];
-  return shown.flatMap(({ part, seq }) => {
+  const textsOf = ({ part, seq }: NodeMoment): readonly string[] => {
     const [why] = stepTexts(part.history.stepBehind(seq), format);
     if (why === undefined) return [];
     return [
       why.section === "" ? why.text : format.t("{0} (Raft paper {1})", why.text, why.section),
     ];
-  });
+  };
+  // The note about a gap takes a line, too.
+  if (moments.length <= maxReasons + 1) return moments.flatMap(textsOf);
+  return [
+    ...moments.slice(0, 2).flatMap(textsOf),
+    format.t("… {0} more steps", moments.length - maxReasons),
+    ...moments.slice(2 - maxReasons).flatMap(textsOf),
+  ];
 }
 
 /** The table of faults has the first `maxIncidents` events. Of the later ones it has the crashes, up to `maxFaultRows`. */

@@ -299,10 +299,9 @@ function commitTime(
 
 /** Tells readers who have counted what they submitted why there are more entries. */
 function noOpText(hasTable: boolean, { t }: FormatContext): string {
-  const text = t(
-    "A no-op is an empty entry that each new leader appends at the start of its term.",
-  );
-  return hasTable ? `${text} ${t("The table leaves no-ops out.")}` : text;
+  return hasTable
+    ? t("The table leaves out no-ops, the empty entries that new leaders append.")
+    : t("A no-op is an empty entry that each new leader appends at the start of its term.");
 }
 
 function hiddenText(

@@ -3,6 +3,7 @@ import { entryAt, lastIndex, termAt, type RaftState } from "../../../../../src/r
 import { typedIn } from "../../../../../src/features/teaching/report/index.ts";
 import type {
   Block,
+  ExcerptLine,
   FileComparison,
   Section,
   SectionKind,
@@ -695,7 +696,7 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
   },
   entries: {
     ...logsCaptions,
-    noOp: explains("A no-op is an empty entry.*|The table leaves no-ops out"),
+    noOp: explains("A no-op is an empty entry.*|The table leaves out no-ops.*"),
   },
   files: {
     kinds: explains(
@@ -730,6 +731,10 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
   },
   electionSteps: {
     ...elections,
+    firstMessages: reads(
+      "The messages that elect N",
+      ({ truth }, node) => truth.wins[0]?.node === node,
+    ),
     pictureBegins: explains("The picture begins at T"),
     skippedTerms: reads(
       "No candidate wins the next # terms",
@@ -912,15 +917,19 @@ function readFiles({ file, text, files }: FileComparison, where: InSection): boo
   );
 }
 
-/** Whether a node's output file has each quoted line. Only our nodes write one. */
-function areQuoted(
-  lines: readonly { kind: string; text: string; node?: string }[],
-  { student }: InSection,
-) {
+/** Whether a node's output file has each quoted line, and each quoted crash took place. Only our nodes write one. */
+function areQuoted(lines: readonly ExcerptLine[], { student }: InSection) {
   if (student.program !== "ours") return undefined;
   const files = student.cluster.files();
+  const hasCrashed = (node: string, time: string) =>
+    student.cluster.truth.faults.some(({ run }) =>
+      hasFault(readingOf(student, ""), "crash", `${time} of run ${run}`, node),
+    );
   return lines.every(
-    ({ kind, node, text }) => kind === "gap" || files.get(`${node}.log`)?.includes(text) === true,
+    (line) =>
+      line.kind === "gap" ||
+      (files.get(`${line.node}.log`)?.includes(line.text) === true &&
+        (line.text !== "crashed" || hasCrashed(line.node, line.time))),
   );
 }
 

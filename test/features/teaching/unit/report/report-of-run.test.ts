@@ -28,17 +28,18 @@ test("the default lab has its figures in order, each with what it shows", () => 
   const [led = "", then = "", , logs = "", election = "", crashed = ""] = figures.map(
     ({ caption }) => caption,
   );
+  assert.equal(election, `The messages that elect ${first}.`);
   assert.match(
-    election,
+    textOf(defaultRun.report()),
     new RegExp(
-      `^${first} starts an election in term 1 and wins with its own vote and that of (?!${first})`,
+      `${first} starts an election in term 1 and wins with its own vote and that of (?!${first})`,
     ),
   );
   assert.match(
     led,
     new RegExp(`^At 0:[\\d.]+, ${first} is the leader of term 1\\. \\w+ and \\w+ follow it\\.$`),
   );
-  assert.match(crashed, new RegExp(`^${first}, the leader of term 1, crashes at`));
+  assert.match(crashed, new RegExp(`^${second} starts an election in term 2 and wins`));
   assert.match(
     then,
     new RegExp(`${second} is the leader of term \\d+\\. \\w+ follows it\\. ${first} is down\\.$`),
@@ -135,7 +136,7 @@ test("each submitted entry has its leader and the time at which it was committed
   ]);
   assert(table?.rows.every((row) => /^0:\d\d\.\d\d$/.test(row[4] ?? "")));
   const texts = blocksOf(defaultRun.report(), "paragraph").map(({ text }) => text);
-  assert(texts.some((text) => text.startsWith("A no-op is an empty entry")));
+  assert(texts.some((text) => text.startsWith("The table leaves out no-ops")));
 });
 
 test("if the elections take too many rows, those with a winner are shown, and the others are counted", () => {
@@ -471,7 +472,7 @@ function withLateCandidate(pauseMillis: number) {
 
 test("a node that stands in an old term after its restart is no candidate of that term's election", () => {
   const { caption, rows } = withLateCandidate(1000);
-  assert.match(caption, /crashes at 0:[\d.]+\. n1 starts an election in term 2 but does not win\./);
+  assert.match(caption, /^n1 starts an election in term 2 but does not win\./);
   assert.deepEqual(rows, ["1 n0 n0", "2 n1 none", "3 n2 n2", "2 n0 not elected"]);
 });
 
@@ -479,6 +480,24 @@ test("the table of elections explains its order only if a term is lower than the
   const note = /The rows are in order of time/;
   assert.match(JSON.stringify(withLateCandidate(1000).report), note);
   assert.doesNotMatch(JSON.stringify(defaultRun.report()), note);
+});
+
+test("the steps of an election say how many of them are left out", () => {
+  const stepsWith = (failures: number) => {
+    const run = new ReportedRun(3, 9).elect();
+    const first = run.leader ?? "";
+    const [second = "", third = ""] = run.simulator.members.flatMap(({ id }) =>
+      id === first ? [] : id,
+    );
+    run.act({ kind: "crash", node: first }).act({ kind: "crash", node: third });
+    for (let count = 0; count < failures; count++)
+      run.act({ kind: "timeOut", node: second }).run(1);
+    run.act({ kind: "restart", node: third }).act({ kind: "timeOut", node: second }).elect(first);
+    return blocksOf(appendixOf(run.report()), "list")[0]?.items ?? [];
+  };
+  const gaps = (steps: readonly string[]) => steps.filter((step) => step.startsWith("…"));
+  assert.deepEqual([stepsWith(5).length, gaps(stepsWith(5))], [7, []]);
+  assert.deepEqual([stepsWith(6).length, stepsWith(6)[2]], [7, "… 2 more steps"]);
 });
 
 test("a caption leaves out what happened before its picture begins", () => {

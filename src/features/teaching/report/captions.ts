@@ -189,8 +189,12 @@ export function leaderChangeText(
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
   const lost = lostElectionsToTell(between);
-  const skipped = between.length - lost.length;
-  const more = skipped === 0 ? [] : [format.t("No candidate wins the next {0} terms.", skipped)];
+  const skipped = between.slice(0, between.length - lost.length).map(({ term }) => term);
+  const [oldest, ...newer] = skipped.toSorted((one, other) => one - other);
+  const more =
+    oldest === undefined
+      ? []
+      : [format.t("No candidate wins terms {0} to {1}.", oldest, newer.at(-1) ?? oldest)];
   const texts = lost.map((election) => electionText(election, format));
   return [...begin, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
 }

@@ -501,11 +501,11 @@ function whyTexts(
   };
   // The note about a gap takes a line, too.
   if (moments.length <= maxReasons + 1) return moments.flatMap(textsOf);
-  return [
-    ...moments.slice(0, 2).flatMap(textsOf),
-    format.t("… {0} more steps", moments.length - maxReasons),
-    ...moments.slice(2 - maxReasons).flatMap(textsOf),
-  ];
+  const first = moments.slice(0, 2).flatMap(textsOf);
+  const last = moments.slice(2 - maxReasons).flatMap(textsOf);
+  // The messages of other programs show no reasons.
+  if (first.length + last.length === 0) return [];
+  return [...first, format.t("… {0} more steps", moments.length - maxReasons), ...last];
 }
 
 /** The table of faults has the first `maxIncidents` events. Of the later ones it has the crashes, up to `maxFaultRows`. */

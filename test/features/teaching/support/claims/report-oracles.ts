@@ -736,10 +736,12 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
       ({ truth }, node) => truth.wins[0]?.node === node,
     ),
     pictureBegins: explains("The picture begins at T"),
-    skippedTerms: reads(
-      "No candidate wins the next # terms",
-      ({ truth }, count) =>
-        truth.hopelessElections.length + truth.candidacies.length > Number(count),
+    skippedTerms: reads("No candidate wins terms # to #", ({ truth }, first, last) =>
+      indexesIn(`${first} to ${last}`).every(
+        (term) =>
+          truth.winnerOf(term) === undefined &&
+          truth.candidacies.some((each) => each.term === term),
+      ),
     ),
   },
   restartSteps: logsCaptions,

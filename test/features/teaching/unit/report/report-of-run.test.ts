@@ -500,6 +500,23 @@ test("the steps of an election say how many of them are left out", () => {
   assert.deepEqual([stepsWith(6).length, stepsWith(6)[2]], [7, "… 2 more steps"]);
 });
 
+test("another program's failed elections are in the caption, and have no list of steps", () => {
+  const observer = new ObservedRunBuilder();
+  const members = observer.begin("TestFailures", 3).map((id) => ({ id, name: id, address: "" }));
+  observer.elect("n0", 1, ["n1", "n2"]);
+  observer.at("n0", { kind: "crashed", unsaved: 0, action: null });
+  for (let term = 2; term < 12; term++) observer.stand("n1", term);
+  observer.elect("n2", 12, ["n1"]);
+  const observed = new History();
+  for (const event of observer.events) observed.take(event);
+  const appendix = appendixOf(defaultRun.report({ history: observed, members, about: null }));
+  assert.deepEqual(blocksOf(appendix, "list"), []);
+  assert.match(
+    blocksOf(appendix, "figure")[1]?.caption ?? "",
+    /^No candidate wins terms 2 to 10\. n1 starts an election in term 11 but/,
+  );
+});
+
 test("a caption leaves out what happened before its picture begins", () => {
   assert.match(
     withLateCandidate(30_000).caption,

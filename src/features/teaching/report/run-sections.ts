@@ -262,7 +262,7 @@ function firstElectionSections(context: ReportContext): readonly Section[] {
   const blocks = electionBlocks(context, first);
   if (isFirstElection(first)) {
     const told = paragraph(firstElectionText(details, first, format));
-    const caption = t("The messages that elect {0}.", format.nameOf(first.leader.node));
+    const caption = t("The election of {0}.", format.nameOf(first.leader.node));
     const figures = messageFigures(context, first, undefined, () => caption);
     return [{ kind, heading, blocks: [told, ...blocks] }, electionDetails(context, first, figures)];
   }

@@ -731,10 +731,7 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
   },
   electionSteps: {
     ...elections,
-    firstMessages: reads(
-      "The messages that elect N",
-      ({ truth }, node) => truth.wins[0]?.node === node,
-    ),
+    firstElected: reads("The election of N", ({ truth }, node) => truth.wins[0]?.node === node),
     pictureBegins: explains("The picture begins at T"),
     skippedTerms: reads("No candidate wins terms # to #", ({ truth }, first, last) =>
       indexesIn(`${first} to ${last}`).every(

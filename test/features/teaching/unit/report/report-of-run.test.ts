@@ -28,7 +28,7 @@ test("the default lab has its figures in order, each with what it shows", () => 
   const [led = "", then = "", , logs = "", election = "", crashed = ""] = figures.map(
     ({ caption }) => caption,
   );
-  assert.equal(election, `The messages that elect ${first}.`);
+  assert.equal(election, `The election of ${first}.`);
   assert.match(
     textOf(defaultRun.report()),
     new RegExp(
@@ -515,6 +515,12 @@ test("another program's failed elections are in the caption, and have no list of
     blocksOf(appendix, "figure")[1]?.caption ?? "",
     /^No candidate wins terms 2 to 10\. n1 starts an election in term 11 but/,
   );
+});
+
+test("without a submitted entry, the report explains the no-op and speaks of no table", () => {
+  const text = textOf(new ReportedRun(3, 4).elect().run(2000).report());
+  assert.match(text, /A no-op is an empty entry/);
+  assert.doesNotMatch(text, /The table leaves out no-ops/);
 });
 
 test("a caption leaves out what happened before its picture begins", () => {

@@ -163,6 +163,33 @@ test("in a low side bar, Next comes into sight with its question, and the studen
   await server.release(page);
 });
 
+test("in a very low side bar, a new question is in sight from its start", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 90 });
+  await post(sample);
+  await waitUntilDrawn(page);
+  await post({ ...sample, items: sample.items.with(1, item("crash", "done")), current: "entries" });
+  await waitUntilDrawn(page);
+  assert.equal(Math.floor((await page.locator("label").boundingBox())?.y ?? NaN), 0);
+  await server.release(page);
+});
+
+test("the list is not scrolled for a button that comes back, or for a step that is in sight", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 100 });
+  const main = page.locator("main");
+  const topAfter = async (top: number, ...lists: Checklist[]) => {
+    await main.evaluate((element, to) => element.scrollTo(0, to), top);
+    for (const list of lists) await post(list).then(() => waitUntilDrawn(page));
+    return main.evaluate(({ scrollTop }) => scrollTop);
+  };
+  assert((await topAfter(0, sample)) > 0);
+  const busy = { ...sample, items: sample.items.with(1, item("crash", "open")) };
+  assert.equal(await topAfter(0, busy, sample), 0);
+  await topAfter(0, { ...sample, current: "entries" });
+  // The browser adds the height that the step above has gained.
+  assert((await topAfter(100, sample)) >= 100);
+  await server.release(page);
+});
+
 test("the host can open a step", async () => {
   const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
   await post({ ...sample, opens: "entries" });

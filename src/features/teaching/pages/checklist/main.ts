@@ -50,13 +50,24 @@ function draw(): void {
   host.saveState([...state.skipped]);
   const focused = document.activeElement;
   const hadFocus = document.hasFocus() && main.contains(focused);
-  const before = main.querySelector(".is-opened .primary");
+  const before = main.querySelector(".is-opened");
+  const wasDone = before?.matches(".is-done");
   render(checklistView(shown, state, actions), main);
-  const primary = main.querySelector(".is-opened .primary");
-  // A new button comes into sight. `scrollIntoView` would also scroll the parts of VS Code around this page.
-  const below = (primary?.closest("li")?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
-  if (primary !== before && below > 0) main.scrollBy(0, below);
+  const opened = main.querySelector(".is-opened:has(.primary)");
+  if (opened !== before) revealEnd(opened);
+  else if (!wasDone && opened?.matches(".is-done"))
+    revealEnd(opened, opened.querySelector("label"));
   // A button goes away when its step is done. The keyboard then goes on with its question, or the next step.
   if (hadFocus && focused?.isConnected === false)
     main.querySelector<HTMLElement>("textarea, .primary")?.focus();
+}
+
+/**
+ * Scrolls down to the end of a step, but keeps the start of `question` in sight. `scrollIntoView` would also scroll
+ * the parts of VS Code around this page.
+ */
+function revealEnd(step: Element | null, question?: Element | null): void {
+  const below = (step?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
+  const distance = Math.min(below, question?.getBoundingClientRect().top ?? Infinity);
+  if (distance > 0) main.scrollBy(0, Math.floor(distance));
 }

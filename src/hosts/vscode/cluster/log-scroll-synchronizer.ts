@@ -19,7 +19,7 @@ const smoothScrollMillis = 200;
 const lastColumn = 1_000_000_000;
 
 /** Lines that begin to wrap take twice the room. Locked scrolling also moves all logs up, but keeps about as many lines. */
-const maxShareAfterWrapping = 2 / 3;
+const minShareAfterScrolling = 2 / 3;
 
 /** The first line in sight, and the number of lines in sight. */
 interface Place {
@@ -135,7 +135,7 @@ export class LogScrollSynchronizer implements Disposable {
     const isDownward = top > before.top;
     // Following moves a log down. A log that gets shorter moves up, but still shows its end.
     if (this.#isFollowing && (isDownward || showsEnd(editor))) return;
-    const hasFewerLines = lines <= maxShareAfterWrapping * before.lines;
+    const hasFewerLines = lines < minShareAfterScrolling * before.lines;
     if (!isDownward && hasFewerLines && (this.#isFollowing || this.#leaving.size > 0))
       return void this.#leaveEnd(editor);
     this.#isFollowing = isDownward && showsEnd(editor);

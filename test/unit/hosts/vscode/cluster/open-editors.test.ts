@@ -212,6 +212,26 @@ test("logs that the user scrolls together, with locked scrolling, stay there", a
   assert.deepEqual(await tops(), [23, 13, 8]);
 });
 
+test("locked scrolling may cost a low log one of its three lines", async (context) => {
+  const { one, two, tops } = await openLogs(context);
+  one.height = two.height = 3;
+  one.scrollTo(28);
+  two.scrollTo(18);
+  await tops();
+  one.height = two.height = 2;
+  one.scrollTo(23);
+  two.scrollTo(13);
+  assert.deepEqual((await tops()).slice(0, 2), [23, 13]);
+});
+
+test("logs that move in opposite directions have not wrapped anew", async (context) => {
+  const { one, two, tops } = await openLogs(context);
+  one.height = two.height = 3;
+  one.scrollTo(13);
+  two.scrollTo(17);
+  assert.notEqual((await tops())[0], 28);
+});
+
 test("a single log that loses several lines still shows its end", async (context) => {
   const { one, tops } = await openLogs(context);
   one.height = 2;

@@ -119,6 +119,27 @@ test("a tiny panel keeps Restart while a node is down", async (context) => {
   await page.getByRole("button", { name: "Restart node2" }).waitFor();
 });
 
+test("a tiny panel has room for Heal while the network is cut", async (context) => {
+  for (const width of [180, 220, 260]) {
+    const { page, post } = await open(context, "n3", width, 510);
+    const cluster = new SampleCluster(3, 4);
+    cluster.elect();
+    cluster.act({ kind: "crash", node: "n2" });
+    cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
+    cluster.run(10);
+    await post(cluster.update());
+    const heal = await page.getByRole("button", { name: "Heal" }).boundingBox();
+    const others = await page.locator(".toolbar button:visible", { hasNotText: "Heal" }).all();
+    for (const box of await Promise.all(others.map((button) => button.boundingBox()))) {
+      assert(box !== null && heal !== null);
+      assert(
+        box.y !== heal.y || box.x + box.width <= heal.x,
+        `a button covers Heal at ${width} px`,
+      );
+    }
+  }
+});
+
 test("a click on a row raises the story, and a click on a node does not", async (context) => {
   const { page } = await open(context, "n3", 373, 676);
   const isRaised = async () => {

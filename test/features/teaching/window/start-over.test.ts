@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { repeatedTestOptions } from "../../../support/case-count.ts";
 import { openWindow } from "../../../support/open-window.ts";
@@ -25,8 +26,11 @@ test(
     await workbench.choose("Start Over…");
     await workbench.choose("3 nodes");
     await step.getByRole("button", { name: "Keep This Answer" }).waitFor(patiently);
-    // Without a leader, Update would ask before it replaces the better report.
-    await step.and(list.locator(".is-done")).waitFor(patiently);
+    assert.match(
+      await workbench.page.locator(".statusbar").innerText(),
+      /node\d · term/,
+      "the step is ticked by the leader of the earlier cluster",
+    );
     await workbench.page.locator(".tab", { hasText: "lab-report.html" }).click();
     report = await workbench.report();
     await report.getByRole("button", { name: "Update", exact: true }).click();

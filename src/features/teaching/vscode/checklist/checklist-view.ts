@@ -290,6 +290,7 @@ export class ChecklistView implements Disposable {
     // Logs that the student opens during this check must not be forgotten: they may be newer than its result.
     const seenEarlier = this.#viewedLogs.paths;
     const enableButtons = this.#pressed.beginCheck();
+    const { latestStarted } = lab;
     // The situation is read first. So every later change of the cluster counts as one that the check may have missed.
     const situation = { ...this.#situation(), ...(await this.#projects()) };
     const settings = readSettings(extension);
@@ -318,12 +319,10 @@ export class ChecklistView implements Disposable {
         { ...paths, knownCatchUp: this.#shown?.progress.knownCatchUp },
         { signal },
       );
-      if (
-        this.#refresher.isAsked &&
-        this.#shown !== undefined &&
-        needsRecheck(progress, paths.isOwnProgram)
-      )
-        return;
+      // During a start, the folder has the new cluster while the last run is still the old one. Its end asks again.
+      const hasMetStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;
+      const isInDoubt = this.#refresher.isAsked && needsRecheck(progress, paths.isOwnProgram);
+      if (this.#shown !== undefined && (hasMetStart || isInDoubt)) return;
       const answers = [...unsaved, ...progress.answers];
       if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
       enableButtons();

@@ -189,8 +189,7 @@ export function leaderChangeText(
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
   const lost = lostElectionsToTell(between);
-  const skipped = between.slice(0, between.length - lost.length).map(({ term }) => term);
-  const [oldest, ...newer] = skipped.toSorted((one, other) => one - other);
+  const [oldest, ...newer] = between.slice(0, between.length - lost.length).map(({ term }) => term);
   const more =
     oldest === undefined
       ? []

@@ -100,8 +100,13 @@ export class QuotedOutput {
     caption: string,
     interval: OutputInterval = {},
   ): readonly OutputColumns[] {
+    // A node that stays down has no output, and an empty column would look like lost lines.
+    const shown = nodes.filter((node) => {
+      const own = this.#lines.filter((each) => each.run === run && each.line.node === node);
+      return own.length === 0 || own.some(({ isLeftOut }) => !isLeftOut);
+    });
     return this.#counted(
-      toOutputColumns(nodes, this.#linesIn(run, interval), caption, this.#format),
+      toOutputColumns(shown, this.#linesIn(run, interval), caption, this.#format),
     );
   }
 

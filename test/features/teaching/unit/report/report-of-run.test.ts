@@ -242,6 +242,16 @@ test("each node's output has a column of its own, before and after the crash", (
   assert(after[second]?.includes(`LEADER IS NOW NODE ${second.slice(4)}`));
 });
 
+test("a node that Continue keeps down has no column, but one that crashes at once has one", () => {
+  const run = new ReportedRun(3, 4).run(0).act({ kind: "crash", node: "n1" }).elect();
+  const keptDown = new History();
+  for (const event of run.history.events(0, run.history.count))
+    keptDown.take(event.kind === "crashed" ? { ...event, action: null } : event);
+  const nodesIn = (report: Report) => columnsOf(report).map((columns) => Object.keys(columns));
+  assert.deepEqual(nodesIn(run.report({ history: keptDown })), [["node2", "node3"]]);
+  assert.deepEqual(nodesIn(run.report()), [["node1", "node2", "node3"]]);
+});
+
 test("a crash before the cluster was last started is shown from the node files", () => {
   const files = folderWith({
     "node1.log": "2026-12-19 10:00:05.000 | term 1 | leader    | crashed\n",

@@ -313,6 +313,7 @@ export class ChecklistView implements Disposable {
       const unsaved = Array.from(this.#answers.unsaved, ([question, answer]) => {
         return { question, answer: answer.trim() };
       });
+      const hadNewAnswers = this.#hasNewAnswers;
       this.#hasNewAnswers = false;
       const progress = await runInThread<never, LabProgress>(
         threadFor("checklist", extension),
@@ -322,7 +323,10 @@ export class ChecklistView implements Disposable {
       // During a start, the folder has the new cluster while the last run is still the old one. Its end asks again.
       const hasMetStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;
       const isInDoubt = this.#refresher.isAsked && needsRecheck(progress, paths.isOwnProgram);
-      if (this.#shown !== undefined && (hasMetStart || isInDoubt)) return;
+      if (this.#shown !== undefined && (hasMetStart || isInDoubt)) {
+        this.#hasNewAnswers ||= hadNewAnswers;
+        return;
+      }
       const answers = [...unsaved, ...progress.answers];
       if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
       enableButtons();

@@ -11,7 +11,7 @@ import type {
   Started,
   Stored,
 } from "../../../src/hosts/vscode/ui/api.ts";
-import type { NodeId } from "../../../src/raft/index.ts";
+import { lastIndex, type NodeId } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
 import { runsFewerCases } from "../../support/case-count.ts";
 import { hasWindow, openPalette, press, screenshot, texts } from "../../support/window-control.ts";
@@ -162,13 +162,15 @@ suite("the lab", () => {
       console.log(`  first leader after ${((Date.now() - begun) / 1000).toFixed(1)} s`);
       const term = watched.view.nodes.get(first)?.currentTerm ?? 0;
       assert.deepEqual(unexplainedTerms(watched.events, 0, term), []);
+      // A rival's timer can depose the first leader before all have heard of it. Its no-op may stay.
+      const noOps = lastIndex(watched.view.nodes.get(first)?.log ?? assert.fail());
       const stored: Stored[] = [];
       for (const text of ["x=1", 'name="Ada"', "plain text"]) {
         stored.push(await run<Stored>("submitEntry", text));
       }
       assert.deepEqual(
-        stored.map(({ index }) => index),
-        [2, 3, 4],
+        stored.map(({ index }) => index - noOps),
+        [1, 2, 3],
       );
       if (size === 3) await pictures(watched.nameOf(first), term);
 
@@ -195,7 +197,7 @@ suite("the lab", () => {
       const logs = await Promise.all(files.map((file) => readFile(`${file}.log`, "utf8")));
       for (const log of logs) assert.equal(log, logs[0]);
       const lines = (logs[0] ?? "").split("\n").slice(0, -1);
-      assert.deepEqual(lines.slice(0, 4), [
+      assert.deepEqual(lines.slice(noOps - 1, noOps + 3), [
         `{"term": ${term}, "command": {}}`,
         `{"term": ${term}, "command": {"x": 1}}`,
         `{"term": ${term}, "command": {"name": "Ada"}}`,

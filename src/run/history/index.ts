@@ -25,6 +25,7 @@ export {
   type WonElection,
 } from "./episodes/episode.ts";
 export type { Episodes } from "./episodes/episodes.ts";
+export { isKeptDownOnResume } from "./kept-down.ts";
 export { firstIndexAfter } from "./sliding-list.ts";
 export { History, type HistoryOptions } from "./history.ts";
 export type { JourneyEnd, MessageJourney } from "./message-journeys.ts";

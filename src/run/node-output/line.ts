@@ -30,6 +30,8 @@ export interface NodeOutputLine {
   readonly sign: OutputLineCategory | null;
   /** The node is down because its script has ended without an error. */
   readonly isScriptEnd?: true;
+  /** The node had crashed in an earlier run, and Continue keeps it down. */
+  readonly staysDown?: true;
 }
 
 /** A line as the file has it. `time` is the time of the event in milliseconds since 1970. A term of null is unknown. */

@@ -173,7 +173,7 @@ export function electionSince(from: Millis, election: Election): Election {
   return { ...election, candidates: election.candidates.filter(({ time }) => time >= from) };
 }
 
-/** Tells the elections between two leaders, as far as a picture that begins at `from` shows them. */
+/** Describes the elections between two leaders, as far as a picture that begins at `from` shows them. */
 export function leaderChangeText(
   details: ReportDetails,
   change: ReportedLeaderChange,

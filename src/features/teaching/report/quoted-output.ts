@@ -12,13 +12,7 @@ import {
   type ReportOutputLine,
 } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
-import {
-  isKeptDownOnResume,
-  maxKeptDownEvents,
-  momentSortKey,
-  type PartMoment,
-  type ReportedPart,
-} from "./run-parts.ts";
+import { momentSortKey, type PartMoment, type ReportedPart } from "./run-parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 import { withoutPaths } from "./without-paths.ts";
 import { stopwatchText } from "./time-texts.ts";
@@ -44,6 +38,7 @@ interface LineAtMoment {
   readonly run: number;
   /** True if the columns leave the line out. */
   readonly isLeftOut: boolean;
+  readonly staysDown: boolean;
   readonly line: ReportOutputLine;
 }
 
@@ -100,11 +95,11 @@ export class QuotedOutput {
     caption: string,
     interval: OutputInterval = {},
   ): readonly OutputColumns[] {
-    // A node that stays down has no output, and an empty column would look like lost lines.
-    const shown = nodes.filter((node) => {
-      const own = this.#lines.filter((each) => each.run === run && each.line.node === node);
-      return own.length === 0 || own.some(({ isLeftOut }) => !isLeftOut);
-    });
+    // An empty column would look like lost lines.
+    const ofRun = this.#lines.filter((each) => each.run === run);
+    const silent = new Set(ofRun.filter((each) => each.staysDown).map(({ line }) => line.node));
+    for (const { staysDown, line } of ofRun) if (!staysDown) silent.delete(line.node);
+    const shown = nodes.filter((node) => !silent.has(node));
     return this.#counted(
       toOutputColumns(shown, this.#linesIn(run, interval), caption, this.#format),
     );
@@ -159,25 +154,18 @@ function linesOf(
   const { history, members, from, to, run } = part;
   const reader = new NodeOutputLines(history, members, { keep: Infinity, hasOwnLines });
   reader.read(() => false);
-  const leftOut = new Set([...crowdIn(history), ...keptDownIn(history)]);
+  const leftOut = crowdIn(history);
   return reader.between(reader.start, reader.end).flatMap((outputLine) => {
-    const { seq, time, node, term, role, sign } = outputLine;
+    const { seq, time, node, term, role, sign, staysDown = false } = outputLine;
     if (seq < from || seq >= to) return [];
     if (hasOwnLines && outputLine.text.startsWith(addedLinePrefix)) return [];
     const status = format.t("term {0}, {1}", term, roleText(role, format.t));
     const text = sign === "down" || hasOwnLines ? withoutPaths(outputLine.text) : outputLine.text;
     const said = { time: stopwatchText(time), node: format.nameOf(node), status, text };
     const line = { ...said, isImportant: isImportantLine(outputLine) };
-    return [{ order: momentSortKey({ part, seq }), run, isLeftOut: leftOut.has(seq), line }];
+    const isLeftOut = staysDown || leftOut.has(seq);
+    return [{ order: momentSortKey({ part, seq }), run, isLeftOut, staysDown, line }];
   });
-}
-
-/** A node that stays down has a start and a crash only so that the trace has its log. The student caused neither. */
-function keptDownIn(history: ReportDetails["history"]): readonly number[] {
-  return history
-    .events(0, maxKeptDownEvents)
-    .filter((event) => isKeptDownOnResume(history, event))
-    .map(({ seq }) => seq);
 }
 
 /** The events about the clients of a student's nodes, if they are too many to show. */

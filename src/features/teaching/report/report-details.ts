@@ -1,4 +1,4 @@
-import type { History, TestSpan } from "../../../run/history/index.ts";
+import { isKeptDownOnResume, type History, type TestSpan } from "../../../run/history/index.ts";
 import {
   invariant,
   majorityOf,
@@ -16,7 +16,6 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import {
-  isKeptDownOnResume,
   momentSortKey,
   toReportedParts,
   type PartMoment,

@@ -1,7 +1,6 @@
 import type { Member } from "../../../cluster/index.ts";
 import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
-import { type History } from "../../../run/history/index.ts";
-import type { TraceEvent } from "../../../trace/index.ts";
+import type { History } from "../../../run/history/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { stopwatchText } from "./time-texts.ts";
 
@@ -76,22 +75,6 @@ export function startsWithSavedState(history: History): boolean {
     started.add(event.node);
   }
   return false;
-}
-
-/** The nodes that Continue keeps down come first in their run, within this many events. */
-export const maxKeptDownEvents = 64;
-
-/** Whether an event is the start or the crash of a node that Continue has kept down. Both are at the same time. */
-export function isKeptDownOnResume(
-  history: History,
-  { kind, node, time, seq }: TraceEvent,
-): boolean {
-  if (seq >= maxKeptDownEvents || (kind !== "started" && kind !== "crashed")) return false;
-  const kinds = history
-    .events(0, maxKeptDownEvents)
-    .filter((each) => each.node === node && each.time === time)
-    .flatMap((each) => ("action" in each && each.action === null ? each.kind : []));
-  return kinds.join() === "started,crashed";
 }
 
 /** A number by which the moments of all parts are in order. */

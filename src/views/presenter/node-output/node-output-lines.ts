@@ -1,6 +1,6 @@
 import { NodeOutput, type NodeOutputLine } from "../../../run/node-output/index.ts";
 import type { Member } from "../../../cluster/index.ts";
-import type { History } from "../../../run/history/index.ts";
+import { isKeptDownOnResume, type History } from "../../../run/history/index.ts";
 import type { NumberedLine } from "../../node-output/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import { addedLinePrefix, type Moment, type TraceEvent } from "../../../trace/index.ts";
@@ -133,6 +133,7 @@ export class NodeOutputLines {
     }
     if (event.node !== null) {
       const newLines = this.#writers.get(event.node)?.linesFor(event) ?? [];
+      if (isKeptDownOnResume(this.#history, event)) return this.#appendStaysDown(newLines);
       const isShown = !this.#hasOwnLines || event.kind === "printed";
       return isShown ? this.#appendLines(newLines) : this.#appendLifecycleLines(newLines);
     }
@@ -142,6 +143,12 @@ export class NodeOutputLines {
     const members = this.#history.membersAt(event.seq + 1, this.#members);
     for (const writer of this.#writers.values()) writer.addMember(newcomer);
     this.#writers.set(id, new NodeOutput(id, members));
+  }
+
+  /** One line stands for the start and the crash. Without it, the node's column would not show that it is down. */
+  #appendStaysDown(newLines: readonly NodeOutputLine[]): void {
+    const crash = newLines.find(({ sign }) => sign === "down");
+    if (crash !== undefined) this.#appendLines([{ ...crash, text: "stays down", staysDown: true }]);
   }
 
   #appendLifecycleLines(newLines: readonly NodeOutputLine[]): void {

@@ -7,6 +7,9 @@ import type { Report } from "../../../../../src/features/teaching/report/model.t
 import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
 import { toHtml } from "../../../../../src/features/teaching/report/to-html.ts";
 import { toMarkdown } from "../../../../../src/features/teaching/report/to-markdown.ts";
+import { initialMembers } from "../../../../../src/sources/scenario/index.ts";
+import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { appendixOf, blocksOf, defaultLab, ReportedRun, textOf } from "./reported-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -250,6 +253,32 @@ test("a node that Continue keeps down has no column, but one that crashes at onc
   const nodesIn = (report: Report) => columnsOf(report).map((columns) => Object.keys(columns));
   assert.deepEqual(nodesIn(run.report({ history: keptDown })), [["node2", "node3"]]);
   assert.deepEqual(nodesIn(run.report()), [["node1", "node2", "node3"]]);
+  const inView = (shown: History) => {
+    const lines = new NodeOutputLines(shown, initialMembers({ size: 3 }));
+    lines.read(() => false);
+    return lines.between(0, lines.end).flatMap(({ node, text }) => (node === "n1" ? text : []));
+  };
+  assert.deepEqual(inView(keptDown), ["stays down"]);
+  assert.deepEqual(inView(run.history), ["started with 0 entries", "LEADER => None", "crashed"]);
+
+  const changed = (change: (event: TraceEvent) => readonly TraceEvent[]) => {
+    const copy = new History();
+    for (const event of keptDown.events(0, keptDown.count).flatMap(change))
+      copy.take({ ...event, seq: copy.count });
+    return copy;
+  };
+  const later = changed((event) => [
+    event.kind === "started" ? event : { ...event, time: event.time + 1 },
+  ]);
+  assert.equal(inView(later).at(-1), "crashed");
+  const repaired = changed((event) =>
+    event.kind === "crashed"
+      ? [{ seq: 0, time: event.time, node: "n1", kind: "restored", index: 0 }, event]
+      : [event],
+  );
+  const restores = "restores its state from the snapshot up to entry 0";
+  assert.deepEqual(inView(repaired), [restores, "stays down"]);
+  assert.deepEqual(columnsOf(run.report({ history: repaired }))[0]?.["node1"], [restores]);
 });
 
 test("a crash before the cluster was last started is shown from the node files", () => {

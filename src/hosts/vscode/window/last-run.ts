@@ -1,6 +1,6 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import type { ClusterHistoryStorage } from "../../../sources/saved/index.ts";
+import { readClusterId, type ClusterHistoryStorage } from "../../../sources/saved/index.ts";
 import {
   autosaveClusterHistory,
   autosaveRun,
@@ -11,6 +11,7 @@ import {
 const hasLastRunKey = "raftLab.hasLastRun";
 const isOwnProgramKey = "raftLab.isLastRunOfOwnProgram";
 const lastRunFolderKey = "raftLab.lastRunFolder";
+const lastRunClusterKey = "raftLab.lastRunCluster";
 
 /** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its history. */
 export class LastRunSaver implements Disposable {
@@ -32,6 +33,7 @@ export class LastRunSaver implements Disposable {
     this.#clusterHistory = autosaveClusterHistory(running, context);
     void mementoOf(context.extension).update(hasLastRunKey, true);
     void mementoOf(context.extension).update(isOwnProgramKey, running.isOwnProgram);
+    void rememberCluster(context.extension, running.files?.folder);
   }
 
   dispose(): void {
@@ -93,6 +95,24 @@ export function lastRunFolder(extension: ExtensionContext): string | undefined {
 
 export function rememberRunFolder(extension: ExtensionContext, folder: string | undefined): void {
   void mementoOf(extension).update(lastRunFolderKey, folder);
+}
+
+/** True if the folder holds a newer cluster than the last run. A start that was cancelled or has failed leaves it so. */
+export async function isLastRunOfOtherCluster(
+  extension: ExtensionContext,
+  folder: string,
+): Promise<boolean> {
+  const ofRun = mementoOf(extension).get(lastRunClusterKey);
+  return typeof ofRun === "string" && ofRun !== ((await clusterIn(folder)) ?? ofRun);
+}
+
+async function rememberCluster(extension: ExtensionContext, folder?: string): Promise<void> {
+  await mementoOf(extension).update(lastRunClusterKey, folder && (await clusterIn(folder)));
+}
+
+/** Whoever reads the nodes' files reports a folder that cannot be read. */
+function clusterIn(folder: string): Promise<string | undefined> {
+  return readClusterId(folder).catch(() => undefined);
 }
 
 /** The memento that lives as long as the files in the extension's storage. */

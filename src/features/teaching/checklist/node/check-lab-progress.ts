@@ -41,6 +41,8 @@ export interface LabWorkPaths {
   readonly folder: string;
   /** The newest run in this workspace. It counts only if the folder has kept no runs of its own. */
   readonly run: string;
+  /** True if `run` is known to be of another cluster than `folder`. Then it does not count. */
+  readonly isRunOfOtherCluster?: boolean;
   readonly report: string;
   /** True if the run is one of a student's own nodes. Then `folder` counts only with `hasOwnFiles`. */
   readonly isOwnProgram?: boolean;
@@ -73,6 +75,7 @@ export async function checkLabProgress(paths: LabWorkPaths): Promise<LabProgress
   const needsLast =
     needsRuns &&
     clusterHistory.length === 0 &&
+    paths.isRunOfOtherCluster !== true &&
     task.requirements.some(({ id }) => id === "partition" || id === "majority");
   const opened = needsLast || isOwnProgram ? await openRun(paths.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(paths.run), opened };

@@ -38,7 +38,11 @@ import { hasSeveralRoots, workspaceOnDisk } from "../../../../hosts/vscode/ui/wo
 import { findRaftosOutputFolder } from "../raftos-output-folder.ts";
 import { savedRunUris } from "../../../../hosts/vscode/window/autosave-run.ts";
 import { labReportUri } from "../lab-report.ts";
-import { hasLastRun, isLastRunOfOwnProgram } from "../../../../hosts/vscode/window/last-run.ts";
+import {
+  hasLastRun,
+  isLastRunOfOtherCluster,
+  isLastRunOfOwnProgram,
+} from "../../../../hosts/vscode/window/last-run.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 import { hasTakenTour } from "../../../../hosts/vscode/window/tour-taken.ts";
 import {
@@ -301,6 +305,7 @@ export class ChecklistView implements Disposable {
       workspace: workspaceOnDisk()?.fsPath ?? null,
       folder,
       run: savedRunUris(extension).last.fsPath,
+      isRunOfOtherCluster: await isLastRunOfOtherCluster(extension, folder),
       report: labReportUri(extension).fsPath,
       ...(await pathsOfOwnNodes(extension)),
       isOwnProgram: isLastRunOfOwnProgram(extension),
@@ -320,10 +325,10 @@ export class ChecklistView implements Disposable {
         { ...paths, knownCatchUp: this.#shown?.progress.knownCatchUp },
         { signal },
       );
-      // During a start, the folder has the new cluster while the last run is still the old one. Its end asks again.
-      const hasMetStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;
+      // Such a check may have read parts of two clusters. A new check follows when the start has ended.
+      const overlapsStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;
       const isInDoubt = this.#refresher.isAsked && needsRecheck(progress, paths.isOwnProgram);
-      if (this.#shown !== undefined && (hasMetStart || isInDoubt)) {
+      if (this.#shown !== undefined && (overlapsStart || isInDoubt)) {
         this.#hasNewAnswers ||= hadNewAnswers;
         return;
       }

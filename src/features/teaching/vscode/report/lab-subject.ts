@@ -8,7 +8,11 @@ import { workspaceOnDisk } from "../../../../hosts/vscode/ui/workspace-on-disk.t
 import { findRaftosOutputFolder } from "../raftos-output-folder.ts";
 import { savedRunUris } from "../../../../hosts/vscode/window/autosave-run.ts";
 import { labReportUri } from "../lab-report.ts";
-import { isLastRunOfOwnProgram, lastRunFolder } from "../../../../hosts/vscode/window/last-run.ts";
+import {
+  isLastRunOfOtherCluster,
+  isLastRunOfOwnProgram,
+  lastRunFolder,
+} from "../../../../hosts/vscode/window/last-run.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 import type { ReportSubject } from "./report-source.ts";
 
@@ -28,6 +32,12 @@ export async function findLabReportSubject(
   const historyFiles = folder ? await listClusterHistoryFiles(folder.fsPath).catch(() => []) : [];
   if (folder !== undefined && historyFiles.length > 0)
     return { kind: "file", uri: folder, isClusterHistory: true };
+  if (
+    folder !== undefined &&
+    !latestStarted &&
+    (await isLastRunOfOtherCluster(extension, folder.fsPath))
+  )
+    return { kind: "file", uri: folder };
   // At rest the panel forgets the lab after an hour or two of heartbeats. The saved run leaves those out.
   if (latestStarted?.history.start.seq === 0) return { kind: "run", run: latestStarted.run };
   const { last } = savedRunUris(extension);

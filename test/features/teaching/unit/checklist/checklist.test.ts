@@ -340,6 +340,11 @@ longTest("the teacher's task decides the steps and their points", async () => {
   assert.match((await one.sees()).lines[1] ?? "", /not healed. \[Heal\]!$/);
   await one.does("isolate n1", "heal");
   assert.deepEqual((await one.sees()).done, ["tour", "partition"]);
+  const { requirements } = await checkLabProgress({ ...one.paths, isRunOfOtherCluster: true });
+  assert.deepEqual(
+    requirements.filter(({ verdict }) => verdict === "met").map(({ id }) => id),
+    [],
+  );
 });
 
 test("a task with a mistake is not passed over in silence", async () => {

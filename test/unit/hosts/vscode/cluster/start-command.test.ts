@@ -10,6 +10,7 @@ import {
   type LockOptions,
   type Unlock,
 } from "../../../../../src/sources/live/folder-lock/folder-lock.ts";
+import { openCluster } from "../../../../../src/sources/live/index.ts";
 import { prepareLab } from "../../../../../tools/start/lab-folder.mjs";
 import { until } from "../../../../support/until.ts";
 import { recordVscodeCalls } from "../vscode-calls.ts";
@@ -23,6 +24,9 @@ const { settingDefaults } = await import("../../../../../src/hosts/vscode/ui/man
 const { startSimulation } =
   await import("../../../../../src/commands/simulation/start-simulation.ts");
 const { startCluster } = await import("../../../../../src/hosts/vscode/cluster/start-command.ts");
+
+const { isLastRunOfOtherCluster, LastRunSaver } =
+  await import("../../../../../src/hosts/vscode/window/last-run.ts");
 
 const isWindows = process.platform === "win32";
 
@@ -346,4 +350,52 @@ test("Continue keeps a crashed node down and says so; every other start brings i
   const mark = (await readdir(join(root, "raft-lab"))).find((name) => name.endsWith(".crashed"));
   await rm(join(root, "raft-lab", mark ?? assert.fail("no mark")));
   assert.deepEqual(await again(0), allUp);
+});
+
+test("after a cancelled Start Over, the last run is of another cluster until the new one has run", async (context) => {
+  const { root, calls, lab, start } = await emptyWindow(context);
+  const folder = join(root, "raft-lab");
+  const stored = new Map<string, unknown>();
+  const changes = new EventEmitter();
+  const update = (key: string, value: unknown) =>
+    void (stored.set(key, value) && changes.emit(key));
+  const extension = {
+    globalState: { get: (key: string) => stored.get(key), update },
+    globalStorageUri: { fsPath: join(root, "storage") },
+  };
+  const channel = { warn: assert.fail };
+  const saver: InstanceType<typeof LastRunSaver> = Reflect.construct(LastRunSaver, [
+    { lab, extension, channel },
+  ]);
+  const isOfOther = (): Promise<boolean> =>
+    Reflect.apply(isLastRunOfOtherCluster, undefined, [extension, folder]);
+  const runOnce = async () => {
+    calls.press(0);
+    await Promise.all([once(changes, "raftLab.lastRunCluster"), start({ sizeIfNew: 1 })]);
+    await lab.stopStarted();
+    await saver.close();
+  };
+  await runOnce();
+  assert.equal(await isOfOther(), false);
+
+  const cancelling = new AbortController();
+  const listener = () => cancelling.abort();
+  const { signal } = cancelling;
+  await assert.rejects(
+    openCluster({ folder, size: 1, startAnew: true, preset: "watch", listener, signal }),
+    { name: "AbortError" },
+  );
+  assert.equal(await isOfOther(), true);
+  await runOnce();
+  assert.equal(await isOfOther(), false);
+  const ofRun = stored.get("raftLab.lastRunCluster");
+  stored.clear();
+  assert.equal(await isOfOther(), false, "an older release has not noted the cluster");
+  stored.set("raftLab.lastRunCluster", ofRun);
+  await rm(join(folder, "cluster.json"));
+  assert.equal(
+    await isOfOther(),
+    false,
+    "without its cluster.json, a folder may be of any cluster",
+  );
 });

@@ -13,6 +13,8 @@ const { chooseSubject } =
 const { findLabReportSubject } =
   await import("../../../../../../src/features/teaching/vscode/report/lab-subject.ts");
 
+const { settingDefaults } = await import("../../../../../../src/hosts/vscode/ui/manifest.ts");
+
 const nothing = () => Promise.resolve();
 const lastRun = { settled: nothing, saveForgotten: nothing, saveClusterHistory: nothing };
 const panelFrom = (seq: number) => ({
@@ -101,5 +103,39 @@ test("after a long rest the lab's report is about the saved run, which still has
     kind: "file",
     uri: { fsPath: "last.rafttrace" },
     folder: { fsPath: "raft-lab" },
+  });
+});
+
+test("the lab's report never joins the files of one cluster to the last run of another", async (context) => {
+  const root = await mkdtemp(join(tmpdir(), "raft-lab-storage-"));
+  context.after(() => rm(root, { recursive: true }));
+  await writeFile(join(root, "cluster.json"), '{ "cluster": "the-new-one" }');
+  const joinPath = (_base: unknown, name: string) => ({
+    fsPath: name === "raft-lab" ? root : name,
+  });
+  Object.assign(vscode.Uri, { joinPath, file: (fsPath: string) => ({ fsPath }) });
+  Object.assign(vscode.workspace.fs, {
+    stat: () => Promise.resolve({}),
+    readDirectory: () => Promise.resolve([["node1.log"]]),
+  });
+  Object.assign(vscode.workspace, {
+    workspaceFolders: [{ uri: { scheme: "file", fsPath: root } }],
+    getConfiguration: () => ({
+      get: (name: string) =>
+        Object.entries(settingDefaults).find(([id]) => id.endsWith(`.${name}`))?.[1],
+    }),
+  });
+  const subjectAfter = (cluster: string) => {
+    const globalState = {
+      get: (key: string) => (key === "raftLab.lastRunCluster" ? cluster : undefined),
+    };
+    const extension = { globalState, globalStorageUri: {} };
+    return Reflect.apply(findLabReportSubject, undefined, [{ extension, lastRun, lab: {} }]);
+  };
+  assert.deepEqual(await subjectAfter("the-old-"), { kind: "file", uri: { fsPath: root } });
+  assert.deepEqual(await subjectAfter("the-new-"), {
+    kind: "file",
+    uri: { fsPath: "last.rafttrace" },
+    folder: { fsPath: root },
   });
 });

@@ -195,6 +195,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
   test("the step shows the term and the vote of each node", async () => {
     await press(step("agree").getByRole("button", { name: "Show Terms and Votes" }));
     await groups().locator(".view-lines", { hasText: "voted_for" }).nth(2).waitFor();
+    assert.equal(await groups().locator(".monaco-editor.focused").count(), 0);
   });
 
   test("the name and the answers are still in the report after a reload", async () => {

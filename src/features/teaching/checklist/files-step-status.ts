@@ -52,8 +52,12 @@ export function filesStepStatus(
   const isAgreed = requirements.some(({ id, verdict }) => id === "agree" && verdict === "met");
   if (!isAgreed || logs.length === 0) return undefined;
   if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", action: null };
-  if (seenLogs.length < Math.min(logs.length, enoughLogs))
-    return { state: "open", text: "", action: { kind: "openLogs" } };
+  const wanted = Math.min(logs.length, enoughLogs);
+  if (seenLogs.length < wanted) {
+    // In a small window the logs open as tabs, so the button alone does not complete the step.
+    const text = seenLogs.length === 0 ? "" : statusTexts(t).logsSeen(seenLogs.length, wanted);
+    return { state: "open", text, action: { kind: "openLogs" } };
+  }
   const files = seenLogs
     .slice(0, enoughLogs)
     .map((log) => `${log.slice(0, -".log".length)}.storage`);

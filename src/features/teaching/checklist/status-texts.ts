@@ -34,6 +34,8 @@ export function statusTexts(t: Translate) {
     lacking: (node: string, index: number) => t("{0} does not have entry {1} yet.", node, index),
     noneMissed: () => t("No entry of yours has been committed while a node was down."),
     missed: () => t("A crashed node has missed your entry, and has not caught up yet."),
+    logsSeen: (count: number, wanted: number) =>
+      t("You have looked at {0} of {1} logs.", count, wanted),
     filesAgree: () => t("The files agree."),
     logsDiffer: () => t("The logs differ, but in no way that Raft forbids."),
     checking: () => t("Checking…"),

@@ -114,16 +114,22 @@ class FileStack {
     return this.#show(logs, true, async () => {});
   }
 
-  /** Opens one file with the focus. It covers the panel only if there is no room beside it. */
-  async showFile(file: FileLocation, panel: PanelTab): Promise<void> {
-    if (!panel.isVisible && this.#groups().length === 0) return await open(file);
+  /** Opens one file. It covers the panel only if there is no room beside it. */
+  async showFile(file: FileLocation, panel: PanelTab, preserveFocus = false): Promise<void> {
+    if (!panel.isVisible && this.#groups().length === 0) {
+      if (!preserveFocus) return await open(file);
+      const viewColumn = groupNumber(window.tabGroups.activeTabGroup);
+      return await openWithoutFocus({ ...file, viewColumn });
+    }
     await this.#enqueue(async () => {
       const group = this.#groupFor(file.uri);
       const placed =
         group === undefined
           ? await this.#findGroups([file], this.#groups())
           : [{ ...file, viewColumn: groupNumber(group) }];
-      await Promise.all(placed.map((each) => this.#open(each, open)));
+      await Promise.all(
+        placed.map((each) => this.#open(each, preserveFocus ? openWithoutFocus : open)),
+      );
     });
     if (isLog(file.uri)) this.#shown.fire({ isAtEnd: file.line === null });
   }

@@ -103,7 +103,7 @@ export async function openStoredFile(
 
 /** Opens the `.storage`, the `.state_machine` or the output to which a replicated log links. */
 export async function openLinkedFile(
-  { file: given, preferView }: LinkedFile,
+  { file: given, preferView, preserveFocus }: LinkedFile,
   context: WindowContext,
 ): Promise<Opened | Refused | undefined> {
   const uri = Uri.parse(given);
@@ -116,7 +116,7 @@ export async function openLinkedFile(
     await commands.executeCommand("raftLab.followAccounts");
     return undefined;
   }
-  await show(uri, kind, kind === "nodeOutput" ? null : 1, context);
+  await show(uri, kind, kind === "nodeOutput" ? null : 1, context, preserveFocus);
   return { file: uri.fsPath };
 }
 
@@ -126,9 +126,10 @@ async function show(
   kind: ReturnType<typeof fileKindOfName>,
   line: number | null,
   { panel }: WindowContext,
+  preserveFocus = false,
 ): Promise<void> {
   if (kind === "nodeOutput") await setNodeOutputLanguage(uri);
-  await fileStack.showFile({ uri, line }, panel);
+  await fileStack.showFile({ uri, line }, panel, preserveFocus);
 }
 
 /**

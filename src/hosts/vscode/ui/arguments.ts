@@ -39,12 +39,15 @@ export interface LinkedFile {
   readonly file: string;
   /** If the Node Output view shows what the file holds, it opens in place of the file. */
   readonly preferView: boolean;
+  readonly preserveFocus: boolean;
 }
 
 export function linkedFileArgument(raw: unknown): LinkedFile | null {
   const fields = argumentFields(raw);
   const file = uriArgument(fields["file"]);
-  return file === null ? null : { file, preferView: fields["preferView"] === true };
+  const preferView = fields["preferView"] === true;
+  const preserveFocus = fields["preserveFocus"] === true;
+  return file === null ? null : { file, preferView, preserveFocus };
 }
 
 /** Reads a URI: a text, or the object that VS Code passes for the file on which a menu was opened. */

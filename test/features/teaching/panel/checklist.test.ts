@@ -163,6 +163,24 @@ test("in a low side bar, Next comes into sight with its question, and the studen
   await server.release(page);
 });
 
+test("Next stays in sight while an answer grows, and leads to the title of an earlier step", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 220 });
+  const later = ["a", "b", "c", "d", "e", "f", "g", "h"].map((id) => item(id, "open"));
+  const items = [
+    item("leader", "open", "No node leads yet. ".repeat(8), true),
+    item("crash", "done"),
+    ...later,
+  ];
+  await post({ ...sample, items, current: "leader", opens: "crash" });
+  await page.getByRole("textbox").pressSequentially("line\n".repeat(7));
+  const next = page.getByText("Next");
+  assert(await next.evaluate((button) => button.getBoundingClientRect().bottom <= innerHeight));
+  await next.press("Enter");
+  const step = await page.locator('.is-opened[data-item="leader"]').boundingBox();
+  assert((step?.y ?? NaN) >= -1);
+  await server.release(page);
+});
+
 test("in a very low side bar, a new question is in sight from its start", async () => {
   const { page, post } = await server.open({ theme: "dark", width: 300, height: 90 });
   await post(sample);

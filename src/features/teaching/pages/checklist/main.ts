@@ -12,6 +12,7 @@ document.body.append(main);
 
 const state = new ListState(Array.isArray(host.savedState) ? host.savedState.map(String) : []);
 let shown: Checklist | undefined;
+let drawnHeight = 0;
 
 const actions: ListActions = {
   press(key) {
@@ -27,11 +28,14 @@ const actions: ListActions = {
   next() {
     state.next();
     draw();
+    revealStart(main.querySelector(".is-opened"));
   },
   type(id, question, answer) {
     state.type(id, answer);
     host.send({ kind: "typed", question, answer });
+    const hasGrown = main.scrollHeight > drawnHeight;
     draw();
+    if (hasGrown) revealEnd(main.querySelector(".is-opened"), main.querySelector("textarea"));
   },
 };
 
@@ -53,6 +57,7 @@ function draw(): void {
   const before = main.querySelector(".is-opened");
   const wasDone = before?.matches(".is-done");
   render(checklistView(shown, state, actions), main);
+  drawnHeight = main.scrollHeight;
   const opened = main.querySelector(".is-opened:has(.primary)");
   if (opened !== before) revealEnd(opened);
   else if (!wasDone && opened?.matches(".is-done"))
@@ -70,4 +75,11 @@ function revealEnd(step: Element | null, question?: Element | null): void {
   const below = (step?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
   const distance = Math.min(below, question?.getBoundingClientRect().top ?? Infinity);
   if (distance > 0) main.scrollBy(0, Math.floor(distance));
+}
+
+/** Scrolls up to the start of a step, but keeps its end in sight. */
+function revealStart(step: Element | null): void {
+  const { top = 0, bottom = 0 } = step?.getBoundingClientRect() ?? {};
+  const distance = Math.max(top, bottom - main.clientHeight);
+  if (distance < 0) main.scrollBy(0, Math.ceil(distance));
 }

@@ -44,7 +44,10 @@ export function runChecklistAction(
       return run("raftLab.openReplicatedLog", { folder });
     case "showVotes": {
       const files = action.files.map((name) => Uri.joinPath(Uri.file(folder), name).toString());
-      return Promise.all(files.map((file) => run("raftLab.openNodeAccount", { file })));
+      // The student may be typing the answer by the time the last file opens.
+      return Promise.all(
+        files.map((file) => run("raftLab.openNodeAccount", { file, preserveFocus: true })),
+      );
     }
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });

@@ -117,6 +117,8 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
     /^A crashed node has missed your entry, and has not caught up/,
     ({ truth }) => truth.lacks.length > 0 && !truth.hasCaughtUp(),
   ],
+  // These students look at all logs at once.
+  logsSeen: [/^You have looked at \d+ of \d+ logs/, () => false],
   filesAgree: [/^The files agree/, ({ truth }) => lagsIn(truth)?.length === 0],
   logsDiffer: [/^The logs differ, but/, ({ truth }) => lagsIn(truth) === undefined],
   behind: lagOracle,

@@ -125,8 +125,9 @@ test("the logs are ticked only after the student has seen all three", async () =
   await one.does(...wholeLab);
   assert.equal(
     (await one.sees({ seenLogs: logs.slice(1) })).lines[0],
-    "agree: [Open Replicated Log]!",
+    "agree: You have looked at 2 of 3 logs. [Open Replicated Log]!",
   );
+  assert.equal((await one.sees({ seenLogs: [] })).lines[0], "agree: [Open Replicated Log]!");
   assert.deepEqual(await one.sees({ seenLogs: logs }), {
     lines: ["agree: The files agree. [Show Terms and Votes]", "report: [Write Lab Report]!"],
     done: ["tour", "leader", "crash", "majority", "entries", "agree"],

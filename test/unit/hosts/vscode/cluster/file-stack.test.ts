@@ -180,6 +180,18 @@ test("a link opens a node's file in front of its log, never over the panel, and 
   assert.equal(await window.screen(), `panel | ${threeLogs}`);
 });
 
+test("a file takes the focus unless it is told to leave it, with or without the panel", async (context) => {
+  const window = await windowWith(3, context);
+  const { activated, follow, openLogs } = window;
+  await follow("127.0.0.1_8000.storage", { preserveFocus: true });
+  assert.deepEqual([await window.screen(), activated], ["8000.storage", []]);
+  await openLogs(button);
+  await follow("127.0.0.1_8001.storage", { preserveFocus: true });
+  assert.match(await window.screen(), /8001.log 8001.storage/);
+  await follow("127.0.0.1_8002.storage");
+  assert.deepEqual(activated, ["panel", "8002.storage"]);
+});
+
 test("the link to the output opens the view only if that shows the run of the file's folder", async (context) => {
   const window = await windowWith(3, context);
   const executed = context.mock.method(vscode.commands, "executeCommand");

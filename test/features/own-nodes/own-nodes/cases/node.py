@@ -40,6 +40,9 @@ class Raft:
                     self.replicate(peer)
         elif now >= self.alarm and 'sounds-out' in flags:
             self.wind()
+            # With a rival, a node may say yes to the trial and no to the vote. Such replies cannot be told apart.
+            if self.me > min(self.peers):
+                return
             self.trial = {self.me}
             for peer in self.peers:
                 self.send(peer, 'canvass', self.ballot(self.term + 1))

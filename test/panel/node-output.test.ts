@@ -101,6 +101,24 @@ test("the newest lines are in sight, until one reads older ones", async () => {
   await server.release(page);
 });
 
+test("in a theme whose secondary buttons have no colour, the button has a border and hides the lines below it", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 1000, height: 300 });
+  await post(sampleNodeOutput(3));
+  const transparent = "rgba(0, 0, 0, 0)";
+  await page.evaluate((colour) => {
+    document.body.style.setProperty("--vscode-button-secondaryBackground", colour);
+    // VS Code defines this colour only in high contrast.
+    document.body.style.setProperty("--vscode-contrastBorder", "initial");
+  }, transparent);
+  const [background, border] = await page.locator(".newest").evaluate((box) => {
+    const button = box.querySelector(".button") ?? box;
+    return [getComputedStyle(box).backgroundColor, getComputedStyle(button).borderColor];
+  });
+  assert.notEqual(background, transparent);
+  assert.notEqual(border, transparent);
+  await server.release(page);
+});
+
 test("a line is reached and chosen by keys, and asks for its moment", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
   const { page, post } = preview;

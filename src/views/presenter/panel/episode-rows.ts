@@ -8,6 +8,7 @@ import {
   electionObstacle,
   entryFate,
   findPendingEntries,
+  isKeptDownOnResume,
   unsureHolders,
   type ClientNote,
   type Could,
@@ -141,7 +142,9 @@ export function episodeRows(
       return [row(episode, claiming("newMembers", text), "§6")];
     }
     case "simple": {
-      const [first, ...others] = episode.moments.flatMap((seq) => history.eventBefore(seq) ?? []);
+      const [first, ...others] = episode.moments
+        .flatMap((seq) => history.eventBefore(seq) ?? [])
+        .filter((event) => event.kind !== "started" || !isKeptDownOnResume(history, event));
       return first === undefined ? [] : [row(episode, simpleText(first, others, context), "")];
     }
     default:
@@ -542,6 +545,8 @@ function simpleText(
   { history, format }: EpisodeContext,
 ): RowText {
   const { t, nameOf } = format;
+  if (event.kind === "crashed" && isKeptDownOnResume(history, event))
+    return claiming("crashes", t("{0} stays down", nameOf(event.node)));
   if (event.kind === "crashed" && event.action !== scriptEndAction && event.midWrite !== true)
     return claiming("crashes", t("{0} crashes", nameOf(event.node)));
   if (event.kind === "dropped" && [event, ...others].every((each) => wasOnCutLink(each, history)))

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Report } from "../../../../../src/features/teaching/report/model.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { minutesText } from "../../../../../src/views/wording/index.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
 import { blocksOf, ReportedRun } from "./reported-run.ts";
@@ -21,9 +22,9 @@ function playedLab(size: number, seed: number): ReportedRun {
   return run.run(10_000);
 }
 
-function panelOf({ simulator, history }: ReportedRun) {
+function panelOf({ simulator, history }: ReportedRun, change = (event: TraceEvent) => event) {
   const panel = new SampleRun(simulator.members);
-  for (const event of history.events(0, history.count)) panel.history.take(event);
+  for (const event of history.events(0, history.count)) panel.history.take(change(event));
   const update = panel.update();
   assert(update.kind === "opened");
   return update.picture;
@@ -87,3 +88,12 @@ for (const seed of [1, 2, 3, 4, 5, 6]) {
     );
   });
 }
+
+test("the panel, too, says that a node stays down after Continue", () => {
+  const run = new ReportedRun(3, 4).run(0).act({ kind: "crash", node: "n1" }).run(0);
+  const withoutUser = (event: TraceEvent) =>
+    event.kind === "crashed" ? { ...event, action: null } : event;
+  const rowsOf = (picture: ReturnType<typeof panelOf>) => picture.episodes?.map(({ text }) => text);
+  assert.deepEqual(rowsOf(panelOf(run, withoutUser)), ["2 nodes start", "node1 stays down"]);
+  assert.deepEqual(rowsOf(panelOf(run)), ["3 nodes start", "node1 crashes"]);
+});

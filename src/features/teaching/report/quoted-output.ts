@@ -105,13 +105,16 @@ export class QuotedOutput {
     );
   }
 
-  /** The same with only the `LEADER` lines. */
+  /** The same with only the `LEADER` lines, and with an interval for each node. */
   leaderColumns(
     nodes: readonly string[],
     run: number,
-    interval: OutputInterval,
+    intervalOf: (node: string) => OutputInterval,
   ): readonly OutputColumns[] {
-    return this.#counted(toLeaderColumns(nodes, this.#linesIn(run, interval), this.#format));
+    const lines = nodes.flatMap((node) =>
+      this.#linesIn(run, intervalOf(node)).filter((line) => line.node === node),
+    );
+    return this.#counted(toLeaderColumns(nodes, lines, this.#format));
   }
 
   #linesIn(run: number, { from, to }: OutputInterval): readonly ReportOutputLine[] {

@@ -108,6 +108,23 @@ test("the election and each crash have their own LEADER lines", () => {
   ]);
 });
 
+test("the LEADER lines of an election leave out the later crash and restart of a follower", () => {
+  const leaderLinesIn = (run: ReportedRun) => blocksOf(run.report(), "output")[0];
+  const run = new ReportedRun(3, 9).elect();
+  const before = leaderLinesIn(run);
+  assert.match(before?.caption ?? "", /about the leader/);
+  run.act({ kind: "crash", node: "n2" }).submit("x=1");
+  run.act({ kind: "restart", node: "n2" }).run(4000);
+  assert.deepEqual(leaderLinesIn(run), before);
+});
+
+test("a follower that crashes before it hears of the winner does not end the LEADER lines of the others", () => {
+  const run = new ReportedRun(3, 9);
+  run.run(120_000, () => run.leader !== undefined).act({ kind: "crash", node: "n2" });
+  const [table] = blocksOf(run.run(2000).report(), "output");
+  assert.equal(table?.columns[2]?.lines.at(-1)?.text, "LEADER => 127.0.0.1:8000");
+});
+
 test("the summary names the lost majority and the catch-up", () => {
   assert.match(
     report.summary,

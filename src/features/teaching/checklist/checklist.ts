@@ -306,6 +306,8 @@ function requirementStatus(
     const text = catchUp === "missed" ? statusTexts(t).missed() : statusTexts(t).noneMissed();
     return { state: "open", text, action };
   }
+  if (requirement.id === "entries" && action?.kind === "crash")
+    return { state: "open", text: statusTexts(t).allUp(), action };
   if (requirement.id === "practice") {
     return { state: "open", text: practiceText(requirement, t), action };
   }

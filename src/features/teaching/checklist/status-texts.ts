@@ -32,6 +32,7 @@ export function statusTexts(t: Translate) {
     downAndLacking: (node: string, index: number) =>
       t("{0} is still down, so it lacks entry {1}.", node, index),
     lacking: (node: string, index: number) => t("{0} does not have entry {1} yet.", node, index),
+    allUp: () => t("Every node is running. Crash one, so that it misses your next entry."),
     noneMissed: () => t("No entry of yours has been committed while a node was down."),
     missed: () => t("A crashed node has missed your entry, and has not caught up yet."),
     logsSeen: (count: number, wanted: number) =>

@@ -71,7 +71,7 @@ export function labStepTitle(
 export function labStepHint(id: LabStepId, hasLogFiles: boolean, t: Translate): string {
   switch (id) {
     case "tour":
-      return t("New to Raft? The tour takes about seven minutes.");
+      return t("New to Raft? The tour is optional, and takes about seven minutes.");
     case "leader":
       return t("The nodes elect a leader within seconds. A leader is a square with a crown.");
     case "crash":

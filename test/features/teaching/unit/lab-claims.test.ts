@@ -29,8 +29,8 @@ const chosenSeeds = [
   0, 1, 2, 3, 4, 5, 6, 7, 9, 11, 12, 14, 16, 30, 47, 54, 66, 69, 75, 93, 97, 98, 124, 275,
 ];
 
-/** Our students never look while the cluster is stopped, before its files are checked, or at only some logs. */
-const neverShown = new Set(["stopped", "checking", "logsSeen"]);
+/** Our students never look while the cluster is stopped, or before its files are checked. */
+const neverShown = new Set(["stopped", "checking"]);
 
 longTest(
   "every kind of status occurs in the labs of random students, and every claim is true",

@@ -109,6 +109,10 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
     /^(\S+) does not have entry (\d+) yet/,
     ({ truth }, node, index) => lacksEntry(truth, node, Number(index)),
   ],
+  allUp: [
+    /^Every node is running|^Crash one, so that it misses/,
+    ({ truth }) => running(truth) === truth.names.length,
+  ],
   noneMissed: [
     /^No entry of yours has been committed while a node was down/,
     ({ truth }) => truth.misses.length === 0,
@@ -117,8 +121,13 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
     /^A crashed node has missed your entry, and has not caught up/,
     ({ truth }) => truth.lacks.length > 0 && !truth.hasCaughtUp(),
   ],
-  // These students look at all logs at once.
-  logsSeen: [/^You have looked at \d+ of \d+ logs/, () => false],
+  logsSeen: [
+    /^You have looked at (\d+) of (\d+) logs/,
+    ({ student, truth }, count, wanted) =>
+      student.seenLogCount === Number(count) &&
+      Number(count) < Number(wanted) &&
+      Number(wanted) <= truth.names.length,
+  ],
   filesAgree: [/^The files agree/, ({ truth }) => lagsIn(truth)?.length === 0],
   logsDiffer: [/^The logs differ, but/, ({ truth }) => lagsIn(truth) === undefined],
   behind: lagOracle,
@@ -197,10 +206,10 @@ export const tickOracles: Record<
       return student.program === "own" ? undefined : true;
     return truth.hasCaughtUp() || (truth.hasCaughtUp(truth.lacks) ? undefined : false);
   },
-  agree: ({ items, student }) =>
-    items.some(({ id, state }) => id === "entries" && state === "done") && student.program !== "own"
-      ? true
-      : undefined,
+  agree({ items, student }) {
+    const isStored = items.some(({ id, state }) => id === "entries" && state === "done");
+    return isStored && student.program !== "own" ? student.seenLogCount >= 3 : undefined;
+  },
 };
 
 /** What the saved report lacks, from what the student has done and typed. */

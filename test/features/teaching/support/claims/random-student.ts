@@ -40,6 +40,8 @@ export class RandomStudent {
   cluster: StudentCluster;
   readonly answers = new Map<string, Answer>();
   hasName = false;
+  /** Before they write the report, every student looks at all logs. */
+  seenLogCount = Infinity;
   pdf: "none" | "current" | "older" = "none";
   /** The saved report: its cluster, and the steps that the list had ticked when it was written. */
   report: { readonly cluster: StudentCluster; readonly done: readonly string[] } | undefined;
@@ -80,6 +82,7 @@ export class RandomStudent {
     const startsOver = this.program === "ours" && random.happens(0.25);
     for (const isLast of startsOver ? [false, true] : [true]) {
       await this.cluster.start();
+      this.seenLogCount = this.#seed % 4;
       const plan = this.#plan(startsOver ? 0.1 : 0.45);
       const early = random.happens(0.3) ? random.below(plan.length) : -1;
       for (const [at, step] of plan.entries()) {
@@ -116,7 +119,7 @@ export class RandomStudent {
       isOwnProgram: program !== "ours",
       scripts: program === "raftos" ? { tasks: [] } : undefined,
       hasSubmitted: cluster.truth.submitted.size > 0,
-      seenLogs: progress.logs,
+      seenLogs: progress.logs.slice(0, this.seenLogCount),
       cluster: cluster.isRunning ? currentClusterStatus(cluster.history.view, nameOfId) : "none",
     };
     return { progress, ...createChecklist(progress, now, inEnglish) };
@@ -212,6 +215,7 @@ export class RandomStudent {
   }
 
   async #writeReport(): Promise<void> {
+    this.seenLogCount = Infinity;
     const { items } = (await this.list()).checklist;
     const request = { ...this.#source, out: this.#paths.report, replaces: true, strings: {} };
     assert.equal((await writeReport(request)).kind, "written");

@@ -80,7 +80,7 @@ test("a student who skips the tour is led on all the same", async () => {
   assert.deepEqual((await one.sees({ isTourTaken: false })).lines, [
     "tour: [Take the Guided Tour]",
     "crash: You have not crashed a leader yet. [Crash node1]!",
-    "entries: You have not submitted an entry yet. [Crash node3]",
+    "entries: Every node is running. Crash one, so that it misses your next entry. [Crash node3]",
     "report: [Write Lab Report]",
   ]);
 });

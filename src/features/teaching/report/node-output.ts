@@ -98,6 +98,17 @@ export function toOutputColumns(
 const leaderLine = /LEADER (?:=>|->|IS NOW NODE) |Leader is now: /;
 const startOrStopLine = /^(?:started with |crashed$|script ended$|stopped: )/;
 
+/** The lines of a node from the first time that it goes down after it has named a leader. */
+export function linesFromLaterCrash(
+  node: string,
+  lines: readonly ReportOutputLine[],
+): readonly ReportOutputLine[] {
+  const own = lines.filter((line) => line.node === node);
+  const named = own.findIndex(({ text }) => leaderLine.test(text) && !text.includes("None"));
+  const down = own.findIndex(({ text }, at) => at > named && startOrStopLine.test(text));
+  return named === -1 || down === -1 ? [] : own.slice(down);
+}
+
 /**
  * Gives each node a column with the lines that name its leader, and with its starts and stops. The lab's scripts
  * print the same leader again and again, so a line is shown only if it differs from the one before.

@@ -6,6 +6,7 @@ import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { roleText } from "../../../views/wording/index.ts";
 import {
   isImportantLine,
+  linesFromLaterCrash,
   outputExcerptOf,
   toLeaderColumns,
   toOutputColumns,
@@ -105,15 +106,19 @@ export class QuotedOutput {
     );
   }
 
-  /** The same with only the `LEADER` lines, and with an interval for each node. */
+  /**
+   * The same with only the `LEADER` lines. Once a node has named the leader that is `elected`, its next crash and
+   * restart belong to another section.
+   */
   leaderColumns(
     nodes: readonly string[],
     run: number,
-    intervalOf: (node: string) => OutputInterval,
+    interval: OutputInterval,
+    elected: PartMoment | null,
   ): readonly OutputColumns[] {
-    const lines = nodes.flatMap((node) =>
-      this.#linesIn(run, intervalOf(node)).filter((line) => line.node === node),
-    );
+    const sinceElection = elected ? this.#linesIn(run, { ...interval, from: elected }) : [];
+    const later = new Set(nodes.flatMap((node) => linesFromLaterCrash(node, sinceElection)));
+    const lines = this.#linesIn(run, interval).filter((line) => !later.has(line));
     return this.#counted(toLeaderColumns(nodes, lines, this.#format));
   }
 

@@ -150,8 +150,7 @@ export function clusterFigure(context: ReportContext, { part, seq }: PartMoment)
 
 /**
  * Each node's `LEADER` lines from the event behind `start` on. They end when the leader that is `elected` goes
- * down or is challenged, because a script may print the new leader seconds after the election. The lines of a node
- * also end when that node goes down, which another section tells.
+ * down or is challenged, because a script may print the new leader seconds after the election.
  */
 export function leaderLines(
   context: ReportContext,
@@ -159,18 +158,16 @@ export function leaderLines(
   elected: PartMoment | null,
 ): readonly Block[] {
   const { details, nodeOutputs, format } = context;
-  const intervalOf = (name: string) => {
-    const [end] = [
-      ...details.downEvents.filter((each) => each.wasLeader || format.nameOf(each.node) === name),
-      ...details.elections.flatMap(({ candidates }) => candidates.slice(0, 1)),
-    ]
-      .filter((each) => elected !== null && momentSortKey(each) > momentSortKey(elected))
-      .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
-    return { from: momentBefore(start), to: end && momentBefore(end) };
-  };
+  const [end] = [
+    ...details.downEvents.filter(({ wasLeader }) => wasLeader),
+    ...details.elections.flatMap(({ candidates }) => candidates.slice(0, 1)),
+  ]
+    .filter((each) => elected !== null && momentSortKey(each) > momentSortKey(elected))
+    .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
+  const interval = { from: momentBefore(start), to: end && momentBefore(end) };
   const isOneRun = elected === null || elected.part.run === start.part.run;
   return (isOneRun ? [start] : [start, elected]).flatMap(({ part }) =>
-    nodeOutputs.leaderColumns(nodeNames(context), part.run, intervalOf).map((block) => {
+    nodeOutputs.leaderColumns(nodeNames(context), part.run, interval, elected).map((block) => {
       const caption = [block.caption, ...leaderLineKey(block, context)].join(". ");
       return { ...block, caption: captionWithRun(part, caption, format.t) };
     }),

@@ -5,6 +5,7 @@ import {
   typedIn,
   withoutAppendix,
 } from "../../../../../src/features/teaching/report/index.ts";
+import { linesFromLaterCrash } from "../../../../../src/features/teaching/report/node-output.ts";
 import { withFieldText } from "../../../../../src/features/teaching/report/page/edit-field.ts";
 import { fieldsIn } from "../../../../../src/features/teaching/report/page/fields.ts";
 import { toHtml } from "../../../../../src/features/teaching/report/to-html.ts";
@@ -118,11 +119,64 @@ test("the LEADER lines of an election leave out the later crash and restart of a
   assert.deepEqual(leaderLinesIn(run), before);
 });
 
-test("a follower that crashes before it hears of the winner does not end the LEADER lines of the others", () => {
+test("a follower that crashes before it hears of the winner says so, and ends no lines of the others", () => {
   const run = new ReportedRun(3, 9);
   run.run(120_000, () => run.leader !== undefined).act({ kind: "crash", node: "n2" });
   const [table] = blocksOf(run.run(2000).report(), "output");
-  assert.equal(table?.columns[2]?.lines.at(-1)?.text, "LEADER => 127.0.0.1:8000");
+  assert.deepEqual(
+    table?.columns.map(({ lines }) => lines.at(-1)?.text),
+    ["LEADER => 127.0.0.1:8000", "crashed", "LEADER => 127.0.0.1:8000"],
+  );
+});
+
+test("the LEADER lines of an election end with its leader, even for a node that has not named it", () => {
+  const run = new ReportedRun(3, 9);
+  run.run(120_000, () => run.leader !== undefined).act({ kind: "crash", node: "n2" });
+  run.run(2000).act({ kind: "crash", node: "n1" }).act({ kind: "restart", node: "n2" });
+  const [table] = blocksOf(run.run(10_000).report(), "output");
+  assert.equal(table?.columns[1]?.lines.at(-1)?.text, "crashed");
+});
+
+test("a crash ends a node's LEADER lines only after it has named the winner", () => {
+  const leftOutOf = (...texts: readonly string[]) => {
+    const lines = texts.map((text) => ({
+      node: "a",
+      time: "",
+      status: "",
+      text,
+      isImportant: false,
+    }));
+    return linesFromLaterCrash("a", lines).map(({ text }) => text);
+  };
+  assert.deepEqual(leftOutOf("LEADER => b", "crashed", "started with 1 entry"), [
+    "crashed",
+    "started with 1 entry",
+  ]);
+  assert.deepEqual(leftOutOf("LEADER => b"), []);
+  assert.deepEqual(leftOutOf("LEADER => None", "crashed"), []);
+
+  const run = new ReportedRun(5, 9).elect();
+  const leader = run.leader ?? "";
+  const [a = "", b = "", ...others] = run.simulator.members.flatMap(({ id }) =>
+    id === leader ? [] : id,
+  );
+  run.act({ kind: "crash", node: a }).act({ kind: "crash", node: b });
+  run
+    .act({
+      kind: "partition",
+      groups: [
+        [leader, a],
+        [b, ...others],
+      ],
+    })
+    .run(6000);
+  run.act({ kind: "restart", node: a }).run(2000).act({ kind: "crash", node: a });
+  run.act({ kind: "restart", node: b }).elect(leader);
+  const { blocks = [] } = run.report().sections.find(({ kind }) => kind === "leaderChange") ?? {};
+  const column = blocks
+    .flatMap((block) => (block.kind === "output" ? block.columns : []))
+    .find(({ node }) => node === a.replace("n", "node"));
+  assert.match(column?.lines.map(({ text }) => text).join("; ") ?? "", /=> 127\S+; crashed$/);
 });
 
 test("the summary names the lost majority and the catch-up", () => {

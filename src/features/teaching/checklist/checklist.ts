@@ -306,8 +306,6 @@ function requirementStatus(
     const text = catchUp === "missed" ? statusTexts(t).missed() : statusTexts(t).noneMissed();
     return { state: "open", text, action };
   }
-  if (requirement.id === "entries" && action?.kind === "crash")
-    return { state: "open", text: statusTexts(t).allUp(), action };
   if (requirement.id === "practice") {
     return { state: "open", text: practiceText(requirement, t), action };
   }
@@ -326,7 +324,7 @@ function requirementStatus(
   if (requirement === waiting && action === null) {
     return { state: "open", text: statusTexts(t).firstElection(), action };
   }
-  const text = hasBegun ? missingText(requirement, task, windowState, t) : "";
+  const text = hasBegun ? missingText(requirement, task, windowState, action, t) : "";
   return { state: "open", text, action };
 }
 

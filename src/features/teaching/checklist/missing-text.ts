@@ -1,5 +1,6 @@
 import type { Translate } from "../../../views/wording/index.ts";
 import type { MarkedRequirement, Task } from "../marking/index.ts";
+import type { ChecklistAction } from "./next-action.ts";
 import type { LabWindowState, LiveClusterStatus } from "./progress.ts";
 import { statusTexts } from "./status-texts.ts";
 
@@ -11,11 +12,12 @@ export function missingText(
   requirement: MarkedRequirement,
   task: Task,
   windowState: LabWindowState,
+  action: ChecklistAction | null,
   t: Translate,
 ): string {
   const { id, verdict, points, most } = requirement;
   const { cluster } = windowState;
-  if (id === "entries") return entriesText(requirement, task, windowState, t);
+  if (id === "entries") return entriesText(requirement, task, windowState, action, t);
   if (id === "majority") return majorityText(requirement, windowState, t);
   if (id === "leader" && verdict === "missed") return statusTexts(t).noLeader();
   const election =
@@ -62,6 +64,7 @@ function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,
   { hasSubmitted = false, isOwnProgram = false, scripts }: LabWindowState,
+  action: ChecklistAction | null,
   t: Translate,
 ): string {
   const { shortfall, verdict } = requirement;
@@ -78,6 +81,7 @@ function entriesText(
     if (shortfall.count > 0) {
       return statusTexts(t).fewEntries(shortfall.count, entries);
     }
+    if (action?.kind === "crash") return statusTexts(t).allUp();
     // An entry may be on its way, or a new leader may have replaced it.
     return hasSubmitted
       ? statusTexts(t).noneOfYoursEverywhere()

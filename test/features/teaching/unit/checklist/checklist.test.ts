@@ -6,6 +6,7 @@ import { currentClusterStatus } from "../../../../../src/features/teaching/vscod
 import { runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import {
   createChecklist,
+  type LabProgress,
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
@@ -82,6 +83,29 @@ test("a student who skips the tour is led on all the same", async () => {
     "crash: You have not crashed a leader yet. [Crash node1]!",
     "entries: Every node is running. Crash one, so that it misses your next entry. [Crash node3]",
     "report: [Write Lab Report]",
+  ]);
+});
+
+test("the step with the entries asks for a crash only after an election, and keeps its count", async () => {
+  const entriesStep = async (
+    narrowed: (progress: LabProgress) => LabProgress,
+    ...steps: string[]
+  ) => {
+    const one = await labStudent({ "lab.jsonc": '{"entries": 5}' }, (progress) =>
+      narrowed({ ...progress, catchUp: "noneMissed" }),
+    );
+    await one.does(...steps);
+    const { text, button } = (await one.list()).items.find(({ id }) => id === "entries") ?? {};
+    return [text, button?.label];
+  };
+  const beforeElection = (progress: LabProgress): LabProgress => ({
+    ...progress,
+    requirements: progress.requirements.map((each) => ({ ...each, verdict: "missed" })),
+  });
+  assert.equal((await entriesStep(beforeElection))[0], "");
+  assert.deepEqual(await entriesStep((same) => same, 'submit "x=1"'), [
+    "Your entries on every node: 1 of 5.",
+    "Crash node3",
   ]);
 });
 

@@ -192,7 +192,9 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await allLogsShow('"x": 12');
   });
 
-  test("the step shows the term and the vote of each node", async () => {
+  test("the step shows the term and the vote of each node, also if the panel is maximized", async () => {
+    await palette(toEditor);
+    await palette("View: Toggle Maximize Editor Group");
     await press(step("agree").getByRole("button", { name: "Show Terms and Votes" }));
     await groups().locator(".view-lines", { hasText: "voted_for" }).nth(2).waitFor();
     assert.equal(await groups().locator(".monaco-editor.focused").count(), 0);

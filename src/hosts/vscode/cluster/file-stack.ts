@@ -116,20 +116,14 @@ class FileStack {
 
   /** Opens one file. It covers the panel only if there is no room beside it. */
   async showFile(file: FileLocation, panel: PanelTab, preserveFocus = false): Promise<void> {
-    if (!panel.isVisible && this.#groups().length === 0) {
-      if (!preserveFocus) return await open(file);
-      const viewColumn = groupNumber(window.tabGroups.activeTabGroup);
-      return await openWithoutFocus({ ...file, viewColumn });
-    }
+    if (!panel.isVisible && this.#groups().length === 0) return await open(file, preserveFocus);
     await this.#enqueue(async () => {
       const group = this.#groupFor(file.uri);
       const placed =
         group === undefined
           ? await this.#findGroups([file], this.#groups())
           : [{ ...file, viewColumn: groupNumber(group) }];
-      await Promise.all(
-        placed.map((each) => this.#open(each, preserveFocus ? openWithoutFocus : open)),
-      );
+      await Promise.all(placed.map((each) => this.#open(each, () => open(each, preserveFocus))));
     });
     if (isLog(file.uri)) this.#shown.fire({ isAtEnd: file.line === null });
   }
@@ -221,10 +215,16 @@ function lineOf({ line }: FileLocation): number {
   return line === null ? lastLine : Math.max(line, 1);
 }
 
-/** The file does not open as a preview, which the next file would replace. */
-async function open(file: FileLocation & Partial<FileInColumn>): Promise<void> {
+/**
+ * The file does not open as a preview, which the next file would replace. Even with `preserveFocus` its group becomes
+ * the active one, so a maximized group makes room for it.
+ */
+async function open(
+  file: FileLocation & Partial<FileInColumn>,
+  preserveFocus = false,
+): Promise<void> {
   const selection = new Range(lineOf(file) - 1, 0, lineOf(file) - 1, 0);
-  const options = { viewColumn: file.viewColumn, preview: false, selection };
+  const options = { viewColumn: file.viewColumn, preview: false, selection, preserveFocus };
   // Unlike `showTextDocument`, this can open files of any size.
   await commands.executeCommand("vscode.open", file.uri, options);
 }

@@ -126,13 +126,12 @@ export function editorWindow(vscode: typeof Vscode, width: number, height = 700)
     executeCommand(
       command: string,
       given: Vscode.Uri & EditorLayout,
-      options: { readonly viewColumn?: number } & readonly [
-        number,
-        { activation: number; inactive?: boolean },
-      ],
+      options: Vscode.TextDocumentShowOptions &
+        readonly [number, { activation: number; inactive?: boolean }],
     ) {
       if (command === "vscode.setEditorLayout") setLayout(given);
-      if (command === "vscode.open") openFile(given.fsPath, options.viewColumn);
+      if (command === "vscode.open")
+        openFile(given.fsPath, options.viewColumn, options.preserveFocus);
       if (command === "_workbench.open")
         openFile(given.fsPath, options[0] + 1, options[1].activation === 3, options[1].inactive);
       return layout;

@@ -84,6 +84,8 @@ interface CheckedLab {
   /** The window as it was when the check began. */
   readonly situation: LabWindowState;
   readonly paths: LabWorkPaths;
+  /** How many edits of answers the check has seen. */
+  readonly editCount: number;
 }
 
 /** The walkthrough, which has the same steps as the list. */
@@ -120,7 +122,7 @@ export class ChecklistView implements Disposable {
   /** The step that the page is to open. It is kept until a page has done so, because a hidden page gets no update. */
   #stepToOpen: string | undefined;
   #hasSubmitted = false;
-  #hasNewAnswers = false;
+  #editCount = 0;
   #isDisposed = false;
 
   constructor(
@@ -264,7 +266,7 @@ export class ChecklistView implements Disposable {
     const shown = this.#shown;
     if (request.kind === "ready") {
       // A new page must not get an older answer than the one that was typed into the last page.
-      if (shown !== undefined && !this.#hasNewAnswers) this.#show(shown);
+      if (shown?.editCount === this.#editCount) this.#show(shown);
       return this.refresh();
     }
     if (request.kind === "opened") {
@@ -272,7 +274,7 @@ export class ChecklistView implements Disposable {
       return;
     }
     if (request.kind === "typed") {
-      this.#hasNewAnswers = true;
+      this.#editCount++;
       return this.#answers.type(request.question, request.answer, this.cluster);
     }
     const action = shown?.actions.get(request.key);
@@ -318,8 +320,7 @@ export class ChecklistView implements Disposable {
       const unsaved = Array.from(this.#answers.unsaved, ([question, answer]) => {
         return { question, answer: answer.trim() };
       });
-      const hadNewAnswers = this.#hasNewAnswers;
-      this.#hasNewAnswers = false;
+      const editCount = this.#editCount;
       const progress = await runInThread<never, LabProgress>(
         threadFor("checklist", extension),
         { ...paths, knownCatchUp: this.#shown?.progress.knownCatchUp },
@@ -328,14 +329,11 @@ export class ChecklistView implements Disposable {
       // Such a check may have read parts of two clusters. A new check follows when the start has ended.
       const overlapsStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;
       const isInDoubt = this.#refresher.isAsked && needsRecheck(progress, paths.isOwnProgram);
-      if (this.#shown !== undefined && (overlapsStart || isInDoubt)) {
-        this.#hasNewAnswers ||= hadNewAnswers;
-        return;
-      }
+      if (this.#shown !== undefined && (overlapsStart || isInDoubt)) return;
       const answers = [...unsaved, ...progress.answers];
       if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
       enableButtons();
-      this.#show({ progress: { ...progress, answers }, situation, paths });
+      this.#show({ progress: { ...progress, answers }, situation, paths, editCount });
     } catch (error) {
       if (signal.aborted) return;
       channel.error(error instanceof Error ? error : String(error));

@@ -174,11 +174,39 @@ test("Next stays in sight while an answer grows, and leads to the title of an ea
   await post({ ...sample, items, current: "leader", opens: "crash" });
   await page.getByRole("textbox").pressSequentially("line\n".repeat(7));
   const next = page.getByText("Next");
-  assert(await next.evaluate((button) => button.getBoundingClientRect().bottom <= innerHeight));
+  const isNextInSight = () =>
+    next.evaluate((button) => button.getBoundingClientRect().bottom <= innerHeight);
+  assert(await isNextInSight());
+  await page.locator("main").evaluate((list) => list.scrollBy(0, -20));
+  await page.keyboard.type("a");
+  assert(!(await isNextInSight()), "a key that adds no line does not scroll");
   await next.press("Enter");
   const step = await page.locator('.is-opened[data-item="leader"]').boundingBox();
   assert((step?.y ?? NaN) >= -1);
   await server.release(page);
+});
+
+test("Next does not scroll to a step that is in sight, and shows the button of one that is too high", async () => {
+  const later = Array.from({ length: 20 }, (_, at) => item(`later${at}`, "open"));
+  const afterNext = async (items: Checklist["items"], current: string) => {
+    const { page, post } = await server.open({ theme: "dark", width: 300, height: 220 });
+    await post({ ...sample, note: null, items: [...items, ...later], current, opens: "crash" });
+    await page.getByText("Next").press("Enter");
+    const button = await page.locator(`.is-opened[data-item="${current}"] .primary`).boundingBox();
+    const scrolled = await page.locator("main").evaluate((list) => list.scrollTop);
+    await server.release(page);
+    return {
+      scrolled,
+      isButtonInSight: button !== null && button.y >= 0 && button.y + button.height <= 220,
+    };
+  };
+  const crash = item("crash", "done");
+  assert.deepEqual(await afterNext([crash, item("entries", "open", "", true)], "entries"), {
+    scrolled: 0,
+    isButtonInSight: true,
+  });
+  const high = item("leader", "open", "No node leads yet. ".repeat(40), true);
+  assert((await afterNext([high, crash], "leader")).isButtonInSight);
 });
 
 test("in a very low side bar, a new question is in sight from its start", async () => {

@@ -398,4 +398,9 @@ test("after a cancelled Start Over, the last run is of another cluster until the
     false,
     "without its cluster.json, a folder may be of any cluster",
   );
+  const unreadable: unknown = await Reflect.apply(isLastRunOfOtherCluster, undefined, [
+    extension,
+    `${folder}\0`,
+  ]);
+  assert.equal(unreadable, false, "so may one that cannot be read");
 });

@@ -186,6 +186,17 @@ test("Next stays in sight while an answer grows, and leads to the title of an ea
   await server.release(page);
 });
 
+test("a new line in a long answer does not scroll its question out of sight", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 220 });
+  await post({ ...sample, note: null, items: [item("crash", "done")] });
+  await page.getByRole("textbox").fill("line\n".repeat(9));
+  await page.keyboard.press("ControlOrMeta+Home");
+  await page.locator("main").evaluate((list) => list.scrollTo(0, 0));
+  await page.keyboard.type("new\n");
+  assert(((await page.locator("label").boundingBox())?.y ?? NaN) >= 0);
+  await server.release(page);
+});
+
 test("Next does not scroll to a step that is in sight, and shows the button of one that is too high", async () => {
   const later = Array.from({ length: 20 }, (_, at) => item(`later${at}`, "open"));
   const afterNext = async (items: Checklist["items"], current: string) => {

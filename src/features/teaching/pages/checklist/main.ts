@@ -35,7 +35,7 @@ const actions: ListActions = {
     host.send({ kind: "typed", question, answer });
     const hasGrown = main.scrollHeight > drawnHeight;
     draw();
-    if (hasGrown) revealEnd(main.querySelector(".is-opened"), main.querySelector("textarea"));
+    if (hasGrown) revealEnd(main.querySelector(".is-opened"), main.querySelector("label"));
   },
 };
 

@@ -1,3 +1,4 @@
+import { groupBy } from "../../../platform/index.ts";
 import type { NodeOutputLine, OutputLineCategory } from "../../../run/node-output/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
@@ -98,15 +99,16 @@ export function toOutputColumns(
 const leaderLine = /LEADER (?:=>|->|IS NOW NODE) |Leader is now: /;
 const startOrStopLine = /^(?:started with |crashed$|script ended$|stopped: )/;
 
-/** The lines of a node from the first time that it goes down after it has named a leader. */
-export function linesFromLaterCrash(
-  node: string,
+/** The lines of each node from the first time that it goes down after it has named the leader at this address. */
+export function linesFromLaterCrashes(
   lines: readonly ReportOutputLine[],
+  address: string,
 ): readonly ReportOutputLine[] {
-  const own = lines.filter((line) => line.node === node);
-  const named = own.findIndex(({ text }) => leaderLine.test(text) && !text.includes("None"));
-  const down = own.findIndex(({ text }, at) => at > named && startOrStopLine.test(text));
-  return named === -1 || down === -1 ? [] : own.slice(down);
+  return [...groupBy(lines, ({ node }) => node).values()].flatMap((own) => {
+    const named = own.findIndex(({ text }) => leaderLine.test(text) && text.includes(address));
+    const down = own.findIndex(({ text }, at) => at > named && startOrStopLine.test(text));
+    return named === -1 || down === -1 ? [] : own.slice(down);
+  });
 }
 
 /**

@@ -54,7 +54,11 @@ export function outageTopic(context: ReportContext): Topic {
     paragraph(texts.join(" ")),
     clusterFigure(context, withOwnVote(node, last)),
     paragraph(end),
-    ...leaderLines(context, start, recovery && toPartMoment(recovery, details)),
+    ...leaderLines(
+      context,
+      start,
+      recovery && { ...toPartMoment(recovery, details), node: recovery.leader },
+    ),
   ];
   const summary = t("While too few nodes are running, {0} cannot win an election.", nameOf(node));
   return { start, sections: [{ kind: "outage", heading, blocks }], summary };

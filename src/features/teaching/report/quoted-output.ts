@@ -6,7 +6,7 @@ import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { roleText } from "../../../views/wording/index.ts";
 import {
   isImportantLine,
-  linesFromLaterCrash,
+  linesFromLaterCrashes,
   outputExcerptOf,
   toLeaderColumns,
   toOutputColumns,
@@ -107,17 +107,19 @@ export class QuotedOutput {
   }
 
   /**
-   * The same with only the `LEADER` lines. Once a node has named the leader that is `elected`, its next crash and
+   * The same with only the `LEADER` lines. Once a node has named the `winner` of an election, its next crash and
    * restart belong to another section.
    */
   leaderColumns(
     nodes: readonly string[],
     run: number,
     interval: OutputInterval,
-    elected: PartMoment | null,
+    winner: (PartMoment & { readonly address: string }) | null,
   ): readonly OutputColumns[] {
-    const sinceElection = elected ? this.#linesIn(run, { ...interval, from: elected }) : [];
-    const later = new Set(nodes.flatMap((node) => linesFromLaterCrash(node, sinceElection)));
+    const later = new Set(
+      winner &&
+        linesFromLaterCrashes(this.#linesIn(run, { ...interval, from: winner }), winner.address),
+    );
     const lines = this.#linesIn(run, interval).filter((line) => !later.has(line));
     return this.#counted(toLeaderColumns(nodes, lines, this.#format));
   }

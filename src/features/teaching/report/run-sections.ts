@@ -155,9 +155,9 @@ export function clusterFigure(context: ReportContext, { part, seq }: PartMoment)
 export function leaderLines(
   context: ReportContext,
   start: PartMoment,
-  elected: PartMoment | null,
+  elected: Omit<NodeMoment, "time"> | null,
 ): readonly Block[] {
-  const { details, nodeOutputs, format } = context;
+  const { details, members, nodeOutputs, format } = context;
   const [end] = [
     ...details.downEvents.filter(({ wasLeader }) => wasLeader),
     ...details.elections.flatMap(({ candidates }) => candidates.slice(0, 1)),
@@ -165,9 +165,11 @@ export function leaderLines(
     .filter((each) => elected !== null && momentSortKey(each) > momentSortKey(elected))
     .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
   const interval = { from: momentBefore(start), to: end && momentBefore(end) };
+  const address = members.find(({ id }) => id === elected?.node)?.address;
+  const winner = elected === null || address === undefined ? null : { ...elected, address };
   const isOneRun = elected === null || elected.part.run === start.part.run;
   return (isOneRun ? [start] : [start, elected]).flatMap(({ part }) =>
-    nodeOutputs.leaderColumns(nodeNames(context), part.run, interval, elected).map((block) => {
+    nodeOutputs.leaderColumns(nodeNames(context), part.run, interval, winner).map((block) => {
       const caption = [block.caption, ...leaderLineKey(block, context)].join(". ");
       return { ...block, caption: captionWithRun(part, caption, format.t) };
     }),

@@ -5,9 +5,11 @@ import {
   typedIn,
   withoutAppendix,
 } from "../../../../../src/features/teaching/report/index.ts";
-import { linesFromLaterCrash } from "../../../../../src/features/teaching/report/node-output.ts";
+import { linesFromLaterCrashes } from "../../../../../src/features/teaching/report/node-output.ts";
 import { withFieldText } from "../../../../../src/features/teaching/report/page/edit-field.ts";
 import { fieldsIn } from "../../../../../src/features/teaching/report/page/fields.ts";
+import { QuotedOutput } from "../../../../../src/features/teaching/report/quoted-output.ts";
+import { toReportedParts } from "../../../../../src/features/teaching/report/run-parts.ts";
 import { toHtml } from "../../../../../src/features/teaching/report/to-html.ts";
 import { toMarkdown } from "../../../../../src/features/teaching/report/to-markdown.ts";
 import { withStudentInput } from "../../../../../src/features/teaching/report/with-student-input.ts";
@@ -146,37 +148,33 @@ test("a crash ends a node's LEADER lines only after it has named the winner", ()
       text,
       isImportant: false,
     }));
-    return linesFromLaterCrash("a", lines).map(({ text }) => text);
+    return linesFromLaterCrashes(lines, "b:1").map(({ text }) => text);
   };
-  assert.deepEqual(leftOutOf("LEADER => b", "crashed", "started with 1 entry"), [
+  assert.deepEqual(leftOutOf("LEADER => b:1", "crashed", "started with 1 entry"), [
     "crashed",
     "started with 1 entry",
   ]);
-  assert.deepEqual(leftOutOf("LEADER => b"), []);
-  assert.deepEqual(leftOutOf("LEADER => None", "crashed"), []);
+  assert.deepEqual(leftOutOf("LEADER => b:1"), []);
+  assert.deepEqual(leftOutOf("LEADER => None", "LEADER => c:1", "asks b:1", "crashed"), []);
+});
 
-  const run = new ReportedRun(5, 9).elect();
-  const leader = run.leader ?? "";
-  const [a = "", b = "", ...others] = run.simulator.members.flatMap(({ id }) =>
-    id === leader ? [] : id,
-  );
-  run.act({ kind: "crash", node: a }).act({ kind: "crash", node: b });
-  run
-    .act({
-      kind: "partition",
-      groups: [
-        [leader, a],
-        [b, ...others],
-      ],
-    })
-    .run(6000);
-  run.act({ kind: "restart", node: a }).run(2000).act({ kind: "crash", node: a });
-  run.act({ kind: "restart", node: b }).elect(leader);
-  const { blocks = [] } = run.report().sections.find(({ kind }) => kind === "leaderChange") ?? {};
-  const column = blocks
-    .flatMap((block) => (block.kind === "output" ? block.columns : []))
-    .find(({ node }) => node === a.replace("n", "node"));
-  assert.match(column?.lines.map(({ text }) => text).join("; ") ?? "", /=> 127\S+; crashed$/);
+test("a node that has named a leader has not named the winner of its later election", () => {
+  const { history, simulator } = new ReportedRun(3, 9)
+    .elect()
+    .act({ kind: "crash", node: "n2" })
+    .run(1000);
+  const whole = { history, members: simulator.members, run: 1, isAfterGap: false };
+  const parts = toReportedParts([whole], () => ({ from: 0, to: history.count }));
+  const format = { t: inEnglish, nameOf: (id: string) => id };
+  const output: QuotedOutput = Reflect.construct(QuotedOutput, [{ parts }, format]);
+  const lastLineIfElectedAt = (seq: number) => {
+    const winner = { part: parts[0] ?? assert.fail(), seq, address: "127.0.0.1:8000" };
+    return output.leaderColumns(["n2"], 1, {}, winner)[0]?.columns[0]?.lines.at(-1)?.text;
+  };
+  assert.deepEqual([0, history.count].map(lastLineIfElectedAt), [
+    "LEADER => 127.0.0.1:8000",
+    "crashed",
+  ]);
 });
 
 test("the summary names the lost majority and the catch-up", () => {

@@ -96,4 +96,6 @@ test("the panel, too, says that a node stays down after Continue", () => {
   const rowsOf = (picture: ReturnType<typeof panelOf>) => picture.episodes?.map(({ text }) => text);
   assert.deepEqual(rowsOf(panelOf(run, withoutUser)), ["2 nodes start", "node1 stays down"]);
   assert.deepEqual(rowsOf(panelOf(run)), ["3 nodes start", "node1 crashes"]);
+  const later = new ReportedRun(3, 4).run(10).act({ kind: "crash", node: "n1" }).run(0);
+  assert.deepEqual(rowsOf(panelOf(later, withoutUser)), ["3 nodes start", "node1 crashes"]);
 });

@@ -41,6 +41,7 @@ import {
 import type { EpisodeRow } from "../../panel/index.ts";
 import { attemptText, joinWithAnd, namesOrCount, type Translate } from "../../wording/index.ts";
 import { byMemberOrder, commandText, type FormatContext } from "../../wording/sentences/index.ts";
+import { isDropOnCutLink } from "./drop-on-cut-link.ts";
 import type { EntryNames } from "./entry-names.ts";
 import { eventLineText } from "./event-line.ts";
 import { areLinkEvents } from "./link-lines.ts";
@@ -549,7 +550,10 @@ function simpleText(
     return claiming("crashes", t("{0} stays down", nameOf(event.node)));
   if (event.kind === "crashed" && event.action !== scriptEndAction && event.midWrite !== true)
     return claiming("crashes", t("{0} crashes", nameOf(event.node)));
-  if (event.kind === "dropped" && [event, ...others].every((each) => wasOnCutLink(each, history)))
+  if (
+    event.kind === "dropped" &&
+    [event, ...others].every((each) => isDropOnCutLink(each, history))
+  )
     return { text: t("The messages on cut links are lost"), claims: [] };
   const brief = briefText(event, others, format);
   if (brief !== undefined) return { text: brief, claims: [] };
@@ -562,19 +566,6 @@ function simpleText(
     claims,
   };
 }
-
-/** Heal and a new partition drop such messages for the user, who has not chosen them. */
-function wasOnCutLink(event: TraceEvent, history: History): boolean {
-  if (event.kind !== "dropped" || event.action === undefined) return false;
-  const { from = "", to = "" } = history.journey(event.id)?.message ?? {};
-  const wasCut =
-    dropsOnCutLinks.get(event) ?? history.moment(event.seq).view.cutLinks.has(linkName(from, to));
-  dropsOnCutLinks.set(event, wasCut);
-  return wasCut;
-}
-
-/** It is slow to build a moment, and the rows are made again after every change. */
-const dropsOnCutLinks = new WeakMap<TraceEvent, boolean>();
 
 /** Undefined if the line of the first event is short enough. */
 function briefText(

@@ -4,6 +4,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { RunPicture } from "../../panel/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import type { FormatContext } from "../../wording/sentences/index.ts";
+import { isDropOnCutLink } from "./drop-on-cut-link.ts";
 import { eventLineText } from "./event-line.ts";
 
 /**
@@ -59,7 +60,7 @@ export class RunList {
     if (typeof from !== "number") return from;
     const first = Math.max(from, history.start.seq);
     const events = history.events(first, first + batchSize);
-    const action = firstAction(events);
+    const action = events.find((event) => isByUser(event) && !isDropOnCutLink(event, history));
     const change = action && {
       seq: action.seq + 1,
       time: action.time,
@@ -83,14 +84,6 @@ export class RunList {
 export function runLabel(run: OpenRun, all: readonly OpenRun[], t: Translate): string {
   const alike = all.filter(({ name }) => name === run.name);
   return alike.length > 1 ? t("{0} ({1})", run.name, alike.indexOf(run) + 1) : run.name;
-}
-
-/** The messages that Heal drops first are not the user's action. */
-function firstAction(events: readonly TraceEvent[]): TraceEvent | undefined {
-  const actions = events.filter(isByUser);
-  const next = actions.find(({ kind }) => kind !== "dropped");
-  const isHeal = ["allHealed", "linkHealed", "partitioned"].includes(next?.kind ?? "");
-  return isHeal && next?.time === actions[0]?.time ? next : actions[0];
 }
 
 function isByUser(event: TraceEvent): boolean {

@@ -13,6 +13,8 @@ import { goOnFromHere } from "../../../../src/commands/simulation/branch-run.ts"
 import { hostSimulation } from "../../../../src/commands/simulation/host-simulation.ts";
 import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
 import { showOtherRun } from "../../../../src/commands/timeline/show-other-run.ts";
+import { History } from "../../../../src/run/history/index.ts";
+import { RunList } from "../../../../src/views/presenter/panel/run-list.ts";
 import type { OpenRun } from "../../../../src/views/presenter/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { openLiveSource } from "../../../../src/sources/live/index.ts";
@@ -206,6 +208,20 @@ test("a branch that begins with Heal names that, and not the messages that it dr
   await parts.run("raftLab.healEverything", {}, calledBy("panel"));
   assert.equal(inFront({ lab }).history.events(0, Infinity).at(-2)?.kind, "dropped");
   assert.equal(changeIn(panel, "Branch 1"), "All links are healed");
+
+  // The panel may be updated between the drops and the healing.
+  const [original, branch] = lab.runs.all;
+  assert(original !== undefined && branch !== undefined);
+  const history = new History();
+  const list = new RunList(history, origin.format);
+  const changes = branch.history.events(0, Infinity).map((event) => {
+    history.take(event);
+    const isBranched = history.count > (branch.origin?.seq ?? 0);
+    return isBranched
+      ? list.pictures([original, { ...branch, history }])[1]?.change?.text
+      : undefined;
+  });
+  assert.deepEqual(new Set(changes), new Set([undefined, "All links are healed"]));
 });
 
 test("runs with the same name get different tabs", async (context) => {

@@ -56,11 +56,13 @@ test("a file that never rests is read when the wait has reached its limit", asyn
 test("the wait for a quiet file varies by up to half its length", async (t) => {
   const folder = await folderWith(t, { "a.json": "" });
   const quiet = new QuietFiles(folder, { quietMillis: hour, maxQuietWaitMillis: 2 * hour });
+  // A second mock of the same method would leave the first one in place for all later tests.
+  const { mock } = t.mock.method(Math, "random");
   for (const [random, hours] of [
     [0, 1],
     [1, 1.5],
   ] as const) {
-    t.mock.method(Math, "random", () => random);
+    mock.mockImplementation(() => random);
     assert.equal(Math.round((10 * (await quiet.waitMillis("a.json"))) / hour) / 10, hours);
   }
 });

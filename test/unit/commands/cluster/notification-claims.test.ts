@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { slice, type Entry, type RaftState } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/random-generator.ts";
@@ -13,6 +12,7 @@ import {
   type Told,
 } from "../../../support/claims/notification-oracles.ts";
 import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 const tickMillis = 20;
 
@@ -116,7 +116,7 @@ function truthOf(recipe: ReplayRecipe) {
   return { events, moments, committed };
 }
 
-test("what a notification says about the fate of a request is true", async (context) => {
+longTest("what a notification says about the fate of a request is true", async (context) => {
   let time = 0;
   context.mock.timers.enable({ apis: ["setTimeout"] });
   Object.defineProperty(performance, "now", { value: () => time, configurable: true });

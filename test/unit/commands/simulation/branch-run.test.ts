@@ -24,6 +24,7 @@ import { until } from "../../../support/until.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { contextWithTour } from "../../../features/teaching/unit/commands/tour/context-with-tour.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 // From any moment of a run the user can let it go on in another way, and can come back.
 
@@ -107,45 +108,57 @@ test("a branch of a simulation goes on as the simulation did, until the user act
   );
 });
 
-test("a branch of a live cluster has its logs, terms and members, and leaves it alone", async (context) => {
-  const { lab, panel, parts: commandContext } = newLab(context);
-  const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
-  context.after(() => rm(folder, { recursive: true, force: true }));
-  const own = await lab.start({
-    signal: soon(),
-    open: async (signal) => {
-      const fileFailed = (_node: string, _file: string, error: unknown) =>
-        assert.fail(String(error));
-      // With the paper's timeouts, a short pause on a busy machine can end the leader's term.
-      const options = { folder, size: 3, startAnew: false, preset: "raftos", fileFailed } as const;
-      const source = await openLiveSource({ ...options, signal });
-      return runningCluster(source, source.control, inEnglish);
-    },
-  });
-  await hasLeader(own);
-  const stored = await own.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
-  assert(stored.kind === "answered" && stored.answer.kind === "committed", JSON.stringify(stored));
-  const { term } = stored.answer;
-  const event = own.history.count;
+longTest(
+  "a branch of a live cluster has its logs, terms and members, and leaves it alone",
+  async (context) => {
+    const { lab, panel, parts: commandContext } = newLab(context);
+    const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
+    context.after(() => rm(folder, { recursive: true, force: true }));
+    const own = await lab.start({
+      signal: soon(),
+      open: async (signal) => {
+        const fileFailed = (_node: string, _file: string, error: unknown) =>
+          assert.fail(String(error));
+        // With the paper's timeouts, a short pause on a busy machine can end the leader's term.
+        const options = {
+          folder,
+          size: 3,
+          startAnew: false,
+          preset: "raftos",
+          fileFailed,
+        } as const;
+        const source = await openLiveSource({ ...options, signal });
+        return runningCluster(source, source.control, inEnglish);
+      },
+    });
+    await hasLeader(own);
+    const stored = await own.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
+    assert(
+      stored.kind === "answered" && stored.answer.kind === "committed",
+      JSON.stringify(stored),
+    );
+    const { term } = stored.answer;
+    const event = own.history.count;
 
-  await commandContext.run("raftLab.goOnFromHere", { event, seed: 3 });
-  const branch = inFront({ lab });
-  assert(branch !== own && branch.files === null);
-  await branch.perform({ kind: "resume" }, soon());
-  const read = await branch.perform({ kind: "read", node: null, name: "x" }, soon());
-  assert(read.kind === "answered" && read.answer.kind === "read", JSON.stringify(read));
-  assert.equal(read.answer.value, "1", "what was stored is there");
-  const leader = leaderIn(branch.watch.view);
-  assert(leader !== undefined && leader.currentTerm >= term);
-  await branch.perform({ kind: "crash", node: leader.id }, soon());
-  await branch.watch.until(
-    (view) => (leaderIn(view)?.currentTerm ?? 0) > leader.currentTerm,
-    soon(),
-  );
-  assert.deepEqual(branch.watch.findings, []);
-  assert.equal(own.watch.view.nodes.get(leader.id)?.life.kind, "running");
-  assert.match(changeIn(panel, "Branch 1") ?? "", /^node\d is asked to read/);
-});
+    await commandContext.run("raftLab.goOnFromHere", { event, seed: 3 });
+    const branch = inFront({ lab });
+    assert(branch !== own && branch.files === null);
+    await branch.perform({ kind: "resume" }, soon());
+    const read = await branch.perform({ kind: "read", node: null, name: "x" }, soon());
+    assert(read.kind === "answered" && read.answer.kind === "read", JSON.stringify(read));
+    assert.equal(read.answer.value, "1", "what was stored is there");
+    const leader = leaderIn(branch.watch.view);
+    assert(leader !== undefined && leader.currentTerm >= term);
+    await branch.perform({ kind: "crash", node: leader.id }, soon());
+    await branch.watch.until(
+      (view) => (leaderIn(view)?.currentTerm ?? 0) > leader.currentTerm,
+      soon(),
+    );
+    assert.deepEqual(branch.watch.findings, []);
+    assert.equal(own.watch.view.nodes.get(leader.id)?.life.kind, "running");
+    assert.match(changeIn(panel, "Branch 1") ?? "", /^node\d is asked to read/);
+  },
+);
 
 test("a branch that is cancelled while its run is read does not begin", async (context) => {
   const { lab, parts: commandContext } = newLab(context);

@@ -121,10 +121,13 @@ async function playLinksOf(seeds: Iterable<number>) {
   return counts;
 }
 
-test("with pauses and Steps at random, every link of three runs keeps its promise, and leaves the cluster alone", async () => {
-  const counts = await playLinksOf([1, 2, 3]);
-  assert((counts.get("interruptions") ?? 0) > (counts.get("links") ?? 0));
-});
+longTest(
+  "with pauses and Steps at random, every link of three runs keeps its promise, and leaves the cluster alone",
+  async () => {
+    const counts = await playLinksOf([1, 2, 3]);
+    assert((counts.get("interruptions") ?? 0) > (counts.get("links") ?? 0));
+  },
+);
 
 longTest(
   "with pauses and Steps at random, every kind of move occurs, and is told truly",

@@ -13,6 +13,7 @@ import { scriptedContext } from "../scripted-host.ts";
 import { lessonRun } from "../../../support/lesson-run.ts";
 import { runInTimeSlices } from "../../../../src/platform/index.ts";
 import { hasPlan } from "../../../../src/sources/simulator/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 type Context = ReturnType<typeof scriptedContext>;
 
@@ -41,50 +42,62 @@ async function simulation(context: TestContext) {
 const click = ({ panel }: Context, future: string) =>
   panel.onMessage({ kind: "run", command: "goOnFromHere", future });
 
-test("on a live cluster, a future plays in a new branch without a question, and leaves the cluster alone", async (context) => {
-  const commands = scriptedContext(context);
-  const { lab } = commands;
-  const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
-  context.after(() => rm(folder, { recursive: true, force: true }));
-  await lab.start({
-    signal: new AbortController().signal,
-    open: async (signal) => {
-      const fileFailed = (_node: string, _file: string, error: unknown) =>
-        assert.fail(String(error));
-      const options = { folder, size: 3, startAnew: false, preset: "raftos", fileFailed } as const;
-      const source = await openLiveSource({ ...options, signal });
-      return runningCluster(source, source.control, inEnglish);
-    },
-  });
-  const { running: own, follower } = await settled(commands);
-  await click(commands, election(follower));
-  const { view } = lab.running?.watch ?? assert.fail();
-  assert.deepEqual([leaderIn(view)?.id, view.paused, view.speed], [follower, true, 1]);
-  assert.deepEqual(
-    lab.runs.all.map(({ name }) => name),
-    ["Your Cluster", "Branch 1"],
-  );
-  const actions = own.history
-    .events(0, own.history.count)
-    .filter((event) => "action" in event && event.action !== null);
-  assert.deepEqual(actions, []);
-});
+longTest(
+  "on a live cluster, a future plays in a new branch without a question, and leaves the cluster alone",
+  async (context) => {
+    const commands = scriptedContext(context);
+    const { lab } = commands;
+    const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
+    context.after(() => rm(folder, { recursive: true, force: true }));
+    await lab.start({
+      signal: new AbortController().signal,
+      open: async (signal) => {
+        const fileFailed = (_node: string, _file: string, error: unknown) =>
+          assert.fail(String(error));
+        const options = {
+          folder,
+          size: 3,
+          startAnew: false,
+          preset: "raftos",
+          fileFailed,
+        } as const;
+        const source = await openLiveSource({ ...options, signal });
+        return runningCluster(source, source.control, inEnglish);
+      },
+    });
+    const { running: own, follower } = await settled(commands);
+    await click(commands, election(follower));
+    const { view } = lab.running?.watch ?? assert.fail();
+    assert.deepEqual([leaderIn(view)?.id, view.paused, view.speed], [follower, true, 1]);
+    assert.deepEqual(
+      lab.runs.all.map(({ name }) => name),
+      ["Your Cluster", "Branch 1"],
+    );
+    const actions = own.history
+      .events(0, own.history.count)
+      .filter((event) => "action" in event && event.action !== null);
+    assert.deepEqual(actions, []);
+  },
+);
 
-test("a future goes on at the end of a simulation, and branches in its past", async (context) => {
-  const commands = await simulation(context);
-  const { lab, panel, running, follower, other } = commands;
-  const before = running.history.count;
-  await click(commands, election(follower));
-  assert.deepEqual(
-    [lab.running, leaderIn(running.watch.view)?.id, running.watch.view.speed],
-    [running, follower, 20],
-  );
-  const { count } = running.history;
-  panel.session?.seek(before);
-  await click(commands, election(other));
-  assert.equal(leaderIn(lab.view ?? assert.fail())?.id, other);
-  assert.deepEqual([lab.runs.all.length, running.history.count], [2, count]);
-});
+longTest(
+  "a future goes on at the end of a simulation, and branches in its past",
+  async (context) => {
+    const commands = await simulation(context);
+    const { lab, panel, running, follower, other } = commands;
+    const before = running.history.count;
+    await click(commands, election(follower));
+    assert.deepEqual(
+      [lab.running, leaderIn(running.watch.view)?.id, running.watch.view.speed],
+      [running, follower, 20],
+    );
+    const { count } = running.history;
+    panel.session?.seek(before);
+    await click(commands, election(other));
+    assert.equal(leaderIn(lab.view ?? assert.fail())?.id, other);
+    assert.deepEqual([lab.runs.all.length, running.history.count], [2, count]);
+  },
+);
 
 test("only the futures in sight that have a plan are offered, until the logs change; a late click is refused", async (context) => {
   const commands = await simulation(context);

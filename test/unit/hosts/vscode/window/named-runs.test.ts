@@ -25,6 +25,7 @@ import {
 } from "../../../commands/manual-lab.ts";
 import { pick } from "../../../run/history/runs.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
@@ -157,41 +158,44 @@ async function checkPanel(lab: ManualLab, own: Run): Promise<string> {
   return kind ?? `own ${clock.position}`;
 }
 
-test("whichever run is shown, each surface shows the user's cluster, or names the other run and the way back", async () => {
-  const kinds = new Set<string>();
-  for (let seed = 0; seed < 20; seed++) {
-    const random = new RandomGenerator(seed);
-    await withManualLab(seed, async (lab) => {
-      const window = openWindow(lab);
-      const { own, actions } = await startReplayedCluster(
-        lab.lab,
-        sample.simulator.members,
-        events,
-      );
-      for (let count = 0; count < 30; count++) {
-        await pick(moves, random)(lab, random);
-        let hasRested = false;
-        setTimeout(() => (hasRested = true), 300);
-        await passUntil(lab, () => hasRested);
-        await checkWindow(lab, window);
-        kinds.add(await checkPanel(lab, own.run));
-      }
-      const { length } = lab.lab.runs.all;
-      await press(lab, "showRun", { isOwnCluster: true });
-      assert.deepEqual(
-        [await checkPanel(lab, own.run), lab.lab.runs.all.length, actions],
-        ["own live", length, []],
-      );
-      for (const part of window.parts) part.dispose();
-    });
-  }
-  const states = ["running", "paused", "past", "ended"];
-  const simulated = ["Branch", "Simulation"].flatMap((name) =>
-    states.map((state) => `${name} ${state}`),
-  );
-  const all = ["own live", "own past", "tour", "scenario", "run", "recording", ...simulated];
-  assert.deepEqual([...kinds].toSorted(), all.toSorted());
-});
+longTest(
+  "whichever run is shown, each surface shows the user's cluster, or names the other run and the way back",
+  async () => {
+    const kinds = new Set<string>();
+    for (let seed = 0; seed < 20; seed++) {
+      const random = new RandomGenerator(seed);
+      await withManualLab(seed, async (lab) => {
+        const window = openWindow(lab);
+        const { own, actions } = await startReplayedCluster(
+          lab.lab,
+          sample.simulator.members,
+          events,
+        );
+        for (let count = 0; count < 30; count++) {
+          await pick(moves, random)(lab, random);
+          let hasRested = false;
+          setTimeout(() => (hasRested = true), 300);
+          await passUntil(lab, () => hasRested);
+          await checkWindow(lab, window);
+          kinds.add(await checkPanel(lab, own.run));
+        }
+        const { length } = lab.lab.runs.all;
+        await press(lab, "showRun", { isOwnCluster: true });
+        assert.deepEqual(
+          [await checkPanel(lab, own.run), lab.lab.runs.all.length, actions],
+          ["own live", length, []],
+        );
+        for (const part of window.parts) part.dispose();
+      });
+    }
+    const states = ["running", "paused", "past", "ended"];
+    const simulated = ["Branch", "Simulation"].flatMap((name) =>
+      states.map((state) => `${name} ${state}`),
+    );
+    const all = ["own live", "own past", "tour", "scenario", "run", "recording", ...simulated];
+    assert.deepEqual([...kinds].toSorted(), all.toSorted());
+  },
+);
 
 test("a branch leads back to its original only while that is open", () =>
   withManualLab(1, async (lab) => {

@@ -6,6 +6,7 @@ import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
 import { simulateRun } from "../../../run/history/runs.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 // The changes are taken from the simulator's own nodes. The first click is on the node, and the second on its card.
 
@@ -68,44 +69,48 @@ function checkChange(
   return `${variable} ${input.kind}`;
 }
 
-test("from each change of a node's role, term, vote, log or commit index, its cause is two clicks away", () => {
-  const seen = new Set<string>();
-  for (let seed = 0; seed < caseCount(24); seed++) {
-    const run = simulateRun(seed, 20, true, seed % 3 === 2, false, {
-      isByUser: true,
-      changesMembers: seed % 4 === 1,
-    });
-    const sample = new SampleRun(run.first);
-    for (const event of run.events) sample.history.take(event);
-    const last = new Map<string, RaftState>();
-    for (const [at, { seq, states }] of run.stops.entries()) {
-      const events = run.events.slice(run.stops[at - 1]?.seq, seq);
-      for (const [node, state] of states) {
-        const before = last.get(node) ?? state;
-        last.set(node, state);
-        for (const [name, valueOf] of Object.entries(variables))
-          if (valueOf(before) !== valueOf(state)) seen.add(checkChange(sample, node, name, events));
+longTest(
+  "from each change of a node's role, term, vote, log or commit index, its cause is two clicks away",
+  () => {
+    const seen = new Set<string>();
+    for (let seed = 0; seed < caseCount(24); seed++) {
+      const run = simulateRun(seed, 20, true, seed % 3 === 2, false, {
+        isByUser: true,
+        changesMembers: seed % 4 === 1,
+      });
+      const sample = new SampleRun(run.first);
+      for (const event of run.events) sample.history.take(event);
+      const last = new Map<string, RaftState>();
+      for (const [at, { seq, states }] of run.stops.entries()) {
+        const events = run.events.slice(run.stops[at - 1]?.seq, seq);
+        for (const [node, state] of states) {
+          const before = last.get(node) ?? state;
+          last.set(node, state);
+          for (const [name, valueOf] of Object.entries(variables))
+            if (valueOf(before) !== valueOf(state))
+              seen.add(checkChange(sample, node, name, events));
+        }
       }
     }
-  }
-  const wanted = [
-    "role received",
-    "role woke",
-    "role started",
-    "term received",
-    "term woke",
-    "term timedOut",
-    "vote received",
-    "log received",
-    "log requested",
-    "commit index received",
-    "commit index started",
-  ];
-  assert.deepEqual(
-    wanted.filter((each) => !seen.has(each)),
-    [],
-  );
-});
+    const wanted = [
+      "role received",
+      "role woke",
+      "role started",
+      "term received",
+      "term woke",
+      "term timedOut",
+      "vote received",
+      "log received",
+      "log requested",
+      "commit index received",
+      "commit index started",
+    ];
+    assert.deepEqual(
+      wanted.filter((each) => !seen.has(each)),
+      [],
+    );
+  },
+);
 
 test("every deletion has a row, whose click opens the AppendEntries that caused it", () => {
   let count = 0;

@@ -90,9 +90,10 @@ class FileStack {
     return groups.flatMap((group) => this.#logsIn(group)).map(({ fsPath }) => fsPath);
   }
 
-  /** The logs of each group in the stack, even if another file of its node is in front. */
-  get logsByGroup(): readonly Uri[] {
-    return this.#groups().flatMap((group) => this.#logsIn(group));
+  /** The logs of the stack outside the panel's group, even if another file of their node is in front. */
+  get logsBesidePanel(): readonly Uri[] {
+    const groups = this.#groups().filter(({ tabs }) => !tabs.some(isPanelTab));
+    return groups.flatMap((group) => this.#logsIn(group));
   }
 
   #logsIn({ tabs }: TabGroup): readonly Uri[] {

@@ -47,7 +47,7 @@ function hideLogsForPages(
     const hasReportAppeared = hasReport && !hadReport;
     hadReport = hasReport;
     if ((hasLessonBegun || hasReportAppeared) && fileStack.ownFiles.length > 0) {
-      const logs = fileStack.logsByGroup.map((uri) => ({ uri, line: null }));
+      const logs = fileStack.logsBesidePanel.map((uri) => ({ uri, line: null }));
       hidden = { cluster: lab.latestStarted, logs };
       fileStack.close().catch(onError);
     }

@@ -392,6 +392,15 @@ test("our logs make room for a lesson and come back after it, and a pinned one s
   assert.equal(await window.screen(), `panel | ${threeLogs}`);
 });
 
+test("logs that were tabs beside the panel's do not come back to cover it after a lesson", async (context) => {
+  const window = await windowWith(3, context, 400);
+  await window.openLogs(button);
+  window.showLesson(true);
+  assert.equal(await window.screen(), "panel");
+  window.showLesson(false);
+  assert.equal(await window.screen(), "panel");
+});
+
 test("the logs of an old cluster do not come back after a lesson", async (context) => {
   const window = await windowWith(3, context);
   await window.openLogs(button);

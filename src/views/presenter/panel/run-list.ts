@@ -60,14 +60,19 @@ export class RunList {
     if (typeof from !== "number") return from;
     const first = Math.max(from, history.start.seq);
     const events = history.events(first, first + batchSize);
-    const action = events.find((event) => isByUser(event) && !isDropOnCutLink(event, history));
+    const action = firstAction(events);
     const change = action && {
       seq: action.seq + 1,
       time: action.time,
       text: shortened(this.#textOf(action, history), maxChangeLength),
       ...(isPlanMove(action) && { isOfPlan: true as const }),
     };
-    this.#changes.set(history, change ?? first + events.length);
+    // Heal begins with such drops, and its own event may not have arrived yet.
+    const mayBeHeal =
+      action !== undefined &&
+      action.time === events.at(-1)?.time &&
+      isDropOnCutLink(action, history);
+    if (!mayBeHeal) this.#changes.set(history, change ?? first + events.length);
     return change ?? null;
   }
 
@@ -84,6 +89,14 @@ export class RunList {
 export function runLabel(run: OpenRun, all: readonly OpenRun[], t: Translate): string {
   const alike = all.filter(({ name }) => name === run.name);
   return alike.length > 1 ? t("{0} ({1})", run.name, alike.indexOf(run) + 1) : run.name;
+}
+
+/** The messages that Heal drops first are not the user's action. */
+function firstAction(events: readonly TraceEvent[]): TraceEvent | undefined {
+  const actions = events.filter(isByUser);
+  const next = actions.find(({ kind }) => kind !== "dropped");
+  const isHeal = ["allHealed", "linkHealed", "partitioned"].includes(next?.kind ?? "");
+  return isHeal && next?.time === actions[0]?.time ? next : actions[0];
 }
 
 function isByUser(event: TraceEvent): boolean {

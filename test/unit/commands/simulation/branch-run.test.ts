@@ -13,6 +13,8 @@ import { goOnFromHere } from "../../../../src/commands/simulation/branch-run.ts"
 import { hostSimulation } from "../../../../src/commands/simulation/host-simulation.ts";
 import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
 import { showOtherRun } from "../../../../src/commands/timeline/show-other-run.ts";
+import type { Action } from "../../../../src/cluster/index.ts";
+import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { RunList } from "../../../../src/views/presenter/panel/run-list.ts";
 import type { OpenRun } from "../../../../src/views/presenter/index.ts";
@@ -221,20 +223,37 @@ test("a branch that begins with Heal names that, and not the messages that it dr
   await parts.run("raftLab.healEverything", {}, calledBy("panel"));
   assert.equal(inFront({ lab }).history.events(0, Infinity).at(-2)?.kind, "dropped");
   assert.equal(changeIn(panel, "Branch 1"), "All links are healed");
+});
 
-  // The panel may be updated between the drops and the healing.
-  const [original, branch] = lab.runs.all;
-  assert(original !== undefined && branch !== undefined);
-  const history = new History();
-  const list = new RunList(history, origin.format);
-  const changes = branch.history.events(0, Infinity).map((event) => {
-    history.take(event);
-    const isBranched = history.count > (branch.origin?.seq ?? 0);
-    return isBranched
-      ? list.pictures([original, { ...branch, history }])[1]?.change?.text
-      : undefined;
-  });
-  assert.deepEqual(new Set(changes), new Set([undefined, "All links are healed"]));
+test("a tab that is updated after every event names a Heal, and keeps the name of an earlier Drop", (context) => {
+  const changesAfter = (isCut: boolean, millisBeforeHeal: number) => {
+    const timing = { electionTimeoutMillis: { min: 150, max: 300 }, heartbeatMillis: 50 };
+    const simulator = new Simulator({ seed: 7, size: 3, timing, weather: fairWeather });
+    const history = new History();
+    simulator.subscribe((event) => history.take(event));
+    if (isCut) simulator.act("cut", { kind: "partition", groups: [] });
+    const inFlight = () => [...history.moment(history.count).inFlight.keys()];
+    simulator.runUntil(60_000, () => inFlight().length > 0);
+    const original = { id: 0, name: "", history: new History(), origin: null };
+    const runs = [
+      original,
+      { id: 1, name: "", history, origin: { of: { ...original, history }, seq: history.count } },
+    ];
+    const list = new RunList(history, { t: inEnglish, nameOf: (id) => id });
+    const changeAfter = (action: Action, millis: number) => {
+      simulator.act(action.kind, action);
+      simulator.runUntil(simulator.now + millis);
+      return list.pictures(runs)[1]?.change?.text.split(" ").at(-1);
+    };
+    const drop = { kind: "dropMessage", message: inFlight()[0] ?? assert.fail() } as const;
+    const changes = [changeAfter(drop, millisBeforeHeal), changeAfter({ kind: "healAll" }, 0)];
+    context.mock.method(history, "events", () => assert.fail("the change is looked for again"));
+    list.pictures(runs);
+    return changes;
+  };
+  assert.deepEqual(changesAfter(true, 0), ["dropped", "healed"]);
+  assert.deepEqual(changesAfter(true, 1000), ["dropped", "dropped"]);
+  assert.deepEqual(changesAfter(false, 0), ["dropped", "dropped"]);
 });
 
 test("runs with the same name get different tabs", async (context) => {

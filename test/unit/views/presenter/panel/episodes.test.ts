@@ -661,6 +661,17 @@ test("a node that restarts during an election is said to have kept its vote", ()
   assert.equal(restart(), "node3 restarts: its disk has kept its vote for node2");
 });
 
+test("a delayed message that a cut link loses has a row of its own", () => {
+  const cluster = elected();
+  cluster.act({ kind: "cutLink", from: "n1", to: "n2" });
+  submit(cluster, "n1", 1, 5);
+  const { inFlight } = cluster.history.moment(cluster.history.count);
+  const [message] = [...inFlight].find(([, each]) => each.message.to === "n2") ?? assert.fail();
+  cluster.act({ kind: "holdMessage", message, millis: 10 });
+  cluster.run(100);
+  assert.match(rowsOf(cluster).join("\n"), /^AppendEntries from node1 to node2 .*cut/m);
+});
+
 test("only a message that would have arrived is said to be dropped", () => {
   const cluster = elected();
   cluster.act({ kind: "cutLink", from: "n1", to: "n2" });

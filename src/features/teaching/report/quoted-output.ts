@@ -108,7 +108,7 @@ export class QuotedOutput {
 
   /**
    * The same with only the `LEADER` lines. Once a node has named the `winner` of an election, its next crash and
-   * restart belong to another section.
+   * restart are no part of that election.
    */
   leaderColumns(
     nodes: readonly string[],

@@ -121,6 +121,19 @@ test("the LEADER lines of an election leave out the later crash and restart of a
   assert.deepEqual(leaderLinesIn(run), before);
 });
 
+test("the LEADER lines after a lost majority leave out the later crash of a follower", () => {
+  const leaderLinesIn = (run: ReportedRun) =>
+    run
+      .report()
+      .sections.find(({ kind }) => kind === "outage")
+      ?.blocks.at(-1);
+  const run = standardLab();
+  const before = leaderLinesIn(run);
+  assert.equal(before?.kind, "output");
+  run.act({ kind: "crash", node: "n1" }).run(1000).act({ kind: "restart", node: "n1" }).run(2000);
+  assert.deepEqual(leaderLinesIn(run), before);
+});
+
 test("a follower that crashes before it hears of the winner says so, and ends no lines of the others", () => {
   const run = new ReportedRun(3, 9);
   run.run(120_000, () => run.leader !== undefined).act({ kind: "crash", node: "n2" });

@@ -20,7 +20,7 @@ import { testsAt, testsImporting, unitTests } from "./test-files.mjs";
 
 const unit = unitTests();
 /** The readers of other programs' logs and the web page are outside src/features, but off the main path, too. */
-const optionalTests = /^test\/(?:features|unit\/sources\/logs|unit\/hosts\/web)\//;
+const optionalTests = /^test\/(?:features|unit\/sources\/other-logs|unit\/hosts\/web)\//;
 /** Of the optional tests that only compute, `npm test` runs those of the subcommands. */
 const pureOfFeatures = unit.pure.filter(
   (file) => optionalTests.test(file) && !file.includes("/unit/cli/"),

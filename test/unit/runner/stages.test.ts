@@ -47,10 +47,16 @@ test("npm test needs no program but Node, and has the commands and the main path
   const wanted = [...testsAt("commands"), ...testsBelow("test/unit"), ...testsAt("unit/cli")];
   assert.deepEqual(
     wanted
-      .filter((file) => !/\/unit\/(?:sources\/logs|hosts\/web)\//.test(file))
+      .filter((file) => !/\/unit\/(?:sources\/other-logs|hosts\/web)\//.test(file))
       .filter((file) => !files.includes(file)),
     testsBelow("test/commands/package"),
   );
+  for (const folder of ["test/unit/sources/other-logs", "test/unit/hosts/web"]) {
+    assert(
+      testsBelow(folder).some((file) => !files.includes(file)),
+      `npm test has all of ${folder}`,
+    );
+  }
 });
 
 test("the jobs on GitHub together run each stage of test:all once", () => {

@@ -46,6 +46,27 @@ test("in a window of 1024 × 700 with its side bar and the node output open, rin
   }
 });
 
+test("in a window of 1093 × 614 with Chat and the node output open, every node is in sight", async () => {
+  const preview = await server.open({ theme: "dark", width: 385, height: 253 });
+  const { page } = preview;
+  for (const name of ["n3", "apart"]) {
+    await showSample(preview, openSample(name, null));
+    for (const height of [253, 290, 261]) {
+      await page.setViewportSize({ width: 385, height });
+      assert.deepEqual(await hiddenIn(page, "mark"), [], `${name} at ${height}`);
+    }
+  }
+  const boxOf = async (band: string) => (await page.locator(band).boundingBox()) ?? assert.fail();
+  await page.locator(".stage").evaluate((stage) => stage.scrollTo(0, stage.scrollHeight));
+  const [timeline, player] = [await boxOf(".timeline-region"), await boxOf(".player")];
+  assert(timeline.y > 0 && timeline.y + timeline.height <= player.y + 1, "the user scrolls to it");
+  const focused = page.locator(".timeline-region [tabindex='0']").first();
+  await focused.focus();
+  await page.setViewportSize({ width: 385, height: 600 });
+  await page.locator(".player > .timeline-region:focus-within").waitFor();
+  await server.release(page);
+});
+
 test("in a low page, as with a large zoom, the logs do not cover the sentence of status", async () => {
   const { page, post } = await server.open({ theme: "dark", width: 400, height: 350 });
   await post(openSample("recorded", null).opened);
@@ -86,8 +107,8 @@ async function hiddenOf(name: string): Promise<readonly string[]> {
  * The nodes that are not fully visible. Neither the mark of a node on the ring nor the sign of its row may
  * be cut off. The page needs a few frames to arrange its parts.
  */
-function hiddenIn(page: Page): Promise<readonly string[]> {
-  return page.evaluate(async () => {
+function hiddenIn(page: Page, only = ""): Promise<readonly string[]> {
+  return page.evaluate(async (part) => {
     const isSeen = (element: Element) => {
       const { left, top, right, bottom, width, height } = element.getBoundingClientRect();
       const slack = 1;
@@ -121,12 +142,12 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
       }
       const caption = document.querySelector("text.log-table-caption");
       if (caption === null || !isSeen(caption)) shown.push("the caption of the logs");
-      return shown;
+      return shown.filter((what) => what.includes(part));
     };
     const frame = () => new Promise((next) => requestAnimationFrame(next));
     // The page notices a new size only in its next frames.
     for (let at = 0; at < 3; at++) await frame();
     for (let at = 0; at < 40 && hidden().length > 0; at++) await frame();
     return hidden();
-  });
+  }, only);
 }

@@ -1,6 +1,6 @@
 import { logTableDimensions, logTableHeight, type RowSize } from "./log-table/dimensions.ts";
 import { maxLabelledNodes } from "./cluster/node-status.ts";
-import { maxNodesInRing } from "./ring/ring-layout.ts";
+import { maxNodesInLowRing, maxNodesInRing, minRingHeight } from "./ring/ring-layout.ts";
 import { timelineDimensions, type TimelineForm } from "./timeline/view/dimensions.ts";
 import { legendHeight, minPictureHeight, playerRowHeight } from "./drawing/sizes.ts";
 
@@ -27,6 +27,15 @@ export interface PageLayout {
   readonly timeline: TimelineForm | undefined;
   /** The timeline stands between the buttons of the player, and not above them. */
   readonly isPlayerInOneRow: boolean;
+  /** Only for a page that is too low for the usual picture. */
+  readonly lowPicture?: LowPicture | undefined;
+}
+
+/** The picture takes the room that is in sight, so that the player does not cover it. */
+export interface LowPicture {
+  readonly height: number;
+  /** The timeline scrolls with the logs, and only the buttons of the player stay in sight. */
+  readonly takesTimelineRoom: boolean;
 }
 
 export type Arrangement =
@@ -156,7 +165,16 @@ function wholePanel(room: PageLayoutOptions, timeline: TimelineForm): Bands {
   const forPicture = body - highStory.min - tableHeightOf(room, "low");
   const hasPicture =
     fitsRing && (kind === "ours" || kind === "slide" || forPicture >= minPictureHeight);
-  return { ...stacked(room, body, hasPicture), ...player };
+  const lowPicture = hasPicture && timeline === "slim" ? lowPictureOf(room, body) : undefined;
+  return { ...stacked(room, body, hasPicture), ...player, lowPicture };
+}
+
+/** Undefined if the usual picture fits, or if none does. The user then scrolls to it. */
+function lowPictureOf(room: PageLayoutOptions, body: number): LowPicture | undefined {
+  if (body >= minPictureHeight || room.nodes > maxNodesInLowRing) return undefined;
+  if (body >= minRingHeight) return { height: body, takesTimelineRoom: false };
+  const height = body + timelineDimensions(room, room.width, "slim").height;
+  return height >= minRingHeight ? { height, takesTimelineRoom: true } : undefined;
 }
 
 /** The picture gets the rest. Before it falls below a third of the panel, the rows get lower, and then scroll. */

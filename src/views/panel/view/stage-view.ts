@@ -4,6 +4,7 @@ import { isDebuggingLayout, isLogPlayback, type PanelPicture } from "../protocol
 import {
   computePageLayout,
   narrowBreakpoint,
+  type LowPicture,
   type PageLayout,
   type PageLayoutOptions,
   type RunKind,
@@ -40,6 +41,7 @@ export class StageView implements View {
   readonly #futureLinks: FutureLinks;
   readonly #legend = new LegendView();
   readonly #heading = html("h1", "visually-hidden");
+  readonly #player = html("div", "player");
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
   readonly #resizeObserver: ResizeObserver;
@@ -87,8 +89,9 @@ export class StageView implements View {
     }
     this.#headers = [status.element, this.#toolbar.element];
     const logs = html("div", "logs-band", this.#legend.element, logTable);
-    const player = html("div", "player", timeline, this.#toolbar.player);
-    this.element.append(this.#heading, ...this.#headers, ring, logs, this.#story.element, player);
+    this.#player.append(timeline, this.#toolbar.player);
+    const bands = [...this.#headers, ring, logs, this.#story.element, this.#player];
+    this.element.append(this.#heading, ...bands);
     this.#resizeObserver = new ResizeObserver(() => {
       this.#resize();
       onResize();
@@ -179,7 +182,19 @@ export class StageView implements View {
     classList.toggle("has-large-logs", (layout.maxLogsScale ?? 1) > 1);
     classList.toggle("has-legend", layout.hasLegend);
     classList.toggle("has-one-row-player", layout.isPlayerInOneRow);
+    this.#fitPicture(layout.lowPicture);
     return true;
+  }
+
+  #fitPicture(low: LowPicture | undefined): void {
+    const { timeline } = this.#regions;
+    this.element.style.setProperty("--low-picture-height", low ? `${low.height}px` : null);
+    const isInPlayer = low?.takesTimelineRoom !== true;
+    if (isInPlayer === this.#player.contains(timeline)) return;
+    const focused = timeline.querySelector<HTMLElement | SVGElement>(":focus");
+    if (isInPlayer) this.#player.prepend(timeline);
+    else this.#player.before(timeline);
+    focused?.focus();
   }
 
   #resize(): void {

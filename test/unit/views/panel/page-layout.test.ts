@@ -69,6 +69,28 @@ test("before the picture falls below a third, the rows get lower, and then they 
   assert.deepEqual([800, 700, 600].map(rows), ["normal false", "low false", "low true"]);
 });
 
+test("a picture that the player would cover gets lower, and then takes the room of the timeline", () => {
+  // Head and player take 201 px.
+  const heights = [331, 330, 285, 284, 253, 252];
+  assert.deepEqual(
+    heights.map((height) => layoutOf(3, 400, height).lowPicture),
+    [
+      undefined,
+      { height: 129, takesTimelineRoom: false },
+      { height: 84, takesTimelineRoom: false },
+      { height: 115, takesTimelineRoom: true },
+      { height: 84, takesTimelineRoom: true },
+      undefined,
+    ],
+  );
+});
+
+test("a low page keeps the usual picture for more than five nodes, and the timeline for Details", () => {
+  const isLow = (nodes: number, showsDetails: boolean) =>
+    layoutOf(nodes, 400, 284, { showsDetails }).lowPicture !== undefined;
+  assert.deepEqual([isLow(5, false), isLow(6, false), isLow(5, true)], [true, false, false]);
+});
+
 test("rows that scroll are not cut through", () => {
   const { top, row } = logTableDimensions({ rowSize: "low" });
   for (let height = 400; height < 640; height += 7)

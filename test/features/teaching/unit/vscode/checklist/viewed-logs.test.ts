@@ -34,4 +34,10 @@ test("a log that is opened during a check stays seen when the earlier ones are f
   assert.deepEqual(seen.among("/lab", logs), logs);
   seen.forget(earlier);
   assert.deepEqual(seen.among("/lab", logs), [logs[1]]);
+
+  // The step's button could show nothing new for a log that is in front.
+  group.activeTab = { input: new vscode.TabInputText(vscode.Uri.file(`/lab/${logs[0]}`)) };
+  changes.fire();
+  seen.forget(seen.paths);
+  assert.deepEqual(seen.among("/lab", logs), [logs[0]], "a log that is still in sight counts");
 });

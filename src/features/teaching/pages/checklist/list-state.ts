@@ -19,8 +19,11 @@ export class ListState {
     const { items } = checklist;
     const hasMovedOn =
       this.#shown === undefined || progressIn(checklist) !== progressIn(this.#shown);
-    const isAsking = items.some((item) => item.id === this.#chosen && this.lacksAnswer(item));
-    if (hasMovedOn && !isAsking && !isTyping) this.#chosen = undefined;
+    const chosen = items.find(({ id }) => id === this.#chosen);
+    const isUnfinished =
+      chosen !== undefined &&
+      (this.lacksAnswer(chosen) || isWorkedOn(chosen, checklist, this.#shown));
+    if (hasMovedOn && !isUnfinished && !isTyping) this.#chosen = undefined;
     const unticked = this.#shown && untickedIn(checklist, this.#shown);
     if (unticked !== undefined && !isTyping) this.#chosen = unticked.id;
     // After Start Over, the steps ask again.
@@ -83,14 +86,33 @@ export class ListState {
   }
 }
 
+/**
+ * The work on one step often ticks another, and the student must still find the rest of the instructions. A student
+ * who opens a step before the first tick only reads ahead.
+ */
+function isWorkedOn(step: ChecklistItem, checklist: Checklist, before?: Checklist): boolean {
+  if (before === undefined || !isOfCluster(step) || step.state === "done") return false;
+  const wasUnderWay = before.items.some((item) => isOfCluster(item) && item.state === "done");
+  return wasUnderWay && firstUnticked(checklist, before) === undefined;
+}
+
+function isOfCluster({ id }: ChecklistItem): boolean {
+  return id !== "tour" && id !== "report";
+}
+
 /** The step that says why a tick was lost. One fault can cost several ticks, and the failed step names it. */
-function untickedIn({ items }: Checklist, before: Checklist): ChecklistItem | undefined {
-  const first = items.find(
+function untickedIn(checklist: Checklist, before: Checklist): ChecklistItem | undefined {
+  const first = firstUnticked(checklist, before);
+  if (first === undefined) return undefined;
+  const broken = checklist.items.find(({ state }) => state === "broken");
+  return broken ?? (first.text === "" ? undefined : first);
+}
+
+function firstUnticked({ items }: Checklist, before: Checklist): ChecklistItem | undefined {
+  return items.find(
     ({ id, state }) =>
       state !== "done" && before.items.some((old) => old.id === id && old.state === "done"),
   );
-  if (first === undefined) return undefined;
-  return items.find(({ state }) => state === "broken") ?? (first.text === "" ? undefined : first);
 }
 
 function progressIn({ items, current }: Checklist): string {

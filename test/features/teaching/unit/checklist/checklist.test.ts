@@ -165,6 +165,38 @@ test("a step that the student has opened asks its question when it is ticked", a
   assert.equal(openedBy(await one.list(), state), "entries");
 });
 
+/** The open step, after the student has opened one and the list has changed. Each list is given by its ticks. */
+async function openedAfter(id: string, before: readonly string[], after: readonly string[]) {
+  const list = await (await labStudent()).list();
+  const withTicks = (ticks: readonly string[]): Checklist => ({
+    ...list,
+    items: list.items.map((item) => {
+      const state = ticks.includes(item.id) ? "done" : "open";
+      return { ...item, state, text: "", question: null };
+    }),
+    current: list.items.find((item) => item.id !== "tour" && !ticks.includes(item.id))?.id ?? "",
+  });
+  const state = new ListState([]);
+  state.take(withTicks(before), false);
+  state.open(id);
+  return openedBy(withTicks(after), state);
+}
+
+test("a step that the student has opened stays open when the work on it ticks another", async () => {
+  assert.equal(await openedAfter("entries", ["leader"], ["leader", "crash"]), "entries");
+});
+
+test("the list moves on from an opened step that the student is not working on", async () => {
+  const cases = {
+    "read before the start": await openedAfter("entries", ["tour"], ["tour", "leader"]),
+    "started over": await openedAfter("entries", ["leader", "crash"], ["leader"]),
+    done: await openedAfter("entries", ["leader"], ["leader", "entries"]),
+    tour: await openedAfter("tour", ["leader"], ["leader", "entries"]),
+    report: await openedAfter("report", ["leader"], ["leader", "entries"]),
+  };
+  for (const [name, opened] of Object.entries(cases)) assert.equal(opened, "crash", name);
+});
+
 longTest("a step that is done stays open until its question is answered or passed", async () => {
   const one = await student();
   await one.does();

@@ -60,6 +60,7 @@ test("in a window of 1093 × 614 with Chat and the node output open, every node 
   await page.locator(".stage").evaluate((stage) => stage.scrollTo(0, stage.scrollHeight));
   const [timeline, player] = [await boxOf(".timeline-region"), await boxOf(".player")];
   assert(timeline.y > 0 && timeline.y + timeline.height <= player.y + 1, "the user scrolls to it");
+  assert.equal(timeline.height, 32);
   const focused = page.locator(".timeline-region [tabindex='0']").first();
   await focused.focus();
   await page.setViewportSize({ width: 385, height: 600 });

@@ -165,7 +165,7 @@ function wholePanel(room: PageLayoutOptions, timeline: TimelineForm): Bands {
   const forPicture = body - highStory.min - tableHeightOf(room, "low");
   const hasPicture =
     fitsRing && (kind === "ours" || kind === "slide" || forPicture >= minPictureHeight);
-  const lowPicture = hasPicture && timeline === "slim" ? lowPictureOf(room, body) : undefined;
+  const lowPicture = timeline === "slim" ? lowPictureOf(room, body) : undefined;
   return { ...stacked(room, body, hasPicture), ...player, lowPicture };
 }
 

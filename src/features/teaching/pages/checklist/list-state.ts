@@ -6,6 +6,8 @@ export class ListState {
   readonly skipped: Set<string>;
   /** The step that the student has opened, or is answering. */
   #chosen: string | undefined;
+  /** The step that the student has opened last, as it was then. */
+  #whenOpened: ChecklistItem | undefined;
   /** The host's answer may lag behind the keys, so the typed text counts until the host has it. */
   readonly #typed = new Map<string, { readonly text: string; isKnown: boolean }>();
   #shown: Checklist | undefined;
@@ -21,8 +23,7 @@ export class ListState {
       this.#shown === undefined || progressIn(checklist) !== progressIn(this.#shown);
     const chosen = items.find(({ id }) => id === this.#chosen);
     const isUnfinished =
-      chosen !== undefined &&
-      (this.lacksAnswer(chosen) || isWorkedOn(chosen, checklist, this.#shown));
+      chosen !== undefined && (this.lacksAnswer(chosen) || this.#isWorkedOn(chosen, checklist));
     if (hasMovedOn && !isUnfinished && !isTyping) this.#chosen = undefined;
     const unticked = this.#shown && untickedIn(checklist, this.#shown);
     if (unticked !== undefined && !isTyping) this.#chosen = unticked.id;
@@ -42,6 +43,7 @@ export class ListState {
   open(id: string): void {
     if (id !== this.opened?.id) this.skipped.clear();
     this.#chosen = id;
+    this.#whenOpened = this.opened;
   }
 
   type(id: string, text: string): void {
@@ -79,21 +81,23 @@ export class ListState {
     return items.find(({ id }) => id === this.#chosen) ?? items.find((item) => this.#isDue(item));
   }
 
+  /**
+   * The work on one step often ticks another, and the student must still find the rest of its instructions. If its
+   * status has not changed, or changes only because the cluster starts, the student has only read ahead.
+   */
+  #isWorkedOn(step: ChecklistItem, checklist: Checklist): boolean {
+    const [before, opened] = [this.#shown, this.#whenOpened];
+    if (before === undefined || opened?.id !== step.id) return false;
+    const hasAdvanced = isOfCluster(step) && step.state !== "done" && step.text !== opened.text;
+    const wasUnderWay = before.items.some((item) => isOfCluster(item) && item.state === "done");
+    return hasAdvanced && wasUnderWay && firstUnticked(checklist, before) === undefined;
+  }
+
   #isDue(item: ChecklistItem): boolean {
     return (
       item.id === this.#shown?.current || (this.lacksAnswer(item) && !this.skipped.has(item.id))
     );
   }
-}
-
-/**
- * The work on one step often ticks another, and the student must still find the rest of the instructions. A student
- * who opens a step before the first tick only reads ahead.
- */
-function isWorkedOn(step: ChecklistItem, checklist: Checklist, before?: Checklist): boolean {
-  if (before === undefined || !isOfCluster(step) || step.state === "done") return false;
-  const wasUnderWay = before.items.some((item) => isOfCluster(item) && item.state === "done");
-  return wasUnderWay && firstUnticked(checklist, before) === undefined;
 }
 
 function isOfCluster({ id }: ChecklistItem): boolean {

@@ -165,14 +165,14 @@ test("a step that the student has opened asks its question when it is ticked", a
   assert.equal(openedBy(await one.list(), state), "entries");
 });
 
-/** The open step, after the student has opened one and the list has changed. Each list is given by its ticks. */
+/** The open step, after the student has opened one and the list has changed. Its status changes with the ticks. */
 async function openedAfter(id: string, before: readonly string[], after: readonly string[]) {
   const list = await (await labStudent()).list();
   const withTicks = (ticks: readonly string[]): Checklist => ({
     ...list,
     items: list.items.map((item) => {
       const state = ticks.includes(item.id) ? "done" : "open";
-      return { ...item, state, text: "", question: null };
+      return { ...item, state, text: item.id === id ? ticks.join() : "", question: null };
     }),
     current: list.items.find((item) => item.id !== "tour" && !ticks.includes(item.id))?.id ?? "",
   });
@@ -182,11 +182,23 @@ async function openedAfter(id: string, before: readonly string[], after: readonl
   return openedBy(withTicks(after), state);
 }
 
-test("a step that the student has opened stays open when the work on it ticks another", async () => {
-  assert.equal(await openedAfter("entries", ["leader"], ["leader", "crash"]), "entries");
+test("an opened step stays open when the work on it ticks another, but not if it was only read", async () => {
+  const one = await labStudent();
+  await one.does();
+  const before = await one.list();
+  await one.does("crash n1");
+  const after = await one.list();
+  const opened = ["majority", "entries", "agree"].map((id) => {
+    const state = new ListState([]);
+    state.take(before, false);
+    state.open(id);
+    return openedBy(after, state);
+  });
+  assert.deepEqual(opened, ["majority", "entries", "leader"]);
 });
 
 test("the list moves on from an opened step that the student is not working on", async () => {
+  assert.equal(await openedAfter("entries", ["leader"], ["leader", "crash"]), "entries");
   const cases = {
     "read before the start": await openedAfter("entries", ["tour"], ["tour", "leader"]),
     "started over": await openedAfter("entries", ["leader", "crash"], ["leader"]),

@@ -46,10 +46,16 @@ export function ringLayout(
   if (count === 0 || count > maxNodesInRing || width < 120 || height < minRingHeight) return null;
   const kind = count > maxLabelledNodes ? "compact" : "full";
   const maxRadius = kind === "compact" ? 20 : 46;
-  const fit = (radius: number, margin: Point, minGap: number, below = 0): RingLayout | null => {
+  const fit = (
+    radius: number,
+    margin: Point,
+    minGap: number,
+    below = 0,
+    minReach = 1.1 * radius,
+  ): RingLayout | null => {
     const inner = { x: width / 2 - radius - margin.x, y: (height - below) / 2 - radius - margin.y };
     // In a flatter ring, the link between two nodes would touch a third.
-    if (inner.x < 0 || inner.y < (count > 2 ? 1.1 * radius : 0)) return null;
+    if (inner.x < 0 || inner.y < (count > 2 ? minReach : 0)) return null;
     const { centre, positions } = ellipse(ids, { x: width / 2, y: (height - below) / 2 }, inner);
     if (minDistance([...positions.values()]) < 2 * radius + minGap) return null;
     return { radius, kind, maxBadgeWidth: 0, centre, positions, size: { width, height } };
@@ -70,7 +76,9 @@ export function ringLayout(
   }
   // In a low space, the nodes get the room that their texts would take.
   for (let radius = Math.min(maxRadius, smallest); radius >= minRadius; radius--) {
-    const layout = fit(radius, { x: 12, y: 10 }, radius === minRadius ? 2 : gap);
+    // The ring gets a little flatter before its nodes lose their terms.
+    const minReach = radius * (radius === numberRadius ? 0.85 : 1.1);
+    const layout = fit(radius, { x: 12, y: 10 }, radius === minRadius ? 2 : gap, 0, minReach);
     if (layout !== null) return layout;
   }
   return null;

@@ -64,6 +64,8 @@ test("up to nine nodes have words beside them where there is room; more than 31 
   assert.equal(ringLayout(ids(32), 1000, 1000), null);
   assert.equal(ringLayout([], 400, 400), null);
   assert.equal(ringLayout(ids(3), 60, 400), null);
+  assert.equal(ringLayout(ids(3), 400, 83), null);
+  for (const count of [3, 5]) assert.equal(ringLayout(ids(count), 340, 84)?.radius, 17);
 });
 
 test("the first node stands at the top, the others follow clockwise", () => {

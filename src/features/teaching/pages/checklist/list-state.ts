@@ -6,8 +6,8 @@ export class ListState {
   readonly skipped: Set<string>;
   /** The step that the student has opened, or is answering. */
   #chosen: string | undefined;
-  /** The step that the student has opened last, as it was then. */
-  #whenOpened: ChecklistItem | undefined;
+  /** The work on this step may tick others, and the student must still find the rest of its instructions. */
+  #begun: string | undefined;
   /** The host's answer may lag behind the keys, so the typed text counts until the host has it. */
   readonly #typed = new Map<string, { readonly text: string; isKnown: boolean }>();
   #shown: Checklist | undefined;
@@ -21,9 +21,11 @@ export class ListState {
     const { items } = checklist;
     const hasMovedOn =
       this.#shown === undefined || progressIn(checklist) !== progressIn(this.#shown);
+    if (this.#shown && firstUnticked(checklist, this.#shown)) this.#begun = undefined;
     const chosen = items.find(({ id }) => id === this.#chosen);
     const isUnfinished =
-      chosen !== undefined && (this.lacksAnswer(chosen) || this.#isWorkedOn(chosen, checklist));
+      chosen !== undefined &&
+      (chosen.state === "done" ? this.lacksAnswer(chosen) : chosen.id === this.#begun);
     if (hasMovedOn && !isUnfinished && !isTyping) this.#chosen = undefined;
     const unticked = this.#shown && untickedIn(checklist, this.#shown);
     if (unticked !== undefined && !isTyping) this.#chosen = unticked.id;
@@ -43,7 +45,13 @@ export class ListState {
   open(id: string): void {
     if (id !== this.opened?.id) this.skipped.clear();
     this.#chosen = id;
-    this.#whenOpened = this.opened;
+  }
+
+  /** A step without a status only repeats the button of an earlier one, and the report can be written at any time. */
+  press(key: string): void {
+    const { opened } = this;
+    if (opened?.button?.key === key && opened.text !== "" && opened.id !== "report")
+      this.#begun = opened.id;
   }
 
   type(id: string, text: string): void {
@@ -81,27 +89,11 @@ export class ListState {
     return items.find(({ id }) => id === this.#chosen) ?? items.find((item) => this.#isDue(item));
   }
 
-  /**
-   * The work on one step often ticks another, and the student must still find the rest of its instructions. If its
-   * status has not changed, or changes only because the cluster starts, the student has only read ahead.
-   */
-  #isWorkedOn(step: ChecklistItem, checklist: Checklist): boolean {
-    const [before, opened] = [this.#shown, this.#whenOpened];
-    if (before === undefined || opened?.id !== step.id) return false;
-    const hasAdvanced = isOfCluster(step) && step.state !== "done" && step.text !== opened.text;
-    const wasUnderWay = before.items.some((item) => isOfCluster(item) && item.state === "done");
-    return hasAdvanced && wasUnderWay && firstUnticked(checklist, before) === undefined;
-  }
-
   #isDue(item: ChecklistItem): boolean {
     return (
       item.id === this.#shown?.current || (this.lacksAnswer(item) && !this.skipped.has(item.id))
     );
   }
-}
-
-function isOfCluster({ id }: ChecklistItem): boolean {
-  return id !== "tour" && id !== "report";
 }
 
 /** The step that says why a tick was lost. One fault can cost several ticks, and the failed step names it. */

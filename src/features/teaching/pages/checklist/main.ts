@@ -18,6 +18,7 @@ const actions: ListActions = {
   press(key) {
     if (shown === undefined || shown.pressed?.includes(key) === true) return;
     shown = { ...shown, pressed: [...(shown.pressed ?? []), key] };
+    state.press(key);
     host.send({ kind: "press", key });
     draw();
   },

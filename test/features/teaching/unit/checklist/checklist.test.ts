@@ -165,48 +165,32 @@ test("a step that the student has opened asks its question when it is ticked", a
   assert.equal(openedBy(await one.list(), state), "entries");
 });
 
-/** The open step, after the student has opened one and the list has changed. Its status changes with the ticks. */
-async function openedAfter(id: string, before: readonly string[], after: readonly string[]) {
-  const list = await (await labStudent()).list();
-  const withTicks = (ticks: readonly string[]): Checklist => ({
-    ...list,
-    items: list.items.map((item) => {
-      const state = ticks.includes(item.id) ? "done" : "open";
-      return { ...item, state, text: item.id === id ? ticks.join() : "", question: null };
-    }),
-    current: list.items.find((item) => item.id !== "tour" && !ticks.includes(item.id))?.id ?? "",
-  });
-  const state = new ListState([]);
-  state.take(withTicks(before), false);
-  state.open(id);
-  return openedBy(withTicks(after), state);
-}
-
-test("an opened step stays open when the work on it ticks another, but not if it was only read", async () => {
+test("an opened step stays open when its own button ticks another, but not if it was only read", async () => {
   const one = await labStudent();
   await one.does();
   const before = await one.list();
   await one.does("crash n1");
   const after = await one.list();
-  const opened = ["majority", "entries", "agree"].map((id) => {
+  const stepOf = (id: string) => before.items.find((item) => item.id === id) ?? assert.fail(id);
+  const openedAfter = (id: string, pressedIn: string | null, lists = [after], text?: string) => {
     const state = new ListState([]);
-    state.take(before, false);
+    const items = before.items.map((item) => ({ ...item, text: text ?? item.text }));
+    state.take({ ...before, items }, false);
     state.open(id);
-    return openedBy(after, state);
-  });
-  assert.deepEqual(opened, ["majority", "entries", "leader"]);
-});
-
-test("the list moves on from an opened step that the student is not working on", async () => {
-  assert.equal(await openedAfter("entries", ["leader"], ["leader", "crash"]), "entries");
-  const cases = {
-    "read before the start": await openedAfter("entries", ["tour"], ["tour", "leader"]),
-    "started over": await openedAfter("entries", ["leader", "crash"], ["leader"]),
-    done: await openedAfter("entries", ["leader"], ["leader", "entries"]),
-    tour: await openedAfter("tour", ["leader"], ["leader", "entries"]),
-    report: await openedAfter("report", ["leader"], ["leader", "entries"]),
+    if (pressedIn !== null) state.press(stepOf(pressedIn).button?.key ?? assert.fail(pressedIn));
+    return lists.map((list) => openedBy(list, state)).at(-1);
   };
-  for (const [name, opened] of Object.entries(cases)) assert.equal(opened, "crash", name);
+  assert.equal(openedAfter("majority", "majority"), "majority");
+  const left = {
+    "only read": openedAfter("majority", null),
+    "another button": openedAfter("majority", "report"),
+    "the button of an earlier step": openedAfter("agree", "agree"),
+    "the report": openedAfter("report", "report", [after], "A step is missing."),
+  };
+  for (const [name, opened] of Object.entries(left)) assert.equal(opened, "leader", name);
+  const withoutReason = { ...before, items: before.items.map((item) => ({ ...item, text: "" })) };
+  const startedOver = openedAfter("majority", "majority", [after, withoutReason]);
+  assert.equal(startedOver, "leader");
 });
 
 longTest("a step that is done stays open until its question is answered or passed", async () => {

@@ -294,3 +294,14 @@ test("a pressed button is disabled at once, and until the host enables it", asyn
   assert(await button.isEnabled());
   await server.release(page);
 });
+
+test("a later step stays open when its button ticks the current one", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await post(sample);
+  await page.getByText("Step entries").click();
+  await page.getByText("Do entries").click();
+  await post({ ...sample, items: sample.items.with(1, item("crash", "done")), current: "entries" });
+  await page.locator("[data-item=crash].is-done").waitFor();
+  assert.equal(await page.locator(".is-opened").getAttribute("data-item"), "entries");
+  await server.release(page);
+});

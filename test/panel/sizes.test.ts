@@ -56,15 +56,22 @@ test("in a window of 1093 × 614 with Chat and the node output open, every node 
       assert.deepEqual(await hiddenIn(page, "mark"), [], `${name} at ${height}`);
     }
   }
-  const boxOf = async (band: string) => (await page.locator(band).boundingBox()) ?? assert.fail();
-  await page.locator(".stage").evaluate((stage) => stage.scrollTo(0, stage.scrollHeight));
-  const [timeline, player] = [await boxOf(".timeline-region"), await boxOf(".player")];
-  assert(timeline.y > 0 && timeline.y + timeline.height <= player.y + 1, "the user scrolls to it");
-  assert.equal(timeline.height, 32);
-  const focused = page.locator(".timeline-region [tabindex='0']").first();
-  await focused.focus();
-  await page.setViewportSize({ width: 385, height: 600 });
-  await page.locator(".player > .timeline-region:focus-within").waitFor();
+  const heightsInSight = () =>
+    page.locator(".player-tools, .timeline-region").evaluateAll((parts) =>
+      parts.map((part) => {
+        const { top, bottom } = part.getBoundingClientRect();
+        return Math.max(0, Math.round(Math.min(bottom, innerHeight) - top));
+      }),
+    );
+  const scrollTo = (top: number) =>
+    page.locator(".stage").evaluate((stage, y) => stage.scrollTo(0, y), top);
+  assert.deepEqual(await heightsInSight(), [0, 30]);
+  await scrollTo(1000);
+  assert.deepEqual(await heightsInSight(), [32, 30], "at the end");
+  await scrollTo(0);
+  await page.locator(".player-tools button").first().focus();
+  await page.keyboard.press("Shift+Tab");
+  assert.deepEqual(await heightsInSight(), [32, 30], "with the focus");
   await server.release(page);
 });
 

@@ -4,7 +4,6 @@ import { isDebuggingLayout, isLogPlayback, type PanelPicture } from "../protocol
 import {
   computePageLayout,
   narrowBreakpoint,
-  type LowPicture,
   type PageLayout,
   type PageLayoutOptions,
   type RunKind,
@@ -41,7 +40,6 @@ export class StageView implements View {
   readonly #futureLinks: FutureLinks;
   readonly #legend = new LegendView();
   readonly #heading = html("h1", "visually-hidden");
-  readonly #player = html("div", "player");
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
   readonly #resizeObserver: ResizeObserver;
@@ -89,9 +87,8 @@ export class StageView implements View {
     }
     this.#headers = [status.element, this.#toolbar.element];
     const logs = html("div", "logs-band", this.#legend.element, logTable);
-    this.#player.append(timeline, this.#toolbar.player);
-    const bands = [...this.#headers, ring, logs, this.#story.element, this.#player];
-    this.element.append(this.#heading, ...bands);
+    const player = html("div", "player", timeline, this.#toolbar.player);
+    this.element.append(this.#heading, ...this.#headers, ring, logs, this.#story.element, player);
     this.#resizeObserver = new ResizeObserver(() => {
       this.#resize();
       onResize();
@@ -174,6 +171,9 @@ export class StageView implements View {
     const { dataset, classList, style } = this.element;
     style.setProperty("--logs-height", `${layout.logsHeight}px`);
     style.setProperty("--story-height", `${layout.storyHeight}px`);
+    const { lowPicture: low } = layout;
+    style.setProperty("--low-picture-height", low ? `${low.height}px` : null);
+    style.setProperty("--hidden-timeline-height", `${low?.fromTimeline ?? 0}px`);
     dataset["arrangement"] = layout.arrangement;
     dataset["story"] = layout.story;
     dataset["timeline"] = layout.timeline ?? "none";
@@ -182,19 +182,8 @@ export class StageView implements View {
     classList.toggle("has-large-logs", (layout.maxLogsScale ?? 1) > 1);
     classList.toggle("has-legend", layout.hasLegend);
     classList.toggle("has-one-row-player", layout.isPlayerInOneRow);
-    this.#fitPicture(layout.lowPicture);
+    classList.toggle("has-hidden-timeline", (low?.fromTimeline ?? 0) > 0);
     return true;
-  }
-
-  #fitPicture(low: LowPicture | undefined): void {
-    const { timeline } = this.#regions;
-    this.element.style.setProperty("--low-picture-height", low ? `${low.height}px` : null);
-    const isInPlayer = low?.takesTimelineRoom !== true;
-    if (isInPlayer === this.#player.contains(timeline)) return;
-    const focused = timeline.querySelector<HTMLElement | SVGElement>(":focus");
-    if (isInPlayer) this.#player.prepend(timeline);
-    else this.#player.before(timeline);
-    focused?.focus();
   }
 
   #resize(): void {

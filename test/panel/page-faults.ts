@@ -135,11 +135,7 @@ function rowsOutsideTables(documents: ShownDocuments): readonly string[] {
 /** The user must reach Pause, Step, Back and Next without scrolling, also if the page is in a frame. */
 function playerOutOfSight(documents: ShownDocuments): readonly string[] {
   return documents()
-    .flatMap((page) => [
-      ...page.querySelectorAll(
-        ".player-tools, .player:not(.has-hidden-timeline > *), .beat-buttons",
-      ),
-    ])
+    .flatMap((page) => [...page.querySelectorAll(".player, .player-tools, .beat-buttons")])
     .filter((player) => player.checkVisibility())
     .flatMap((player) => {
       const { bottom } = player.getBoundingClientRect();

@@ -56,22 +56,21 @@ test("in a window of 1093 × 614 with Chat and the node output open, every node 
       assert.deepEqual(await hiddenIn(page, "mark"), [], `${name} at ${height}`);
     }
   }
-  const heightsInSight = () =>
-    page.locator(".player-tools, .timeline-region").evaluateAll((parts) =>
-      parts.map((part) => {
-        const { top, bottom } = part.getBoundingClientRect();
-        return Math.max(0, Math.round(Math.min(bottom, innerHeight) - top));
-      }),
-    );
+  const boxOf = async (part: string) => (await page.locator(part).boundingBox()) ?? assert.fail();
+  const isTimelineInSight = async () => {
+    const [timeline, buttons] = [await boxOf(".timeline-region"), await boxOf(".player-tools")];
+    assert.deepEqual([timeline.height, buttons.y + buttons.height], [32, 261]);
+    return timeline.y >= 0 && timeline.y + timeline.height <= buttons.y + 1;
+  };
   const scrollTo = (top: number) =>
     page.locator(".stage").evaluate((stage, y) => stage.scrollTo(0, y), top);
-  assert.deepEqual(await heightsInSight(), [0, 30]);
+  assert(!(await isTimelineInSight()));
   await scrollTo(1000);
-  assert.deepEqual(await heightsInSight(), [32, 30], "at the end");
+  assert(await isTimelineInSight(), "at the end");
   await scrollTo(0);
   await page.locator(".player-tools button").first().focus();
   await page.keyboard.press("Shift+Tab");
-  assert.deepEqual(await heightsInSight(), [32, 30], "with the focus");
+  assert(await isTimelineInSight(), "with the focus");
   await server.release(page);
 });
 

@@ -34,8 +34,8 @@ export interface PageLayout {
 /** The picture takes the room that is in sight, so that the player does not cover it. */
 export interface LowPicture {
   readonly height: number;
-  /** The part of it that was the timeline's. If that is not zero, the user scrolls to the timeline. */
-  readonly fromTimeline: number;
+  /** The timeline scrolls with the logs, and only the buttons of the player stay in sight. */
+  readonly takesTimelineRoom: boolean;
 }
 
 export type Arrangement =
@@ -172,10 +172,9 @@ function wholePanel(room: PageLayoutOptions, timeline: TimelineForm): Bands {
 /** Undefined if the usual picture fits, or if none does. The user then scrolls to it. */
 function lowPictureOf(room: PageLayoutOptions, body: number): LowPicture | undefined {
   if (body >= minPictureHeight || room.nodes > maxNodesInLowRing) return undefined;
-  if (body >= minRingHeight) return { height: body, fromTimeline: 0 };
-  const fromTimeline = timelineDimensions(room, room.width, "slim").height;
-  const height = body + fromTimeline;
-  return height >= minRingHeight ? { height, fromTimeline } : undefined;
+  if (body >= minRingHeight) return { height: body, takesTimelineRoom: false };
+  const height = body + timelineDimensions(room, room.width, "slim").height;
+  return height >= minRingHeight ? { height, takesTimelineRoom: true } : undefined;
 }
 
 /** The picture gets the rest. Before it falls below a third of the panel, the rows get lower, and then scroll. */

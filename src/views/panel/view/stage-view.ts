@@ -173,7 +173,6 @@ export class StageView implements View {
     style.setProperty("--story-height", `${layout.storyHeight}px`);
     const { lowPicture: low } = layout;
     style.setProperty("--low-picture-height", low ? `${low.height}px` : null);
-    style.setProperty("--hidden-timeline-height", `${low?.fromTimeline ?? 0}px`);
     dataset["arrangement"] = layout.arrangement;
     dataset["story"] = layout.story;
     dataset["timeline"] = layout.timeline ?? "none";
@@ -182,7 +181,7 @@ export class StageView implements View {
     classList.toggle("has-large-logs", (layout.maxLogsScale ?? 1) > 1);
     classList.toggle("has-legend", layout.hasLegend);
     classList.toggle("has-one-row-player", layout.isPlayerInOneRow);
-    classList.toggle("has-hidden-timeline", (low?.fromTimeline ?? 0) > 0);
+    classList.toggle("has-scrolling-timeline", low?.takesTimelineRoom === true);
     return true;
   }
 

@@ -76,10 +76,10 @@ test("a picture that the player would cover gets lower, and then takes the room 
     heights.map((height) => layoutOf(3, 400, height).lowPicture),
     [
       undefined,
-      { height: 129, fromTimeline: 0 },
-      { height: 84, fromTimeline: 0 },
-      { height: 115, fromTimeline: 32 },
-      { height: 84, fromTimeline: 32 },
+      { height: 129, takesTimelineRoom: false },
+      { height: 84, takesTimelineRoom: false },
+      { height: 115, takesTimelineRoom: true },
+      { height: 84, takesTimelineRoom: true },
       undefined,
     ],
   );

@@ -6,8 +6,8 @@ export class ListState {
   readonly skipped: Set<string>;
   /** The step that the student has opened, or is answering. */
   #chosen: string | undefined;
-  /** The work on this step may tick others, and the student must still find the rest of its instructions. */
-  #begun: string | undefined;
+  /** The work on the chosen step may tick others, and the student must still find the rest of its instructions. */
+  #hasBegun = false;
   /** The host's answer may lag behind the keys, so the typed text counts until the host has it. */
   readonly #typed = new Map<string, { readonly text: string; isKnown: boolean }>();
   #shown: Checklist | undefined;
@@ -21,14 +21,13 @@ export class ListState {
     const { items } = checklist;
     const hasMovedOn =
       this.#shown === undefined || progressIn(checklist) !== progressIn(this.#shown);
-    if (this.#shown && firstUnticked(checklist, this.#shown)) this.#begun = undefined;
+    if (this.#shown && hasSetback(checklist, this.#shown)) this.#hasBegun = false;
     const chosen = items.find(({ id }) => id === this.#chosen);
     const isUnfinished =
-      chosen !== undefined &&
-      (chosen.state === "done" ? this.lacksAnswer(chosen) : chosen.id === this.#begun);
-    if (hasMovedOn && !isUnfinished && !isTyping) this.#chosen = undefined;
+      chosen !== undefined && (chosen.state === "done" ? this.lacksAnswer(chosen) : this.#hasBegun);
+    if (hasMovedOn && !isUnfinished && !isTyping) this.#choose(undefined);
     const unticked = this.#shown && untickedIn(checklist, this.#shown);
-    if (unticked !== undefined && !isTyping) this.#chosen = unticked.id;
+    if (unticked !== undefined && !isTyping) this.#choose(unticked.id);
     // After Start Over, the steps ask again.
     for (const { id, state } of items) if (state === "open") this.skipped.delete(id);
     this.#shown = checklist;
@@ -44,18 +43,18 @@ export class ListState {
 
   open(id: string): void {
     if (id !== this.opened?.id) this.skipped.clear();
-    this.#chosen = id;
+    this.#choose(id);
   }
 
   /** A step without a status only repeats the button of an earlier one, and the report can be written at any time. */
   press(key: string): void {
     const { opened } = this;
     if (opened?.button?.key === key && opened.text !== "" && opened.id !== "report")
-      this.#begun = opened.id;
+      this.#hasBegun = true;
   }
 
   type(id: string, text: string): void {
-    this.#chosen = id;
+    this.#choose(id);
     this.#typed.set(id, { text, isKnown: false });
   }
 
@@ -66,7 +65,7 @@ export class ListState {
     else this.skipped.clear();
     const items = this.#shown?.items ?? [];
     const below = items.slice(items.findIndex((item) => item === opened) + 1);
-    this.#chosen = below.find((item) => this.#isDue(item))?.id;
+    this.#choose(below.find((item) => this.#isDue(item))?.id);
   }
 
   answerAt({ id, question }: ChecklistItem): string {
@@ -89,6 +88,11 @@ export class ListState {
     return items.find(({ id }) => id === this.#chosen) ?? items.find((item) => this.#isDue(item));
   }
 
+  #choose(id: string | undefined): void {
+    if (id !== this.#chosen) this.#hasBegun = false;
+    this.#chosen = id;
+  }
+
   #isDue(item: ChecklistItem): boolean {
     return (
       item.id === this.#shown?.current || (this.lacksAnswer(item) && !this.skipped.has(item.id))
@@ -97,17 +101,20 @@ export class ListState {
 }
 
 /** The step that says why a tick was lost. One fault can cost several ticks, and the failed step names it. */
-function untickedIn(checklist: Checklist, before: Checklist): ChecklistItem | undefined {
-  const first = firstUnticked(checklist, before);
-  if (first === undefined) return undefined;
-  const broken = checklist.items.find(({ state }) => state === "broken");
-  return broken ?? (first.text === "" ? undefined : first);
-}
-
-function firstUnticked({ items }: Checklist, before: Checklist): ChecklistItem | undefined {
-  return items.find(
+function untickedIn({ items }: Checklist, before: Checklist): ChecklistItem | undefined {
+  const first = items.find(
     ({ id, state }) =>
       state !== "done" && before.items.some((old) => old.id === id && old.state === "done"),
+  );
+  if (first === undefined) return undefined;
+  return items.find(({ state }) => state === "broken") ?? (first.text === "" ? undefined : first);
+}
+
+/** A step has lost its tick, or has failed. */
+function hasSetback({ items }: Checklist, before: Checklist): boolean {
+  const rank = { broken: 0, open: 1, done: 2 };
+  return items.some(({ id, state }) =>
+    before.items.some((old) => old.id === id && rank[state] < rank[old.state]),
   );
 }
 

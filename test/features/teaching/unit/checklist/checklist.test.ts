@@ -191,6 +191,20 @@ test("an opened step stays open when its own button ticks another, but not if it
   const withoutReason = { ...before, items: before.items.map((item) => ({ ...item, text: "" })) };
   const startedOver = openedAfter("majority", "majority", [after, withoutReason]);
   assert.equal(startedOver, "leader");
+  const withState = (id: string, state: "broken" | "done") => ({
+    ...after,
+    items: after.items.map((item) => (item.id === id ? { ...item, state, question: null } : item)),
+  });
+  assert.equal(openedAfter("majority", "majority", [withState("agree", "broken")]), "leader");
+  assert.equal(openedAfter("majority", "majority", [withState("majority", "done")]), "leader");
+  for (const visited of [["entries"], ["entries", "majority"]]) {
+    const state = new ListState([]);
+    state.take(before, false);
+    state.open("majority");
+    state.press(stepOf("majority").button?.key ?? assert.fail());
+    for (const id of visited) state.open(id);
+    assert.equal(openedBy(after, state), "leader", visited.join());
+  }
 });
 
 longTest("a step that is done stays open until its question is answered or passed", async () => {

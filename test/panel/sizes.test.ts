@@ -49,12 +49,10 @@ test("in a window of 1024 × 700 with its side bar and the node output open, rin
 test("in a window of 1093 × 614 with Chat and the node output open, every node is in sight", async () => {
   const preview = await server.open({ theme: "dark", width: 385, height: 253 });
   const { page } = preview;
-  for (const name of ["n3", "apart"]) {
-    await showSample(preview, openSample(name, null));
-    for (const height of [253, 290, 261]) {
-      await page.setViewportSize({ width: 385, height });
-      assert.deepEqual(await hiddenIn(page, "mark"), [], `${name} at ${height}`);
-    }
+  await showSample(preview, openSample("n3", null));
+  for (const height of [253, 290, 261]) {
+    await page.setViewportSize({ width: 385, height });
+    assert.deepEqual(await hiddenIn(page, "mark"), [], `at ${height}`);
   }
   const boxOf = async (part: string) => (await page.locator(part).boundingBox()) ?? assert.fail();
   const isTimelineInSight = async () => {

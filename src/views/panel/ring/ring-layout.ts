@@ -20,8 +20,8 @@ export interface RingLayout {
 
 /** In a ring with more nodes, the user could not tell them apart. */
 export const maxNodesInRing = 31;
-/** The lowest ring that is drawn, and the most nodes that are still readable in it. */
-export const [minRingHeight, maxNodesInLowRing] = [84, 5];
+/** The lowest ring that is drawn. More nodes would lose their terms in it, or touch a partition's border. */
+export const [minRingHeight, maxNodesInLowRing] = [84, 3];
 /** The minimum distance between two circles on the ring. */
 const gap = 12;
 
@@ -43,7 +43,8 @@ export function ringLayout(
   labelLines = 2,
 ): RingLayout | null {
   const count = ids.length;
-  if (count === 0 || count > maxNodesInRing || width < 120 || height < minRingHeight) return null;
+  const minHeight = count > maxNodesInLowRing ? 110 : minRingHeight;
+  if (count === 0 || count > maxNodesInRing || width < 120 || height < minHeight) return null;
   const kind = count > maxLabelledNodes ? "compact" : "full";
   const maxRadius = kind === "compact" ? 20 : 46;
   const fit = (

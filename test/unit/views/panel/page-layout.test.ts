@@ -85,10 +85,10 @@ test("a picture that the player would cover gets lower, and then takes the room 
   );
 });
 
-test("a low page keeps the usual picture for more than five nodes, and the timeline for Details", () => {
+test("a low page keeps the usual picture for more than three nodes, and the timeline for Details", () => {
   const isLow = (nodes: number, showsDetails: boolean) =>
     layoutOf(nodes, 400, 284, { showsDetails }).lowPicture !== undefined;
-  assert.deepEqual([isLow(5, false), isLow(6, false), isLow(5, true)], [true, false, false]);
+  assert.deepEqual([isLow(3, false), isLow(4, false), isLow(3, true)], [true, false, false]);
 });
 
 test("rows that scroll are not cut through", () => {

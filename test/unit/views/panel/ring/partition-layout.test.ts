@@ -5,12 +5,15 @@ import { placeNodeLabels } from "../../../../../src/views/panel/ring/label-posit
 import {
   crossingOf,
   isInPolygon,
+  minDistanceTo,
   partitionLayout,
   segmentsOf,
   sideOf,
 } from "../../../../../src/views/panel/ring/partition-layout.ts";
 import {
   distanceToSegment,
+  maxNodesInLowRing,
+  minRingHeight,
   nodeBoxes,
   overlapsAny,
   ringLayout,
@@ -198,5 +201,14 @@ test("the name of a group covers no node and no other name, and stands on its ow
         where,
       );
     }
+  }
+});
+
+test("in the lowest ring, no red line touches a node", () => {
+  const ids = "abcde".slice(0, maxNodesInLowRing).split("");
+  for (const groups of divisions(ids).filter(({ length }) => length > 1)) {
+    const layout = ringLayout(groups.flat(), 340, minRingHeight) ?? assert.fail();
+    for (const cut of partitionLayout(groups, layout).cuts)
+      assert(minDistanceTo([...layout.positions.values()], cut) > layout.radius, groups.join(" "));
   }
 });

@@ -65,8 +65,10 @@ test("up to nine nodes have words beside them where there is room; more than 31 
   assert.equal(ringLayout([], 400, 400), null);
   assert.equal(ringLayout(ids(3), 60, 400), null);
   assert.equal(ringLayout(ids(3), 400, 83), null);
-  for (const count of [3, 5]) assert.equal(ringLayout(ids(count), 340, 84)?.radius, 17);
-  assert.equal(ringLayout(ids(5), 340, 100)?.radius, 19, "only the least radius may be flatter");
+  assert.equal(ringLayout(ids(4), 400, 109), null);
+  assert.notEqual(ringLayout(ids(4), 400, 110), null);
+  assert.equal(ringLayout(ids(3), 340, 84)?.radius, 17);
+  assert.equal(ringLayout(ids(3), 340, 100)?.radius, 19, "only the least radius may be flatter");
 });
 
 test("the first node stands at the top, the others follow clockwise", () => {

@@ -197,14 +197,18 @@ test("an opened step stays open when its own button ticks another, but not if it
   });
   assert.equal(openedAfter("majority", "majority", [withState("agree", "broken")]), "leader");
   assert.equal(openedAfter("majority", "majority", [withState("majority", "done")]), "leader");
-  for (const visited of [["entries"], ["entries", "majority"]]) {
+  const afterVisits = (...visited: readonly string[]) => {
     const state = new ListState([]);
     state.take(before, false);
     state.open("majority");
     state.press(stepOf("majority").button?.key ?? assert.fail());
     for (const id of visited) state.open(id);
-    assert.equal(openedBy(after, state), "leader", visited.join());
-  }
+    return openedBy(after, state);
+  };
+  assert.deepEqual(
+    [afterVisits("majority"), afterVisits("entries"), afterVisits("entries", "majority")],
+    ["majority", "leader", "leader"],
+  );
 });
 
 longTest("a step that is done stays open until its question is answered or passed", async () => {

@@ -7,9 +7,9 @@ import {
   isPropertyAccessExpression,
   isRegularExpressionLiteral,
   isStringLiteral,
-} from "typescript/unstable/ast/is";
-import type { Node, SourceFile } from "typescript/unstable/ast";
-import { API, type APIOptions } from "typescript/unstable/sync";
+} from "typescript/ast/is";
+import type { Node, SourceFile } from "typescript/ast";
+import { API, type CreateSnapshotParams } from "typescript/sync";
 import type { CollectedPatterns, Pattern } from "./pattern.ts";
 
 /**
@@ -24,11 +24,11 @@ export function sourcePatterns(
   root: string,
   folder: string,
   projects: readonly string[],
-  files?: APIOptions["fs"],
+  files?: CreateSnapshotParams["fileSystem"],
 ): CollectedPatterns {
-  const api = new API(files === undefined ? { cwd: root } : { cwd: root, fs: files });
+  const api = new API({ cwd: root });
   try {
-    const snapshot = api.updateSnapshot({ openProjects: [...projects] });
+    const snapshot = api.createSnapshot({ openProjects: [...projects], fileSystem: files });
     const sources = new Map<string, SourceFile>();
     for (const { program } of snapshot.getProjects()) {
       for (const name of program.getSourceFileNames()) {

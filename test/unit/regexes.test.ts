@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createVirtualFileSystem } from "typescript/unstable/fs";
+import { createFileSystem } from "typescript/fs";
 import { allowedPatterns } from "../regexes/allowed.ts";
 import { jsonKindOf, jsonPatterns } from "../regexes/json-patterns.ts";
 import { checkPattern } from "../regexes/check-pattern.ts";
@@ -16,10 +16,10 @@ import { longTest } from "../support/long-test.ts";
 const planted = String.raw`(\w+\s?)*$`;
 
 function found(text: string): ReturnType<typeof sourcePatterns> {
-  const files = createVirtualFileSystem({
-    "/lab/tsconfig.json": '{ "compilerOptions": { "noLib": true }, "include": ["src"] }',
-    "/lab/src/some.ts": text,
-  });
+  const files = createFileSystem([
+    ["/lab/tsconfig.json", '{ "compilerOptions": { "noLib": true }, "include": ["src"] }'],
+    ["/lab/src/some.ts", text],
+  ]);
   return sourcePatterns("/lab", "/lab/src", ["/lab/tsconfig.json"], files);
 }
 
@@ -51,8 +51,11 @@ test("an expression that is made of something else is told of", () => {
 });
 
 test("a project without files is no reason to be content", () => {
-  const files = createVirtualFileSystem({ "/lab/tsconfig.json": '{ "files": [] }' });
-  assert.throws(() => sourcePatterns("/lab", "/lab/src", ["/lab/tsconfig.json"], files));
+  const files = createFileSystem([["/lab/tsconfig.json", '{ "files": [] }']]);
+  assert.throws(
+    () => sourcePatterns("/lab", "/lab/src", ["/lab/tsconfig.json"], files),
+    /no project has a file/,
+  );
 });
 
 test("of a grammar, a language configuration and the manifest every regular expression is taken", () => {

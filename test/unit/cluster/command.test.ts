@@ -86,12 +86,12 @@ test("text that does not begin as JSON may hold any number of brackets", () => {
   is(`x="${"[".repeat(100)}"`, `{"x": "${"[".repeat(100)}"}`);
 });
 
-longTest("whatever is typed, a command can be read again and names one thing", () => {
+longTest("whatever is typed, a command can be read again and names one thing", async () => {
   const text = fc.oneof(
     fc.string({ unit: codePoint }),
     fc.tuple(fc.string(), fc.oneof(fc.json(), fc.string())).map((parts) => parts.join("=")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(text, (typed) => {
       const answer = commandOf(typed);
       if (answer.kind !== "command") return;

@@ -5,8 +5,8 @@ import { memberTextsOf, reformat } from "../../../src/cluster/python-json.ts";
 import { codePoint } from "../../support/code-point.ts";
 import { longTest } from "../../support/long-test.ts";
 
-test("every JSON value keeps its meaning", () => {
-  fc.assert(
+test("every JSON value keeps its meaning", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ stringUnit: codePoint }), fc.nat(2), (value, indent) => {
       const text = JSON.stringify(value, undefined, indent);
       assert.equal(meaning(reformat(text) ?? "refused"), meaning(text));
@@ -14,8 +14,8 @@ test("every JSON value keeps its meaning", () => {
   );
 });
 
-test("every float keeps its value", () => {
-  fc.assert(
+test("every float keeps its value", async () => {
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
       const text = reformat(Object.is(value, -0) ? "-0e0" : value.toExponential());
       assert(Object.is(Number(text), value), `${value} became ${text}`);
@@ -23,8 +23,8 @@ test("every float keeps its value", () => {
   );
 });
 
-test("to reformat twice is to reformat once, and the result is ASCII on one line", () => {
-  fc.assert(
+test("to reformat twice is to reformat once, and the result is ASCII on one line", async () => {
+  await fc.assert(
     fc.property(fc.json({ stringUnit: codePoint }), (text) => {
       const once = reformat(text) ?? "refused";
       assert.equal(reformat(once), once);
@@ -33,7 +33,7 @@ test("to reformat twice is to reformat once, and the result is ASCII on one line
   );
 });
 
-longTest("no text at all makes it throw, and it reads exactly what JSON.parse reads", () => {
+longTest("no text at all makes it throw, and it reads exactly what JSON.parse reads", async () => {
   const pieces = fc.constantFrom(
     ...Array.from('[]{}",:\\ \n\t0-1.eE+u'),
     "true",
@@ -43,7 +43,7 @@ longTest("no text at all makes it throw, and it reads exactly what JSON.parse re
     "é",
   );
   const almost = fc.array(pieces, { maxLength: 12 }).map((found) => found.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({ unit: codePoint }), almost), (text) => {
       const answer = reformat(text);
       if (answer === undefined) {
@@ -58,7 +58,7 @@ longTest("no text at all makes it throw, and it reads exactly what JSON.parse re
   );
 });
 
-longTest("white space after a command changes nothing, whatever form the command has", () => {
+longTest("white space after a command changes nothing, whatever form the command has", async () => {
   const text = fc.constantFrom(
     '""',
     '"x"',
@@ -76,7 +76,7 @@ longTest("white space after a command changes nothing, whatever form the command
     const inner = members.map((each) => each.join("")).join(", ");
     return fc.constantFrom(`{${inner}}`, `{${inner}`, `{${inner}, }`, `{${inner}}}`, inner);
   });
-  fc.assert(
+  await fc.assert(
     fc.property(command, (found) => {
       // Only commands exactly as Python writes them are read in the quick way.
       assert.deepEqual(listOfMembers(found), listOfMembers(`${found} `), found);

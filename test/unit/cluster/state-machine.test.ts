@@ -57,9 +57,9 @@ test("what is no command changes nothing, on whatever node it is applied", () =>
   assert.equal(machine.text(), '{"a": 1}');
 });
 
-longTest("it holds what merging the commands one by one gives", () => {
+longTest("it holds what merging the commands one by one gives", async () => {
   const command = fc.dictionary(fc.constantFrom("a", "b", "é", "1", "2"), fc.jsonValue());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command), (commands) => {
       const merged = new Map(commands.flatMap((each) => Object.entries(each)));
       const read: unknown = JSON.parse(after(...commands.map((each) => JSON.stringify(each))));

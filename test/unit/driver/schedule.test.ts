@@ -3,8 +3,8 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import { Schedule } from "../../../src/driver/index.ts";
 
-test("what is due comes in the order of its time, and of its making where times are equal", () => {
-  fc.assert(
+test("what is due comes in the order of its time, and of its making where times are equal", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(20), fc.boolean())), (planned) => {
       const schedule = new Schedule();
       const done: number[] = [];

@@ -76,13 +76,13 @@ test("of very many problems the last says that there are more", () => {
   assert.equal(all.at(-1), "1000: there are more problems");
 });
 
-test("no text makes the decoder throw", () => {
+test("no text makes the decoder throw", async () => {
   const text = fc.oneof(
     fc.string(),
     fc.json(),
     fc.object().map((value) => JSON.stringify({ ...get, ...value })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text), (lines) => {
       const { operations, problems: found } = decodeHistory(lines.join("\n"));
       assert(operations.length + found.length <= lines.join("\n").split("\n").length);

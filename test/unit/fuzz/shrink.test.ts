@@ -36,10 +36,10 @@ test("a seed in which no check finds anything is told to be whole", () => {
   assert.deepEqual(shrinkSeed(failing), { kind: "unbroken", failures: [] });
 });
 
-test("of any items those are left that are needed, and no others", () => {
+test("of any items those are left that are needed, and no others", async () => {
   const numbers = fc.uniqueArray(fc.nat(200), { maxLength: 60 });
-  fc.assert(
-    fc.property(numbers, fc.infiniteStream(fc.boolean()), (items, choice) => {
+  await fc.assert(
+    fc.property(numbers, fc.iterator(fc.boolean(), { minLength: Infinity }), (items, choice) => {
       const needed = items.filter(() => choice.next().value === true);
       const left = reduce(items, (some) =>
         needed.every((each) => some.includes(each)) ? some : null,

@@ -176,9 +176,9 @@ test("what a node knows to be committed stays so when it comes to lead (§5.4)",
   assert.deepEqual(appliedIn(acknowledge(node, "B", 3)), [3]);
 });
 
-test("an index is applied once at a node, and as the same entry at every node (§5.4.3)", () => {
+test("an index is applied once at a node, and as the same entry at every node (§5.4.3)", async () => {
   let applied = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(happenings, (list) => {
       const machine: Entry[] = [];
       runHappenings(list, (node, input, at) => {

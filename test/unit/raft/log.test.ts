@@ -66,8 +66,8 @@ test("entries are the same if they say the same in the same term", () => {
   }
 });
 
-test("a log behaves like a plain array, whatever is appended and cut off", () => {
-  fc.assert(
+test("a log behaves like a plain array, whatever is appended and cut off", async () => {
+  await fc.assert(
     fc.property(changes, fc.nat(), fc.nat(), (list, one, other) => {
       for (const version of versions(list)) {
         assertLike(version);
@@ -82,16 +82,16 @@ test("a log behaves like a plain array, whatever is appended and cut off", () =>
   );
 });
 
-test("the same entries give deeply equal logs, whatever the history", () => {
-  fc.assert(
+test("the same entries give deeply equal logs, whatever the history", async () => {
+  await fc.assert(
     fc.property(changes, (list) => {
       for (const { log: grown, model } of versions(list)) assertSameShape(grown, logOf(model));
     }),
   );
 });
 
-test("older versions of a log stay as they were", () => {
-  fc.assert(
+test("older versions of a log stay as they were", async () => {
+  await fc.assert(
     fc.property(changes, (list) => {
       // A change of a frozen log would throw. A mistake in shared parts would make the logs differ.
       for (const { log: kept, model } of versions(list)) {
@@ -101,8 +101,8 @@ test("older versions of a log stay as they were", () => {
   );
 });
 
-test("the first difference of two versions is where their entries first part", () => {
-  fc.assert(
+test("the first difference of two versions is where their entries first part", async () => {
+  await fc.assert(
     fc.property(changes, (list) => {
       const all = versions(list);
       for (const one of all) {
@@ -223,8 +223,8 @@ test("a request that would leave a gap has no place in the log (§5.3)", () => {
   assert.throws(() => firstNewIndex(log("1 1"), 3, entries("1", 4)), /leaves no gap/);
 });
 
-test("a delayed request, cut out of any log, brings nothing new to it (§5.3)", () => {
-  fc.assert(
+test("a delayed request, cut out of any log, brings nothing new to it (§5.3)", async () => {
+  await fc.assert(
     fc.property(ascending(), fc.nat(), fc.nat(), (list, one, other) => {
       const held = list.join(" ");
       const [previous, last] = [one, other]
@@ -239,8 +239,8 @@ test("a delayed request, cut out of any log, brings nothing new to it (§5.3)", 
   );
 });
 
-test("the first index from a term on is where halving and searching both find it (§5.3)", () => {
-  fc.assert(
+test("the first index from a term on is where halving and searching both find it (§5.3)", async () => {
+  await fc.assert(
     fc.property(ascending(), fc.integer({ min: 0, max: 12 }), (list, term) => {
       const found = list.findIndex((each) => each >= term);
       const expected = found === -1 ? list.length + 1 : found + 1;
@@ -334,8 +334,8 @@ function leaves({ root, levels }: Log): readonly unknown[] {
   return level;
 }
 
-test("a log that was compacted is the same behind its start, and goes on from there (§7)", () => {
-  fc.assert(
+test("a log that was compacted is the same behind its start, and goes on from there (§7)", async () => {
+  await fc.assert(
     fc.property(changes, fc.nat(), counts, (list, at, more) => {
       for (const { log: whole, model } of versions(list)) {
         const start = at % (model.length + 1);

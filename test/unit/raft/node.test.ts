@@ -17,9 +17,9 @@ import { caseCount } from "../../support/case-count.ts";
 
 // A node is a function of its inputs.
 
-test("a node made from another's state goes on exactly as that one does", () => {
+test("a node made from another's state goes on exactly as that one does", async () => {
   const roles = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(happenings, (list) => {
       runHappenings(list, (node, input, at) => {
         const other = RaftNode.at(node.state);
@@ -36,8 +36,8 @@ test("a node made from another's state goes on exactly as that one does", () => 
   assert.deepEqual([...roles].toSorted(), ["candidate", "follower", "leader"]);
 });
 
-test("a node that follows another's inputs from the start stays equal to it", () => {
-  fc.assert(
+test("a node that follows another's inputs from the start stays equal to it", async () => {
+  await fc.assert(
     fc.property(happenings, (list) => {
       const others = new Map<string, RaftNode>();
       runHappenings(list, (node, input, at) => {
@@ -54,8 +54,8 @@ test("a node that follows another's inputs from the start stays equal to it", ()
   );
 });
 
-test("no step changes the state that it started from", () => {
-  fc.assert(
+test("no step changes the state that it started from", async () => {
+  await fc.assert(
     fc.property(happenings, (list) => {
       runHappenings(list, (node, input, at) => {
         const before = node.state;

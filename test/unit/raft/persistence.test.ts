@@ -211,8 +211,8 @@ test("a leader does not count itself for entries that its disk had to replace (Â
   assert.deepEqual([node.state.savedIndex, node.state.commitIndex], [3, 3]);
 });
 
-test("the changes saved, one after the other, give what the node holds (Figure 2)", () => {
-  fc.assert(
+test("the changes saved, one after the other, give what the node holds (Figure 2)", async () => {
+  await fc.assert(
     fc.property(happenings, (list) => {
       const disks = new Map<string, Persistent>();
       const nodes = runHappenings(list, (node, input, at) => {

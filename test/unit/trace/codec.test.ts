@@ -44,8 +44,8 @@ function problems(decoded: ReturnType<typeof decodeTrace>): readonly string[] {
 }
 
 for (const [kind, arbitrary] of Object.entries<fc.Arbitrary<TraceEvent>>(events)) {
-  test(`what is written of a "${kind}" is read back, and takes one line`, () => {
-    fc.assert(
+  test(`what is written of a "${kind}" is read back, and takes one line`, async () => {
+    await fc.assert(
       fc.property(arbitrary, (event) => {
         const line = encodeEvent(event);
         assert(!line.includes("\n"));
@@ -96,13 +96,13 @@ test("the trace of a cluster in a storm is read back whole", () => {
   assert.deepEqual(decoded.events, written);
 });
 
-test("no text makes the decoder throw", () => {
+test("no text makes the decoder throw", async () => {
   const line = fc.oneof(
     fc.string({ unit: codePoint }),
     fc.json(),
     fc.object().map((value) => JSON.stringify({ kind: "sent", ...value })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), fc.boolean(), (lines, isTrace) => {
       const decoded = isTrace ? decode(...lines) : decodeTrace(lines.join("\n"));
       assert.deepEqual(decoded.events, []);
@@ -110,14 +110,14 @@ test("no text makes the decoder throw", () => {
   );
 });
 
-test("whatever is done to a trace, what is read of it are events in order, the rest problems", () => {
+test("whatever is done to a trace, what is read of it are events in order, the rest problems", async () => {
   const lines = [traceHeader, ...Array.from({ length: 20 }, (_, i) => woke(i)), ""].join("\n");
   const splice = record({
     at: fc.nat(lines.length),
     cut: fc.nat(60),
     put: fc.oneof(fc.string({ maxLength: 5 }), fc.constantFrom("\n", "-", "0", '"', "{", "]")),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(splice, { minLength: 1, maxLength: 5 }), (splices) => {
       let changed = lines;
       for (const { at, cut, put } of splices) {

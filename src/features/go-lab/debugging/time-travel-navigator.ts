@@ -182,7 +182,8 @@ export class TimeTravelNavigator {
 
   async #goForwards(from: HaltedRun, goal: StopRequest, signal: AbortSignal): Promise<MoveResult> {
     const { run } = from;
-    const forwards = (this.#forwards = { run, goal, isPaused: false as boolean });
+    const forwards = { run, goal, isPaused: false };
+    this.#forwards = forwards;
     let outcome: RunOutcome;
     let hit: BreakpointHit | undefined;
     try {

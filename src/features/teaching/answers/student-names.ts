@@ -22,20 +22,18 @@ export function nameKey(name: string): string {
 
 /** Chinese, Japanese and Korean names are written with or without spaces. There each character is a word. */
 export function wordsOfName(name: string): readonly string[] {
-  return (
-    name
-      .replace(/\p{Cf}/gu, "")
-      .normalize("NFKC")
-      // By way of the capitals, ß becomes ss, and the four Turkish forms of i become one.
-      .toLowerCase()
-      .toUpperCase()
-      .toLowerCase()
-      .replaceAll("i\u0307", "i")
-      .normalize("NFC")
-      .replace(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/gu, " $& ")
-      .split(/[^\p{L}\p{M}\p{N}]/u)
-      .filter((word) => word !== "")
-  );
+  return name
+    .replace(/\p{Cf}/gu, "")
+    .normalize("NFKC")
+    // By way of the capitals, ß becomes ss, and the four Turkish forms of i become one.
+    .toLowerCase()
+    .toUpperCase()
+    .toLowerCase()
+    .replaceAll("i\u0307", "i")
+    .normalize("NFC")
+    .replace(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/gu, " $& ")
+    .split(/[^\p{L}\p{M}\p{N}]/u)
+    .filter((word) => word !== "");
 }
 
 /**

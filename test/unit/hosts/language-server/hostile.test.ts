@@ -88,7 +88,7 @@ test("any bytes in any file of a folder are read", async (t) => {
   ];
   await editor.show(uriOf(join(disk, "127.0.0.1_2.log")), log("2: 1:"));
   await fc.assert(
-    fc.asyncProperty(fc.uint8Array({ maxLength: 400 }), fc.nat(), async (bytes, which) => {
+    fc.property(fc.uint8Array({ maxLength: 400 }), fc.nat(), async (bytes, which) => {
       const file = join(disk, names[which % names.length] ?? "");
       await writeFile(file, bytes);
       await editor.changedOnDisk(uriOf(file));
@@ -118,7 +118,7 @@ test(
     );
     const edit = fc.record({ from: fc.nat(), length: fc.nat({ max: 60 }), piece });
     await fc.assert(
-      fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 12 }), async (edits) => {
+      fc.property(fc.array(edit, { minLength: 1, maxLength: 12 }), async (edits) => {
         let text = start;
         await editor.show(uri, text);
         for (const { from, length, piece: inserted } of edits) {

@@ -53,9 +53,9 @@ test("code stands in one span, whose fence nothing within can close", () => {
   }
 });
 
-test("that holds for any text", () => {
+test("that holds for any text", async () => {
   const seed = Date.now() % 1e9;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: codePoint }), (text) => {
       const markdown = shown("text", text);
       assert.equal(markdown.replaceAll(/\\([!-/:-@[-`{-~])/g, "$1"), oneLine(text));

@@ -13,11 +13,11 @@ function checked(...lines: readonly Line[]): Checker {
   return checker;
 }
 
-test("real nodes in rough weather give no findings", () => {
+test("real nodes in rough weather give no findings", async () => {
   const runs = caseCount(60);
   let commits = 0;
   let elections = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), (seed) => {
       const checker = new Checker(checks);
       runSmallWorld(seed, 2000, (event) => {

@@ -116,9 +116,9 @@ test("what happens between nodes is about none of them", () => {
   tracker.take({ seq: 2, time: 2, node: null, kind: "paused", action: "a1" });
   assert.deepEqual([tracker.before, tracker.now], [undefined, undefined]);
 });
-test("the last agreement of two logs is found as by looking at each entry", () => {
+test("the last agreement of two logs is found as by looking at each entry", async () => {
   const terms = fc.array(fc.integer({ min: 1, max: 3 }), { maxLength: 80 });
-  fc.assert(
+  await fc.assert(
     fc.property(terms, terms, terms, (common, one, other) => {
       // Log Matching: after the first difference no entry is the same.
       const left = logOf(entriesOf([...common, ...one].join(" ")));

@@ -369,8 +369,8 @@ const kinds: readonly (readonly Operation["op"][])[] = [
 ];
 
 for (const ops of kinds) {
-  test(`of small histories of ${ops.join(", ")} the search says what trying all orders says`, () => {
-    fc.assert(
+  test(`of small histories of ${ops.join(", ")} the search says what trying all orders says`, async () => {
+    await fc.assert(
       fc.property(smallHistory(ops), (history) => {
         const verdict = checkHistory(history, budget);
         assert.equal(verdict.kind, hasAnyOrder(history) ? "linearizable" : "violation");

@@ -36,7 +36,7 @@ test("a node's output goes on at the real end of its file, whatever was done to 
   let expected = "";
   let count = 0;
   await fc.assert(
-    fc.asyncProperty(text, mode, async (theirs, how) => {
+    fc.property(text, mode, async (theirs, how) => {
       if (how === "deletes") {
         await rm(path, { force: true });
         expected = "";

@@ -337,7 +337,7 @@ longTest(
       stores: fc.integer({ min: 1, max: 3 }),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 8 }), async (steps) => {
+      fc.property(fc.array(edit, { minLength: 1, maxLength: 8 }), async (steps) => {
         const node = await Node.of(t);
         await node.storeAll(2);
         const foreign: string[] = [];
@@ -377,7 +377,7 @@ test("while people save and nodes write at the same time, no entry is missing in
   const mode = fc.constantFrom<SaveMode | "deletes">("inPlace", "byRenaming", "deletes");
   const edit = fc.record({ ending: fc.constantFrom(...endings), way: mode });
   await fc.assert(
-    fc.asyncProperty(fc.array(edit, { minLength: 5, maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(edit, { minLength: 5, maxLength: 30 }), async (steps) => {
       const node = await Node.of(t);
       const editing = (async () => {
         for (const [count, { ending, way: how }] of steps.entries()) {

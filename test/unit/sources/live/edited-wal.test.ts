@@ -48,7 +48,7 @@ for (const version of [1, 2]) {
       const path = join(folder, "127.0.0.1_8000.wal");
       const { original, acknowledged } = await writeWal(path, version);
       const lastWrite = original.lastIndexOf("\n", original.length - 2) + 1;
-      const property = fc.asyncProperty(edits, async (edit) => {
+      const property = fc.property(edits, async (edit) => {
         const text = edit(original);
         await writeFile(path, text, "latin1");
         await rm(`${path}.cut`, { force: true });

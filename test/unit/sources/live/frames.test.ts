@@ -115,23 +115,23 @@ test("the largest messages that a leader sends fit into a frame", () => {
   }
 });
 
-test("what is no frame is none, whatever it is", () => {
+test("what is no frame is none, whatever it is", async () => {
   const bytes = fc.uint8Array({ maxLength: 200 }).map((array) => Buffer.from(array));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({ unit: codePoint }), fc.json(), bytes), (raw) => {
       assert.equal(decodeFrame(raw), undefined);
     }),
   );
 });
 
-test("a frame that was damaged on its way is none, or one that is whole", () => {
+test("a frame that was damaged on its way is none, or one that is whole", async () => {
   const damage = fc.record({
     which: fc.nat(frames.length - 1),
     at: fc.double({ min: 0, max: 1, noNaN: true }),
     cut: fc.nat(20),
     put: fc.oneof(fc.constantFrom("", "-", "0", "null", '"', "}", "[", "1e999"), fc.string()),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(damage, ({ which, at, cut, put }) => {
       const text = encodeFrame(frames[which] ?? hello);
       const start = Math.floor(at * text.length);

@@ -62,9 +62,9 @@ longTest(
     });
 
     const acknowledged: number[] = [];
-    for (const [count, { node, which, does }] of fc
-      .sample(hand, { numRuns: times, seed: Number(process.env["RAFT_LAB_SEED"] ?? 15) })
-      .entries()) {
+    const seed = Number(process.env["RAFT_LAB_SEED"] ?? 15);
+    const hands = await fc.sample(hand, { numRuns: times, seed });
+    for (const [count, { node, which, does }] of hands.entries()) {
       const id = `entry-${count}`;
       const answer = new Promise<boolean>((resolve) => answers.set(id, resolve));
       cluster.act(id, { kind: "submit", node: null, command: `{"k${count}": ${count}}` });

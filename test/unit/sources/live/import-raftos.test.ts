@@ -356,9 +356,9 @@ test("logs that agree on an entry agree on the term before it (Figure 3)", async
   assert.equal(folder.problems[0]?.line, 2);
 });
 
-test("any text gives a result, never an error", () => {
+test("any text gives a result, never an error", async () => {
   const json = fc.json().map((text) => `{"term": 1, "command": ${text}}`);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({ unit: codePoint }), fc.json(), json), (text) => {
       const decoded = decodeLogLine(text);
       if (decoded.kind === "good") assert(decoded.value.term > 0);

@@ -154,7 +154,7 @@ longTest(
       adds: fc.boolean(),
       writes: fc.boolean(),
     });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       accidents,
       circumstances,
       async (chosen, { hasCrashed, adds, writes }) => {
@@ -280,7 +280,7 @@ longTest(
       spared: fc.subarray([0, 1, 2, 3, 4, 5, 6]),
       pauseMillis: fc.integer({ min: 0, max: 600 }),
     });
-    const property = fc.asyncProperty(circumstances, async (drawn) => {
+    const property = fc.property(circumstances, async (drawn) => {
       const { mishap, withSnapshot, crashed, spared, pauseMillis } = drawn;
       const { folder, lab } = await open(context, await folderOf(context));
       await lab.write('{"a": 1}');

@@ -166,7 +166,7 @@ test("the log file follows any changes of the log, however they are gathered", a
   const folder = await folderFor(t);
   const change = fc.record({ from: fc.nat(12), words: fc.nat(8), settles: fc.boolean() });
   await fc.assert(
-    fc.asyncProperty(fc.array(change, { maxLength: 25 }), async (changes) => {
+    fc.property(fc.array(change, { maxLength: 25 }), async (changes) => {
       await rm(join(folder, `${stem}.log`), { force: true });
       const { files, errors } = await openFiles(t, folder, { saved: saved("", 1) });
       let expected = emptyLog;
@@ -398,7 +398,7 @@ test("a state machine is told from all that the log never came to", async (t) =>
   const word = fc.constantFrom("1", "1a=1", "1a=2", "1b=1", "1b=2", "1c=1");
   const words = fc.array(word, { maxLength: 6 });
   await fc.assert(
-    fc.asyncProperty(words, words, async (own, other) => {
+    fc.property(words, words, async (own, other) => {
       const text = state(other.join(" "));
       const passes = [...own.keys(), own.length].some(
         (length) => state(own.slice(0, length).join(" ")) === text,
@@ -530,9 +530,9 @@ test("a write that fails while the files close is not tried again after the end"
   await assert.rejects(readFile(path), { code: "ENOENT" });
 });
 
-test("a state machine's members are found whatever their names and values are", () => {
+test("a state machine's members are found whatever their names and values are", async () => {
   const value = fc.oneof(fc.string({ unit: codePoint }), fc.integer(), fc.array(fc.string()));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.string({ unit: codePoint }), value), (object) => {
       const machine = new StateMachine();
       machine.apply(JSON.stringify(object));

@@ -33,8 +33,8 @@ function textOf(data: string): string {
   return [...snapshotLines(owner, snapshotOf(data))].join("");
 }
 
-longTest("a snapshot that was written is read again, whatever its data", () => {
-  fc.assert(
+longTest("a snapshot that was written is read again, whatever its data", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary", maxLength: 400 }), fc.nat(300), (unit, times) => {
       const data = unit.repeat(times);
       assert.deepEqual(read(textOf(data)), { kind: "snapshot", snapshot: snapshotOf(data) });
@@ -90,8 +90,8 @@ test("another node's, another cluster's and another version's are told apart", (
   assert.deepEqual(read(later), { kind: "unsupported", line: 1 });
 });
 
-test("any text gives a result, never an error", () => {
-  fc.assert(
+test("any text gives a result, never an error", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: "binary" })), (texts) => {
       const reader = new SnapshotReader(owner);
       for (const text of texts) reader.feed(text);

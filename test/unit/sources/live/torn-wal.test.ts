@@ -152,7 +152,7 @@ test("whatever records of the last write are on the disk, the node starts with w
   tryEveryChoice(history, history.ends.slice(history.synced, -1));
 });
 
-test("whatever is on the disk of a long last write, the node starts with what was synced", () => {
+test("whatever is on the disk of a long last write, the node starts with what was synced", async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1, maxLength: 6 });
   const fates = fc.array(fc.boolean(), { minLength: 1, maxLength: 20 });
   const property = fc.property(sizes, fates, fc.nat(), (drawnSizes, isLost, cut) => {
@@ -167,7 +167,7 @@ test("whatever is on the disk of a long last write, the node starts with what wa
     }
     assertCut(history, text, firstLost);
   });
-  fc.assert(property, { numRuns: caseCount(1000) });
+  await fc.assert(property, { numRuns: caseCount(1000) });
 });
 
 /** The wal after the node has started from this text and has written `size` more records. */
@@ -242,7 +242,7 @@ test("nothing but what comes after it tells damage from a write that was cut off
   assert.equal(recovered(text.slice(0, from)).tornBytes, 0);
 });
 
-test("records that have changed places are damage, even within the last write", () => {
+test("records that have changed places are damage, even within the last write", async () => {
   const lines = historyOf([1, 1, 3, 8, 1, 2, 13]).text.split("\n").slice(0, -1);
   const positions = fc.uniqueArray(fc.nat(lines.length), { minLength: 3, maxLength: 4 });
   const property = fc.property(positions, (drawnPositions) => {
@@ -254,10 +254,10 @@ test("records that have changed places are damage, even within the last write", 
         : [...lines.slice(0, a), ...second, ...between, ...first, ...lines.slice(d)];
     assertDamaged(`${exchanged.join("\n")}\n`, a + 1);
   });
-  fc.assert(property, { numRuns: caseCount(4000) });
+  await fc.assert(property, { numRuns: caseCount(4000) });
 });
 
-test("a sector that holds what stands elsewhere in the wal is damage, wherever it is", () => {
+test("a sector that holds what stands elsewhere in the wal is damage, wherever it is", async () => {
   const { text } = hundred;
   const position = fc.nat(text.length - 2 * sector);
   const property = fc.property(position, position, (one, other) => {
@@ -266,7 +266,7 @@ test("a sector that holds what stands elsewhere in the wal is damage, wherever i
     const { kind } = recoverWal(text.slice(0, to) + copy + text.slice(to + sector), owner);
     assert.equal(kind, "damaged");
   });
-  fc.assert(property, { numRuns: caseCount(2000) });
+  await fc.assert(property, { numRuns: caseCount(2000) });
 });
 
 // In a wal of an earlier version of Raft Lab, writes cannot be told apart.

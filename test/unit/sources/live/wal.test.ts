@@ -83,8 +83,8 @@ test("a log that was never truncated has no earlier one", () => {
   assert.equal(recovered(wal([voteChange(1, null), logChange(1, "1 1a")])).earlierLog, null);
 });
 
-test("records are ASCII, and any command comes back as it was", () => {
-  fc.assert(
+test("records are ASCII, and any command comes back as it was", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: codePoint }), (command) => {
       const entry = { kind: "command", term: 1, command } as const;
       const text = wal([voteChange(1, null), { vote: null, log: { from: 1, entries: [entry] } }]);
@@ -97,12 +97,12 @@ test("records are ASCII, and any command comes back as it was", () => {
   );
 });
 
-test("recovery does what the changes did, however the text is cut into pieces", () => {
+test("recovery does what the changes did, however the text is cut into pieces", async () => {
   const changes = fc.array(
     fc.record({ from: fc.nat(30), count: fc.nat(6), termStep: fc.nat(2), votes: fc.boolean() }),
     { maxLength: 20 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(changes, fc.integer({ min: 1, max: 300 }), (drawn, pieceLength) => {
       let saved: Persistent = nothingSaved;
       const batch: Change[] = [];
@@ -311,9 +311,9 @@ test("a record that would be too long to be read is not written", () => {
   assert.throws(() => encodeChanges([change], 1), /too short to fill a record/);
 });
 
-test("any text gives a result, never an error", () => {
+test("any text gives a result, never an error", async () => {
   const start = wal([voteChange(1, null), logChange(1, "1 1a")]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.string({ unit: codePoint, maxLength: 200 }),
       fc.nat(start.length),

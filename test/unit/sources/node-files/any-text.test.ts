@@ -86,9 +86,9 @@ function edited(text: string, { at, remove, put }: Edit): string {
   return text.slice(0, from) + put + text.slice(from + remove);
 }
 
-longTest("after any edits everything is as if all files had been read anew", () => {
+longTest("after any edits everything is as if all files had been read anew", async () => {
   const steps = fc.array(fc.tuple(anyName, edit), { minLength: 1, maxLength: 25 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (edits) => {
       const texts = new Map<string, string>();
       const folder = new LabFolder();
@@ -103,8 +103,8 @@ longTest("after any edits everything is as if all files had been read anew", () 
   );
 });
 
-test("in steps comes to the same as at once, and what is overtaken ends", () => {
-  fc.assert(
+test("in steps comes to the same as at once, and what is overtaken ends", async () => {
+  await fc.assert(
     fc.property(fc.dictionary(anyName, anyText), anyText, (files, last) => {
       const texts = new Map(Object.entries(files));
       const folder = new LabFolder();
@@ -124,8 +124,8 @@ test("in steps comes to the same as at once, and what is overtaken ends", () => 
   );
 });
 
-test("every problem lies within its file, is one line to read, and leads to locations that are there", () => {
-  fc.assert(
+test("every problem lies within its file, is one line to read, and leads to locations that are there", async () => {
+  await fc.assert(
     fc.property(fc.dictionary(anyName, anyText), (files) => {
       const texts = new Map(Object.entries(files));
       for (const [file, problems] of folderOf(texts).allProblems()) {
@@ -142,9 +142,9 @@ test("every problem lies within its file, is one line to read, and leads to loca
   );
 });
 
-test("an edit of a line leaves the lines around it as they are read", () => {
+test("an edit of a line leaves the lines around it as they are read", async () => {
   const entries = fc.array(fc.constantFrom(...pieces), { minLength: 3, maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(entries, fc.array(edit, { maxLength: 5 }), (all, edits) => {
       let text = all.join("");
       const folder = new LabFolder();

@@ -503,7 +503,7 @@ const words =
 
 // A failure prints its seed; `{ seed, path }` as the second argument of `fc.assert` repeats it.
 
-test("whatever the text is, it is read or told to be wrong, each problem within the text", () => {
+test("whatever the text is, it is read or told to be wrong, each problem within the text", async () => {
   const separators = fc.constantFrom(" ", " ", " ", "\n", "\r\n", "\t", "");
   const lines = fc
     .array(fc.tuple(fc.constantFrom(...words), separators), { maxLength: 60 })
@@ -513,7 +513,7 @@ test("whatever the text is, it is read or told to be wrong, each problem within 
     lines.map((each) => text(each)),
     fc.string({ unit: codePoint }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(some, (whole) => {
       const parsed = parseScenario(whole);
       if (parsed.kind === "scenario") return;

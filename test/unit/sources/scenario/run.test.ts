@@ -272,37 +272,40 @@ test("what the checks find is in the outcome, though no line expects anything ab
 
 // A failure prints its seed; `{ seed, path }` as the second argument of `fc.assert` repeats it.
 
-longTest("whatever is done to a cluster, the checks find nothing and nothing is thrown", () => {
-  const step = fc.constantFrom(
-    "run 0..400 ms",
-    "expect leader within 2 s",
-    "when leader\nsubmit 3 commands\nend",
-    "agree 1 command on 1 within 1 s",
-    "crash any up",
-    "crash up",
-    "restart any down",
-    "restart down",
-    "isolate any 2 all",
-    "isolate leader",
-    "rejoin any isolated",
-    "partition any 2 all",
-    "cut any all to any all",
-    "heal",
-    "weather reordering",
-    "weather calm",
-    "slow AppendEntries to any 2 all by 0..500 ms",
-  );
-  fc.assert(
-    fc.property(fc.array(step, { minLength: 5, maxLength: 25 }), (steps) => {
-      const parsed = parseScenario(text(["heal", ...steps].join("\n"), 5));
-      assert(parsed.kind === "scenario");
-      const { findings, failures } = runScenario(parsed.scenario);
-      assert.deepEqual(findings, []);
-      // Without a quorum, steps that wait for a leader or for agreement may fail. All other steps
-      // must succeed.
-      const others = failures.filter(({ text: what }) => !/^after \d+ ms th/.test(what));
-      assert.deepEqual(others, []);
-    }),
-    { numRuns: 60 },
-  );
-});
+longTest(
+  "whatever is done to a cluster, the checks find nothing and nothing is thrown",
+  async () => {
+    const step = fc.constantFrom(
+      "run 0..400 ms",
+      "expect leader within 2 s",
+      "when leader\nsubmit 3 commands\nend",
+      "agree 1 command on 1 within 1 s",
+      "crash any up",
+      "crash up",
+      "restart any down",
+      "restart down",
+      "isolate any 2 all",
+      "isolate leader",
+      "rejoin any isolated",
+      "partition any 2 all",
+      "cut any all to any all",
+      "heal",
+      "weather reordering",
+      "weather calm",
+      "slow AppendEntries to any 2 all by 0..500 ms",
+    );
+    await fc.assert(
+      fc.property(fc.array(step, { minLength: 5, maxLength: 25 }), (steps) => {
+        const parsed = parseScenario(text(["heal", ...steps].join("\n"), 5));
+        assert(parsed.kind === "scenario");
+        const { findings, failures } = runScenario(parsed.scenario);
+        assert.deepEqual(findings, []);
+        // Without a quorum, steps that wait for a leader or for agreement may fail. All other steps
+        // must succeed.
+        const others = failures.filter(({ text: what }) => !/^after \d+ ms th/.test(what));
+        assert.deepEqual(others, []);
+      }),
+      { numRuns: 60 },
+    );
+  },
+);

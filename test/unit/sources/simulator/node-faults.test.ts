@@ -31,10 +31,10 @@ function doneBy({ events }: Run, node: string, from: number): readonly TraceEven
   return events.filter((event) => event.node === node && event.time >= from);
 }
 
-test("a clock shows a time exactly when it says that it will, however fast it goes", () => {
+test("a clock shows a time exactly when it says that it will, however fast it goes", async () => {
   const rates = fc.integer({ min: 500, max: 2000 });
   const times = fc.integer({ min: 0, max: 1_000_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(rates, times, times, times, (rate, start, wait, ahead) => {
       let now = start;
       const clock = new NodeClock(() => now);

@@ -47,7 +47,8 @@ const onePass = passing("TestA3A", 1);
 
 test("two checks at once lose no run, and count none twice", async (context) => {
   const { open, saved, file } = await labFor(context);
-  const property = fc.asyncProperty(randomRuns, randomRuns, async (...both) => {
+  const property = fc.property(randomRuns, randomRuns, async (first, second) => {
+    const both = [first, second];
     await rm(file);
     await Promise.all(both.map(async (runs) => finish(await open(), runs)));
     const alone = checkOf(drawnTests, both.flat());

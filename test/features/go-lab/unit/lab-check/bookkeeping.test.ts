@@ -19,10 +19,12 @@ function resultsFor(runs: readonly EndedRun[], stopped: readonly string[]) {
   return { runs, stopped, result, formatted: formatLabResult(result, createTranslator({})) };
 }
 
-function always(holds: (drawn: ReturnType<typeof resultsFor>) => void): void {
+async function always(holds: (drawn: ReturnType<typeof resultsFor>) => void): Promise<void> {
   const stopped = fc.subarray(drawnTests, { maxLength: 1 });
-  const property = fc.property(randomRuns, stopped, (...drawn) => holds(resultsFor(...drawn)));
-  fc.assert(property, { seed: 72, numRuns: 300 });
+  const property = fc.property(randomRuns, stopped, (runs, names) =>
+    holds(resultsFor(runs, names)),
+  );
+  await fc.assert(property, { seed: 72, numRuns: 300 });
 }
 
 function gradedIn(runs: readonly EndedRun[], part: string): readonly EndedRun[] {
@@ -33,8 +35,8 @@ function numberIn(text: string, pattern: RegExp): number {
   return Number(pattern.exec(text)?.[1] ?? 0);
 }
 
-test("a part passes only if each test has run, and each failure is excused by a run in real time", () => {
-  always(({ runs, stopped, formatted: { sentence, parts } }) => {
+test("a part passes only if each test has run, and each failure is excused by a run in real time", async () => {
+  await always(({ runs, stopped, formatted: { sentence, parts } }) => {
     for (const { name, text, tests } of parts) {
       const said = sentence.split(". ").find((each) => each.includes(name)) ?? assert.fail(name);
       if (!/hold|pass/.test(said) && !/^(?:holds|passes)/.test(text)) continue;
@@ -53,8 +55,8 @@ test("a part passes only if each test has run, and each failure is excused by a 
   });
 });
 
-test("a part is blamed only for what a run has shown, and holds if all its tests have only passed", () => {
-  always(({ runs, stopped, formatted }) => {
+test("a part is blamed only for what a run has shown, and holds if all its tests have only passed", async () => {
+  await always(({ runs, stopped, formatted }) => {
     for (const { name, state, tests } of formatted.parts) {
       const own = gradedIn(runs, name);
       const failures = own.flatMap(({ failure }) => failure ?? []);
@@ -73,8 +75,8 @@ test("a part is blamed only for what a run has shown, and holds if all its tests
   });
 });
 
-test("a row counts the passed runs, the excused ones, and the tests that have not run", () => {
-  always(({ runs, formatted }) => {
+test("a row counts the passed runs, the excused ones, and the tests that have not run", async () => {
+  await always(({ runs, formatted }) => {
     for (const { name, state, text, tests } of formatted.parts) {
       const own = gradedIn(runs, name);
       const untried = tests.length - new Set(own.map((run) => run.test)).size;
@@ -87,8 +89,8 @@ test("a row counts the passed runs, the excused ones, and the tests that have no
   });
 });
 
-test("the runs add up", () => {
-  always(({ runs, result, formatted }) => {
+test("the runs add up", async () => {
+  await always(({ runs, result, formatted }) => {
     const [, total = "0", shares = ""] =
       /tester checked (\d+) runs?: ([^.]*)/.exec(formatted.limits.join(" ")) ?? [];
     const sum = [...shares.matchAll(/\d+/g)].reduce((all, [share]) => all + Number(share), 0);
@@ -99,8 +101,8 @@ test("the runs add up", () => {
   });
 });
 
-test("each rule that could not be checked is named", () => {
-  always(({ runs, formatted }) => {
+test("each rule that could not be checked is named", async () => {
+  await always(({ runs, formatted }) => {
     const limits = formatted.limits.join(" ");
     const gaps = runs.filter(({ isJudged }) => isJudged).flatMap(({ unjudged = [] }) => unjudged);
     for (const rule of gaps.flatMap(({ rules }) => rules)) assert(limits.includes(rule));
@@ -109,8 +111,8 @@ test("each rule that could not be checked is named", () => {
   });
 });
 
-test("no all-clear is given after a failure without an excuse", () => {
-  always(({ runs, stopped, result, formatted }) => {
+test("no all-clear is given after a failure without an excuse", async () => {
+  await always(({ runs, stopped, result, formatted }) => {
     if (stopped.length === 0 && !runs.some(({ failure }) => failure?.isDoubtful === false)) return;
     assert(!isLabPassing(result));
     assert.doesNotMatch(formatted.sentence, /No bug/);

@@ -101,7 +101,7 @@ const randomShortRun = fc.oneof(
     .map((about) => failedShortRun(...about)),
 );
 
-longTest("no order of results removes a proven failure, and the counts add up", () => {
+longTest("no order of results removes a proven failure, and the counts add up", async () => {
   const results = fc
     .tuple(randomRuns, fc.array(randomShortRun, { maxLength: 20, size: "max" }))
     .chain((both) => {
@@ -135,7 +135,7 @@ longTest("no order of results removes a proven failure, and the counts add up", 
       assert(bugs.every(({ shown, runs }) => shown <= runs));
     }
   });
-  fc.assert(property, { seed: 82, numRuns: 100 });
+  await fc.assert(property, { seed: 82, numRuns: 100 });
 });
 
 test("short tests that do not fit say so, and report no bug", () => {

@@ -21,7 +21,7 @@ function hashOf(text: string): number | undefined {
     : undefined;
 }
 
-longTest("it reads exactly what JSON.parse reads, and NaN and Infinity", () => {
+longTest("it reads exactly what JSON.parse reads, and NaN and Infinity", async () => {
   const pieces = fc.constantFrom(
     ...Array.from('[]{}",:\\ \n\t0-1.eE+u/'),
     "true",
@@ -32,7 +32,7 @@ longTest("it reads exactly what JSON.parse reads, and NaN and Infinity", () => {
     "\u00a0",
   );
   const almost = fc.array(pieces, { maxLength: 12 }).map((found) => found.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({ unit: codePoint }), almost, fc.json()), (text) => {
       assert.equal(hashOf(text) !== undefined, isJson(text), text);
     }),
@@ -44,9 +44,9 @@ longTest("it reads exactly what JSON.parse reads, and NaN and Infinity", () => {
   }
 });
 
-test("values have the same hash exactly if Python writes them the same, but for 1.0 and 1", () => {
+test("values have the same hash exactly if Python writes them the same, but for 1.0 and 1", async () => {
   const small = fc.jsonValue({ maxDepth: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(small, small, (one, other) => {
       const [first, second] = [JSON.stringify(one), JSON.stringify(other)];
       assert.equal(hashOf(first) === hashOf(second), canonical(one) === canonical(other));
@@ -55,8 +55,8 @@ test("values have the same hash exactly if Python writes them the same, but for 
   );
 });
 
-test("white space, escapes and the order of keys make no difference", () => {
-  fc.assert(
+test("white space, escapes and the order of keys make no difference", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ stringUnit: codePoint }), fc.nat(3), (value, indent) => {
       const text = JSON.stringify(value);
       assert.equal(hashOf(JSON.stringify(value, undefined, indent)), hashOf(text));

@@ -58,12 +58,16 @@ const reservedBytes = 30_000_000;
 /** The user reads the limit, so it is a round number. */
 const step = 10_000;
 
-/**
- * The heap's size includes the space for new objects, which holds no line for long. It has 48 MB in Node 20 and 22,
- * and 192 MB in Node 24, whose V8 has version 13.
- */
+/** The megabytes for new objects, from this version of V8 on. Node 26 has V8 14.6, and Node 24 has 13.6. */
+const newSpaces = [
+  { since: 14.6, megabytes: 96 },
+  { since: 13, megabytes: 192 },
+];
+
+/** The heap's size includes the space for new objects, which holds no line for long. Up to Node 23, it has 48 MB. */
 export function linesThatFit(heapBytes: number, v8Version: string): number {
-  const newSpaceBytes = (Number.parseInt(v8Version, 10) < 13 ? 48 : 192) * 1024 * 1024;
+  const newSpace = newSpaces.find(({ since }) => Number.parseFloat(v8Version) >= since);
+  const newSpaceBytes = (newSpace?.megabytes ?? 48) * 1024 * 1024;
   const lines = (heapBytes - newSpaceBytes - reservedBytes) / bytesForLine;
   return Math.max(1, Math.floor(lines / step)) * step;
 }

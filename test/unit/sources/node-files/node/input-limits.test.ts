@@ -26,6 +26,8 @@ function assertInManual(text: string): void {
 const heaps = [
   { node: 20, v8: "11.3", large: 4_345_298_944, small: 587_202_560 },
   { node: 24, v8: "13.6", large: 4_496_293_888, small: 738_197_504 },
+  { node: 25, v8: "14.1", large: 4_496_293_888, small: 738_197_504 },
+  { node: 26, v8: "14.6", large: 4_395_630_592, small: 637_534_208 },
 ];
 
 for (const { node, v8, large, small } of heaps) {

@@ -26,7 +26,7 @@ export function measureSlices(): () => number {
 
 declare global {
   namespace NodeJS {
-    /** The benchmarks run in Node 24, but our types are those of the oldest Node that we support. */
+    /** The benchmarks run in Node 26, but our types are those of the oldest Node that we support. */
     interface Process {
       threadCpuUsage(): CpuUsage;
     }

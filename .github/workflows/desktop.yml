@@ -39,7 +39,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --ignore-scripts
       - run: node build.ts --tests
       - name: The main path, of which nothing is skipped

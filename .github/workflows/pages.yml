@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --ignore-scripts
       - run: node tools/build/page.ts
       - name: Put the page at the site's address, and under its own name

@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - name: Check the tag, and take the release notes from the changelog
         run: |
           version=$(node --print 'require("./package.json").version')
@@ -96,7 +96,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --ignore-scripts
       - uses: actions/download-artifact@v7
         with:
@@ -121,7 +121,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm install --ignore-scripts ovsx@1.5.0
       - uses: actions/download-artifact@v7
         with:

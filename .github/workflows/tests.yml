@@ -26,8 +26,8 @@ jobs:
       fail-fast: false
       matrix:
         system: [ubuntu-latest, macos-latest, windows-latest]
-        # With Node 20 the tests fetch a newer one; with 24 they use the user's own.
-        node: [20, 24]
+        # With Node 20 the tests fetch a newer one; with 26 they use the user's own.
+        node: [20, 26]
     runs-on: ${{ matrix.system }}
     continue-on-error: ${{ inputs.only-linux-blocks == true && matrix.system != 'ubuntu-latest' }}
     timeout-minutes: 25
@@ -60,7 +60,7 @@ jobs:
     timeout-minutes: ${{ matrix.set == 'all-vscode' && 40 || 25 }}
     # .ci/run installs Debian's packages. Without --init, a process that a test has killed stays a zombie.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v6

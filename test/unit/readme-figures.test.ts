@@ -37,7 +37,7 @@ const ties: readonly Tie[] = [
 const unmeasured = [
   "MIT 6.5840",
   "127.0.0.1",
-  "20.11 or newer",
+  "26 or newer",
   "x=1",
   "x=2",
   "node2.log",

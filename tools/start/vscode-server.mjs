@@ -9,7 +9,6 @@ import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { nodeForTools } from "../setup/bootstrap.mjs";
 import { cachedFolder, deleteArchive, unpack } from "../setup/downloads.mjs";
 import { installedNode, installNode } from "../setup/node-package.mjs";
 import { cleanEnvironment, npm, runQuietly } from "../setup/npm.mjs";
@@ -17,17 +16,18 @@ import { cleanEnvironment, npm, runQuietly } from "../setup/npm.mjs";
 /**
  * The versions of VS Code that we run in: the newest, and the oldest that the extension supports.
  *
- * `node`: the oldest VS Code runs on the Node that its desktop has; the newest on the Node of our tools.
+ * `node`: each runs on the major version of Node that its desktop has.
  *
  * `takesDriver`: in versions after 1.100, a page can load an extension under development only if
  * the server was started with --enable-smoke-test-driver.
  */
 const releases = {
+  // 4.151.0 pins its packages only for pnpm, and `fetchServer` installs with npm.
   newest: {
     codeServer: "4.139.1",
     integrity:
       "sha512-fUYvJVdz4ZoVJfakGiGWXFMpF8K1ObsrpGvX17ZxNpKOzdNHs7lANT670JTr4ZhA8DnWqyvvmFG/d3HV9Yy6ew==",
-    node: undefined,
+    node: "24.18.1",
     takesDriver: true,
   },
   "1.100": {
@@ -106,7 +106,7 @@ export async function prepareServer(version) {
     (folder) => fetchServer(release, folder),
   );
   return {
-    node: await (node === undefined ? nodeForTools() : prepareNode(node)),
+    node: await prepareNode(node),
     main: join(server, "lib", "vscode", "out", "server-main.js"),
   };
 }

@@ -27,7 +27,7 @@ const testsByCause = {
     "an expression that is made of something else is told of",
     "all kinds of places that have regular expressions of ours are looked at",
   ],
-  "our scripts need Node 24, which Wine 8 cannot run": [
+  "our scripts need Node 26, which Wine 8 cannot run": [
     "a long test runs or is counted as skipped, and never vanishes",
     "a missing program fails its stage, and the summary says how to install it",
     "stages that are left out on request are counted in the last line",

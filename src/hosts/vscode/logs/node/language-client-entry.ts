@@ -60,6 +60,8 @@ export async function startLanguageServer({
 }: ServerOptions): Promise<LanguageServer> {
   const module = extension.asAbsolutePath(join("dist", "language-server.cjs"));
   const run = { module, transport: TransportKind.ipc };
+  /** The logs whose language the user has not chosen. The server must learn that before it opens them. */
+  const detected = new Set<string>();
   const client: LanguageClient = new LanguageClient(
     "raftLab",
     "Raft Lab",
@@ -76,16 +78,20 @@ export async function startLanguageServer({
       }),
       middleware: {
         async didOpen(document, next) {
-          if (detection.isDetected(document)) {
-            // A server that has crashed gets all documents again when it has restarted.
-            client
-              .sendNotification(detectedLogNotification, { uri: document.uri.toString() })
-              .catch(() => {});
-          }
           const look = firstLook(document);
           if (look !== null) await requestFirstLook(client, look);
+          else if (detection.isDetected(document)) detected.add(document.uri.toString());
           if (look === null || !document.isClosed) return next(document);
           await requestFirstLook(client, { ...look, text: null });
+        },
+        // `didOpen` overtakes other notifications inside the client. Only here is their order final.
+        sendNotification(type, next, parameters) {
+          // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- it is the connection's own method
+          const send = next as (method: string, parameters: unknown) => Promise<void>;
+          // A server that has crashed gets all documents again when it has restarted.
+          for (const uri of detected) send(detectedLogNotification, { uri }).catch(() => {});
+          detected.clear();
+          return next(type, parameters);
         },
         async didChange(event, next) {
           await next(event);

@@ -245,7 +245,8 @@ function registerRequestHandlers(
     return print && { uri: pathToFileURL(print.path).href, range: wholeLine(print.line) };
   };
   connection.onDefinition(({ textDocument: { uri }, position }, token) =>
-    withDocument(uri, token, ({ lab, file, uriOf }) => {
+    withDocument(uri, token, async ({ lab, file, uriOf }) => {
+      await lab.readyWithNodeFiles();
       const location = lab.folder.sameEntry(file, position);
       return location === null ? printAt(uri, position.line) : toLocation(location, uriOf);
     }),
@@ -254,9 +255,10 @@ function registerRequestHandlers(
     withDocument(uri, token, () => printAt(uri, position.line)),
   );
   connection.onReferences(({ textDocument: { uri }, position }, token) =>
-    withDocument(uri, token, ({ lab, file, uriOf }) =>
-      lab.folder.allLocations(file, position).map((location) => toLocation(location, uriOf)),
-    ),
+    withDocument(uri, token, async ({ lab, file, uriOf }) => {
+      await lab.readyWithNodeFiles();
+      return lab.folder.allLocations(file, position).map((location) => toLocation(location, uriOf));
+    }),
   );
   const { semanticTokens } = connection.languages;
   semanticTokens.on(async ({ textDocument: { uri } }, token) => {

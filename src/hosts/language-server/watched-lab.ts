@@ -234,6 +234,12 @@ export class WatchedLab {
     await this.ready();
   }
 
+  /** Like `ready`, but also waits for the closed node files of a folder that has just been opened. */
+  async readyWithNodeFiles(): Promise<void> {
+    await (this.#isListed ? this.#reading : this.#readChanged());
+    await this.ready();
+  }
+
   /** Resolves when the files that are being read have all been read. */
   get reading(): Promise<void> {
     return this.#reading;

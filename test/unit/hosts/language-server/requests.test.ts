@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type {
   DocumentSymbol,
@@ -8,9 +10,10 @@ import type {
   MarkupContent,
   SemanticTokens,
 } from "vscode-languageserver";
-import { log, TestEditor } from "./test-editor.ts";
+import { folderFor } from "../../sources/live/folders.ts";
+import { log, TestEditor, uriOf } from "./test-editor.ts";
 
-// Tests documents of a folder that is not on a disk: only the open documents exist.
+// Most tests use a folder that is not on a disk: only the open documents exist.
 const folder = "vscode-vfs://lab";
 const uris = [1, 2, 3].map((node) => `${folder}/127.0.0.1_800${node}.log`);
 
@@ -96,6 +99,21 @@ test("the definition of an entry is the same entry at the next node, its referen
   });
   assert.deepEqual(all.map((each) => each.uri).toSorted(), [uri, other].toSorted());
 });
+
+for (const request of ["definition", "references"]) {
+  test(`right after a log is opened, the request for ${request} finds the closed log beside it`, async (t) => {
+    const [editor, path] = [await TestEditor.open(t), await folderFor(t)];
+    const [first, second] = [join(path, "127.0.0.1_8001.log"), join(path, "127.0.0.1_8002.log")];
+    await Promise.all([writeFile(first, good), writeFile(second, good)]);
+    await editor.show(uriOf(first), good);
+    const found = await editor.ask<Location | Location[] | null>(
+      `textDocument/${request}`,
+      uriOf(first),
+      { ...at(1), context: { includeDeclaration: true } },
+    );
+    assert.equal([found].flat().at(-1)?.uri, uriOf(second));
+  });
+}
 
 test("tokens of some lines are those of the whole file there", async (t) => {
   const text = good.repeat(1) + log("3:y=1 3:y=2 3:y=3");

@@ -25,6 +25,7 @@ const testsByCause = {
     "the watch builds each saved change, and F5 sees a mistake until it is corrected",
     "of the source every regular expression is taken, and nothing else that has slashes",
     "an expression that is made of something else is told of",
+    "a project without files is no reason to be content",
     "all kinds of places that have regular expressions of ours are looked at",
   ],
   "our scripts need Node 26, which Wine 8 cannot run": [

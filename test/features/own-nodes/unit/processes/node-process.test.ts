@@ -31,9 +31,9 @@ test("a program gets its words as they are, and its environment without the watc
     console.log(JSON.stringify([process.argv.slice(1), A, PYTHONUNBUFFERED, ELECTRON_RUN_AS_NODE]))`;
   const { node, lines } = start({ ...script(code, "a b", "$HOME;*"), environment: { A: "é" } });
   const { kind, sentence } = await node.ended;
-  assert.deepEqual(JSON.parse(lines.join()), [["a b", "$HOME;*"], "é", "1", null]);
-  assert.equal(kind, "exited");
   assert.match(sentence, /exit code 0\. A node must keep running/);
+  assert.equal(kind, "exited");
+  assert.deepEqual(JSON.parse(lines.join()), [["a b", "$HOME;*"], "é", "1", null]);
 });
 
 test("a program that asks a question gets its answer", async () => {

@@ -1,10 +1,18 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import Mocha from "mocha";
+import type MochaClass from "mocha";
+import { Mocha } from "mocha";
 import { commands } from "vscode";
 import { retriedTests, retriesOf } from "../runner/retried-tests.mjs";
 import type { SuiteResults } from "../support/results.ts";
 import { reportSecondTry } from "../support/second-try.ts";
+
+declare global {
+  namespace Mocha {
+    /** The types lack this export. On Node 20, the default export of our bundle's `require` is not the class. */
+    const Mocha: typeof MochaClass;
+  }
+}
 
 /**
  * VS Code calls this in its extension host. It runs the test files in this folder that RAFT_LAB_FILES names,

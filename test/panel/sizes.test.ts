@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { repeatedTestOptions, runsFewerCases } from "../support/case-count.ts";
-import { openSample, savedPageState } from "../support/sample-pictures.ts";
+import { openSample, SampleCluster, savedPageState } from "../support/sample-pictures.ts";
 import { showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -69,6 +69,41 @@ test("in a window of 1093 × 614 with Chat and the node output open, every node 
   await page.locator(".player-tools button").first().focus();
   await page.keyboard.press("Shift+Tab");
   assert(await isTimelineInSight(), "with the focus");
+  await server.release(page);
+});
+
+test("in the lowest picture, each node holds its sign above its name, and its term below", async () => {
+  const cluster = new SampleCluster(3, 7);
+  cluster.elect();
+  cluster.act({ kind: "crash", node: cluster.follower(0) });
+  cluster.run(100);
+  const { page, post } = await server.open({ theme: "dark", width: 385, height: 253 });
+  await post(cluster.pause().update());
+  assert.deepEqual(await hiddenIn(page, "mark"), []);
+  for (const look of [".is-leader", ".is-down"]) {
+    const node = page.locator(`.ring .node${look}`);
+    assert.equal(await node.locator(".node-term").textContent(), "t1", look);
+    const edges = await node.evaluate((element) => {
+      const part = (name: string) => element.querySelector(`.node-${name}`);
+      const box = (name: string) => part(name)?.getBoundingClientRect() ?? new DOMRect();
+      const baseline = (name: string) =>
+        box("outline").y + box("outline").height / 2 + Number(part(name)?.getAttribute("y"));
+      const letterHeight = 8;
+      const texts = ["name", "term"].flatMap((name) => [
+        baseline(name) - letterHeight,
+        baseline(name),
+      ]);
+      return [
+        box("outline").top,
+        box("mark").top,
+        box("mark").bottom,
+        ...texts,
+        box("outline").bottom,
+      ];
+    });
+    const gaps = edges.slice(1).map((edge, at) => edge - (edges[at] ?? edge));
+    assert(Math.min(...gaps) >= 1, `${look}: ${gaps.join(", ")}`);
+  }
   await server.release(page);
 });
 

@@ -89,8 +89,9 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
   );
 }
 
-/** A node with a smaller radius shows only its name and its term, without signs. */
-const minLargeRadius = 22;
+/** In a node with a smaller radius, the term has its short form, and stands closer to the name. */
+const minRoomyRadius = 22;
+const minRadiusForTerm = 17;
 /** A name with a smaller font size, in pixels, could not be read. */
 const minNameSize = 11;
 
@@ -204,8 +205,8 @@ export class NodeMark {
     setAttributes(this.#hangMark, { d: hangs ? around.d : "" });
     setAttributes(this.#halo, { d: roleOutline(look, radius, distance + 3).d });
     this.#blame.draw(blame, 0.8 * radius + 2, -0.8 * radius - 2);
-    if (radius < minLargeRadius) this.#drawSmall(node, context, mark);
-    else this.#drawLarge(node, context, mark);
+    if (radius < minRadiusForTerm) this.#drawNameOnly(node, context, mark);
+    else this.#drawWithTerm(node, context, mark);
     // If the nodes have text beside them, there is also room for the votes around them.
     if (kind === "full") {
       this.#drawBallots(node, at, context);
@@ -278,36 +279,36 @@ export class NodeMark {
     setText(this.#title, title ?? "");
   }
 
-  #drawLarge(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
+  /** The sign of a leader or of a crashed node stands inside the outline, where no border or text can touch it. */
+  #drawWithTerm(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
     const { radius } = context.layout;
     const nameSize = Math.max(minNameSize, Math.min(16, radius * 0.42));
     const size = Math.max(minNameSize, Math.min(13, radius * 0.35));
-    const scale = (radius / 29) * (mark === crown ? 1.25 : 1);
-    const transform = `translate(0 ${-radius * 0.53}) scale(${scale})`;
+    // The letters get no smaller in a tight node, so its sign keeps its size and its distance from them.
+    const signRadius = Math.max(radius, 19);
+    const scale = (signRadius / 29) * (mark === crown ? 1.25 : 1);
+    const transform = `translate(0 ${-signRadius * 0.53}) scale(${scale})`;
     setAttributes(this.#mark, { d: mark ?? "", class: "node-mark", transform });
     // A crown or a cross above the texts pushes them down.
     const nameLine = this.#drawName(node, context, nameSize, mark === null ? -1 : radius * 0.17);
     const term = context.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
-    const y = nameLine + 1.15 * size;
-    const fits = y <= textReach(shapeOf(node), radius, textWidth(term, `${size}px`));
+    const isTight = radius < minRoomyRadius;
+    const y = nameLine + (isTight ? (mark === null ? 11.5 : 10) : 1.15 * size);
+    const fits = !isTight && y <= textReach(shapeOf(node), radius, textWidth(term, `${size}px`));
     setText(this.#term, fits ? term : shortTermOf(node));
     setAttributes(this.#term, { y });
     setTextSize(this.#term, size);
   }
 
-  /** A small leader wears its crown on top, because inside the crown would cover its name. */
-  #drawSmall(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
-    const { layout } = context;
-    const hasTerm = layout.radius > 16;
-    const nameLine = this.#drawName(node, context, minNameSize, hasTerm ? -1 : 4);
-    setTextSize(this.#term, minNameSize);
+  /** The smallest leader wears its crown on top, because inside the crown would cover its name. */
+  #drawNameOnly(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
+    this.#drawName(node, context, minNameSize, 4);
     setAttributes(this.#mark, {
       d: mark === crown ? crown : "",
       class: "node-mark is-on-top",
-      transform: `translate(0 ${-layout.radius * 0.9 - 5})`,
+      transform: `translate(0 ${-context.layout.radius * 0.9 - 5})`,
     });
-    setText(this.#term, hasTerm ? (node.life === "running" ? shortTermOf(node) : "✕") : "");
-    setAttributes(this.#term, { y: nameLine + 11.5 });
+    setText(this.#term, "");
   }
 
   /** Returns the name's baseline. It lies below `line` if the shape is too narrow there. */

@@ -90,6 +90,7 @@ export class WatchedLab {
   readonly #watcher: FolderWatcher | undefined;
   /** The end of the queue of reads. It never rejects, so a failed read does not stop later ones. */
   #reading = Promise.resolve();
+  #firstReading: Promise<void> | undefined;
   #isClosed = false;
 
   constructor(
@@ -234,9 +235,9 @@ export class WatchedLab {
     await this.ready();
   }
 
-  /** Like `ready`, but also waits for the closed node files of a folder that has just been opened. */
+  /** Like `ready`, but also waits until the closed node files have been read once. Later reads may be slow. */
   async readyWithNodeFiles(): Promise<void> {
-    await (this.#isListed ? this.#reading : this.#readChanged());
+    await (this.#firstReading ?? this.#readChanged());
     await this.ready();
   }
 
@@ -325,6 +326,7 @@ export class WatchedLab {
       if (wals !== undefined && this.folder.setWals(wals)) this.#checker.noteChange();
     });
     this.#reading = reading.catch(() => {});
+    this.#firstReading ??= this.#reading;
     return reading;
   }
 

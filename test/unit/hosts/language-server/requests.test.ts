@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -10,6 +11,8 @@ import type {
   MarkupContent,
   SemanticTokens,
 } from "vscode-languageserver";
+import { FileScanner } from "../../../../src/hosts/language-server/file-scanner.ts";
+import { until } from "../../../support/until.ts";
 import { folderFor } from "../../sources/live/folders.ts";
 import { log, TestEditor, uriOf } from "./test-editor.ts";
 
@@ -100,18 +103,59 @@ test("the definition of an entry is the same entry at the next node, its referen
   assert.deepEqual(all.map((each) => each.uri).toSorted(), [uri, other].toSorted());
 });
 
+/** Lets each read of a folder wait, as a slow disk does. */
+function holdReads(t: TestContext) {
+  const disk = new EventEmitter();
+  const released = once(disk, "release");
+  const { mock } = t.mock.method(FileScanner.prototype, "scan", async () => void (await released));
+  return { begun: () => until("a read", () => mock.calls[0]), release: () => disk.emit("release") };
+}
+
 for (const request of ["definition", "references"]) {
-  test(`right after a log is opened, the request for ${request} finds the closed log beside it`, async (t) => {
+  /** Opens one of two logs. Returns a function that asks for the same entry. The other log takes long to check. */
+  const openFirstOfTwo = async (t: TestContext) => {
     const [editor, path] = [await TestEditor.open(t), await folderFor(t)];
     const [first, second] = [join(path, "127.0.0.1_8001.log"), join(path, "127.0.0.1_8002.log")];
-    await Promise.all([writeFile(first, good), writeFile(second, good)]);
+    const long = good + log("2:z=1").repeat(20_000);
+    await Promise.all([writeFile(first, good), writeFile(second, long)]);
     await editor.show(uriOf(first), good);
-    const found = await editor.ask<Location | Location[] | null>(
-      `textDocument/${request}`,
-      uriOf(first),
-      { ...at(1), context: { includeDeclaration: true } },
-    );
-    assert.equal([found].flat().at(-1)?.uri, uriOf(second));
+    const ask = async () => {
+      const found = await editor.ask<Location | Location[] | null>(
+        `textDocument/${request}`,
+        uriOf(first),
+        { ...at(1), context: { includeDeclaration: true } },
+      );
+      return [found].flat().at(-1)?.uri;
+    };
+    return { editor, ask, first: uriOf(first), second: uriOf(second) };
+  };
+
+  test(`right after a log is opened, the request for ${request} finds the closed log beside it`, async (t) => {
+    const { ask, second } = await openFirstOfTwo(t);
+    assert.equal(await ask(), second);
+  });
+
+  test(`the request for ${request} waits for the first read of its folder`, async (t) => {
+    const reads = holdReads(t);
+    const { editor, ask, first, second } = await openFirstOfTwo(t);
+    await reads.begun();
+    const answer = ask();
+    // The server takes the requests in their order.
+    await editor.ask("textDocument/documentSymbol", first).finally(reads.release);
+    assert.equal(await answer, second);
+  });
+
+  test(`the request for ${request} waits for no later read`, async (t) => {
+    const { editor, ask, second } = await openFirstOfTwo(t);
+    await ask();
+    const reads = holdReads(t);
+    await editor.changedOnDisk(second);
+    await reads.begun();
+    const answers: unknown[] = [];
+    const answered = ask().then((found) => answers.push(found));
+    await until("the answer", () => answers[0]).finally(reads.release);
+    await answered;
+    assert.deepEqual(answers, [second]);
   });
 }
 

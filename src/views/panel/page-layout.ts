@@ -2,7 +2,7 @@ import { logTableDimensions, logTableHeight, type RowSize } from "./log-table/di
 import { maxLabelledNodes } from "./cluster/node-status.ts";
 import { maxNodesInLowRing, maxNodesInRing, minRingHeight } from "./ring/ring-layout.ts";
 import { timelineDimensions, type TimelineForm } from "./timeline/view/dimensions.ts";
-import { legendHeight, minPictureHeight, playerRowHeight } from "./drawing/sizes.ts";
+import { breakpoints, legendHeight, minPictureHeight, playerRowHeight } from "./drawing/sizes.ts";
 
 /**
  * Where the bands below the headline and the actions stand. This depends on the size of the panel, the number of
@@ -83,8 +83,6 @@ export type RunKind =
 
 /** Below this width the log table is drawn small. */
 export const narrowBreakpoint = 520;
-/** From this width on, the actions have one row, and so has the player. A laptop at 200 % is just wider. */
-export const oneRowBreakpoint = 620;
 
 /** From the first width on, a low page has its logs beside the picture. From the second width on, every page has. */
 const [minBesideWidth, besideWidth] = [580, 1000];
@@ -338,7 +336,7 @@ function tableHeightOf({ nodes, showsDetails, kind }: PageLayoutOptions, rowSize
 }
 
 function isPlayerInOneRow({ width }: PageLayoutOptions, timeline: TimelineForm): boolean {
-  return timeline === "slim" && width >= oneRowBreakpoint;
+  return timeline === "slim" && width >= breakpoints.oneRow;
 }
 
 /** The height between the actions and the player. */

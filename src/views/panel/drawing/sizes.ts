@@ -40,6 +40,19 @@ export const clientGap = 16;
 export const maxTargetNameWidth = 110;
 export const maxRunChipWidth = 130;
 
+/**
+ * The widths of the page at which its bands change. A container query cannot read a variable, so it names the width
+ * in a comment, and `UPDATE=1 npm run check` writes the number.
+ */
+export const breakpoints = {
+  /** From this width on, the actions have one row, and so has the player. A laptop at 200 % is just wider. */
+  oneRow: 620,
+  /** Below this width, the buttons have the tight sizes. */
+  tight: 420,
+  /** Below this width, Return to Live is an icon, and Details is in the menu. */
+  tiny: 300,
+};
+
 /** The numbers that are not pixels. */
 export const unitless = {
   boldWeight: 600,

@@ -4,10 +4,10 @@ import {
   type ButtonGroup,
   type PanelPicture,
 } from "../protocol/protocol.ts";
-import { oneRowBreakpoint } from "../page-layout.ts";
 import type { Tool, Tools } from "./toolbar-tools.ts";
 import {
   bandPadding,
+  breakpoints,
   buttonPadding,
   clientGap,
   iconButtonWidth,
@@ -64,8 +64,7 @@ const liveWidth = playerEndWidth + tightToolGap;
 /** The room around a label: the padding, the two borders, and the gap after the button. */
 const labelRoom = 2 * buttonPadding + 2 + toolGap;
 const tightLabelRoom = 2 * tightButtonPadding + 2 + tightToolGap;
-/** Below this width, Return to Live is an icon, and Details is in the menu. The word "paused" needs the second. */
-export const tinyWidth = 300;
+/** In a tiny panel, the word "paused" needs this width. */
 const stateWidth = tinyPlayerEndWidth + tightToolGap;
 /** The timeline keeps this much of the player's row. The clock takes the place of a timeline that stands above. */
 const minTimelineWidth = 220;
@@ -94,7 +93,7 @@ export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout 
   const clientWidth =
     Math.max(minClientWidth, Math.min(maxClientWidth, (unitless.clientPercent / 100) * width)) +
     clientGap;
-  const besideClient = width >= oneRowBreakpoint && client.length > 0 ? clientWidth : 0;
+  const besideClient = width >= breakpoints.oneRow && client.length > 0 ? clientWidth : 0;
   const room = width - pagePadding - besideClient - takenWidth;
   const restart = restartBeside(tools, room, space);
   const free = restart.reduce((left, { label = "" }) => left - buttonWidth(label, space), room);
@@ -170,8 +169,8 @@ function actionsThatFit(
 
 function widthBesidePlayerTools(space: ToolbarSpace): number {
   const { width, branch } = space;
-  if (width >= oneRowBreakpoint) return liveWidth + minTimelineWidth;
-  if (branch === undefined) return width < tinyWidth ? stateWidth : liveWidth;
+  if (width >= breakpoints.oneRow) return liveWidth + minTimelineWidth;
+  if (branch === undefined) return width < breakpoints.tiny ? stateWidth : liveWidth;
   if (branch.wayBack === undefined) return liveWidth;
   if (width >= branchBreakpoints.tight) return liveWidth + buttonWidth(branch.wayBack, space);
   return branchStateWidth + (width < branchBreakpoints.backIcon ? iconWidth : tightBackWidth);
@@ -188,7 +187,7 @@ export function buttonWidth(
 ): number {
   return label === ""
     ? iconWidth
-    : Math.ceil(textWidth(label)) + (width < 420 ? tightLabelRoom : labelRoom);
+    : Math.ceil(textWidth(label)) + (width < breakpoints.tight ? tightLabelRoom : labelRoom);
 }
 
 function thatFit(tools: readonly Tool[], room: number, space: ToolbarSpace): readonly Tool[] {

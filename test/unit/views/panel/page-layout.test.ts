@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { breakpoints } from "../../../../src/views/panel/drawing/sizes.ts";
 import {
   logTableDimensions,
   logTableHeight,
 } from "../../../../src/views/panel/log-table/dimensions.ts";
 import {
   computePageLayout,
-  oneRowBreakpoint,
   type PageLayoutOptions,
 } from "../../../../src/views/panel/page-layout.ts";
 
@@ -18,7 +18,7 @@ function layoutOf(
   height: number,
   more: Partial<PageLayoutOptions> = {},
 ) {
-  const headHeight = width < oneRowBreakpoint ? 138 : 92;
+  const headHeight = width < breakpoints.oneRow ? 138 : 92;
   const plain = {
     showsDetails: false,
     isStoryRaised: false,

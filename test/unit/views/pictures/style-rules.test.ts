@@ -15,7 +15,7 @@ import { themeVariables } from "../../../panel/themes.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 const file = join(root, "src/views/pictures/style-rules.ts");
-const { unitless, ...pixels } = sizes;
+const { unitless, breakpoints, ...pixels } = sizes;
 const variableOf = (name: string) => `--${name.replaceAll(/[A-Z]/g, "-$&").toLowerCase()}`;
 const sizeVariables = new Map([
   ...Object.entries(pixels).map(([name, size]) => [variableOf(name), `${size}px`] as const),
@@ -107,6 +107,25 @@ test("the style sheets have the sizes with which the layouts compute", () => {
   const wanted = `/* Written from src/views/panel/drawing/sizes.ts by UPDATE=1 npm run check. */\n:root {\n${lines.join("")}}\n`;
   if (process.env["UPDATE"] === "1") writeFileSync(join(root, "media/panel/sizes.css"), wanted);
   assert.equal(source("panel/sizes.css"), wanted, "UPDATE=1 npm run check writes it again");
+});
+
+test("the container queries have the widths at which the layouts change", () => {
+  const widths = new Map(Object.entries(breakpoints));
+  const unused = new Set(widths.keys());
+  for (const path of paths) {
+    const wanted = source(path).replaceAll(
+      /\((min|max)-width: \d+px \/\* (\w+) \*\/\)/g,
+      (_, bound: string, name: string) => {
+        const width = widths.get(name) ?? assert.fail(`${path}: sizes.ts has no width ${name}`);
+        unused.delete(name);
+        return `(${bound}-width: ${bound === "min" ? width : width - 1}px /* ${name} */)`;
+      },
+    );
+    if (process.env["UPDATE"] === "1" && wanted !== source(path))
+      writeFileSync(join(root, "media", path), wanted);
+    assert.equal(source(path), wanted, "UPDATE=1 npm run check writes them again");
+  }
+  assert.deepEqual([...unused], []);
 });
 
 test("the style sheets use each size, and define none a second time", () => {

@@ -2,7 +2,8 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import { isRunInProgress, type PanelPicture } from "../../protocol/protocol.ts";
-import { branchBreakpoints, isBranchShown, tinyWidth } from "../toolbar-layout.ts";
+import { breakpoints } from "../../drawing/sizes.ts";
+import { branchBreakpoints, isBranchShown } from "../toolbar-layout.ts";
 import type { Tool } from "../toolbar-tools.ts";
 import { toolButton, toolIcon } from "./tool-button.ts";
 
@@ -28,7 +29,7 @@ export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): Tem
   </span>`;
   if (!isBranch) {
     const button =
-      goLive && toolButton({ ...goLive, label: width < tinyWidth ? "" : goLive.title }, run);
+      goLive && toolButton({ ...goLive, label: width < breakpoints.tiny ? "" : goLive.title }, run);
     return html`<span class="player-end"
       >${button ?? (isRunInProgress(source) ? state : nothing)}</span
     >`;

@@ -2,7 +2,7 @@ import { html as template, nothing, render, type TemplateResult } from "lit";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { nodeMenuContext } from "../../cluster/node-status.ts";
-import { maxRunChipWidth, maxTargetNameWidth } from "../../drawing/sizes.ts";
+import { breakpoints, maxRunChipWidth, maxTargetNameWidth } from "../../drawing/sizes.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { html } from "../../drawing/view/html.ts";
 import { hasModifier } from "../../drawing/view/roving-tabindex.ts";
@@ -17,7 +17,6 @@ import { selectionTools, type SelectionTools } from "../selection-tools.ts";
 import {
   buttonWidth,
   isBranchShown,
-  tinyWidth,
   toolbarLayout,
   type ToolbarLayout,
 } from "../toolbar-layout.ts";
@@ -109,12 +108,12 @@ export class ToolbarView implements View {
     const focused = [this.element, this.player].map((bar) => bar.querySelector(":focus"));
     const chip = runChip(picture, t, this.#context.send);
     const hasDetailsButton =
-      this.#width >= (chip === undefined ? tinyWidth : minWidthForChipAndDetails);
+      this.#width >= (chip === undefined ? breakpoints.tiny : minWidthForChipAndDetails);
     const measure = { width: this.#width, textWidth: labelWidth };
     // Heal has its room while the network is whole, too. Otherwise a fault would push a button away. A tiny panel
     // needs that room for Crash or Restart.
     const hasRoomForHeal =
-      tools.cluster.length > 0 && (this.#width >= tinyWidth || tools.heal !== undefined);
+      tools.cluster.length > 0 && (this.#width >= breakpoints.tiny || tools.heal !== undefined);
     const widths = [
       selected === undefined
         ? 0

@@ -348,7 +348,7 @@ suite("the logs of nodes", () => {
     assert.equal(document.languageId, "log");
   });
 
-  test("pasted entries need no question, and two runs are not compared", async () => {
+  test("pasted entries need no question, and two runs are not compared until the user calls them logs", async () => {
     await detection("ask");
     const folder = await folderWith({ "run1.log": validLogText, "run2.log": "" });
     const { document } = await show(join(folder, "run1.log"));
@@ -363,6 +363,15 @@ suite("the logs of nodes", () => {
       new Set(found.map(({ code }) => code)),
       new Set(["several-clusters", "term-decreases"]),
     );
+    for (const each of [document, pasted.document]) {
+      await vscode.window.showTextDocument(each);
+      await vscode.languages.setTextDocumentLanguage(each, "log");
+      await vscode.commands.executeCommand("raftLab.treatAsRaftLog");
+    }
+    await until("the comparison", () => {
+      const rules = codes(vscode.languages.getDiagnostics(pasted.document.uri));
+      return (rules.includes("term-decreases") && !rules.includes("several-clusters")) || undefined;
+    });
   });
 
   test("the user is asked about guessed wording, once for a folder", async function () {

@@ -27,18 +27,26 @@ export function outageTopic(context: ReportContext): Topic {
   const hasRestarted =
     atCrash !== undefined &&
     running.some((id) => id === crash?.node || atCrash.get(id)?.life.kind !== "running");
+  // The elections of a later run are not counted, although the same nodes may stay down in it.
+  const endRun = (recovery ? toPartMoment(recovery, details).part : details.last).run;
+  const times = attempts === 1 ? t("once") : t("{0} times", attempts);
+  const asked = [nameOf(node), times, nodes.get(node)?.currentTerm ?? 0] as const;
   const texts = [
     crashText(crash, context),
     ...downAlreadyTexts(crash, context),
     hasRestarted
       ? t("Even after a restart, too few of the {0} nodes run: only {1}.", nodes.size, names)
       : t("Of the {0} nodes, that leaves only {1}.", nodes.size, names),
-    t(
-      "While the others are down, {0} asks for votes {1}, and gets no majority. Its term is then {2}.",
-      nameOf(node),
-      attempts === 1 ? t("once") : t("{0} times", attempts),
-      nodes.get(node)?.currentTerm ?? 0,
-    ),
+    endRun === last.part.run
+      ? t(
+          "While the others are down, {0} asks for votes {1}, and gets no majority. Its term is then {2}.",
+          ...asked,
+        )
+      : t(
+          "While the others are down in run {3}, {0} asks for votes {1}, and gets no majority. Its term is then {2}.",
+          ...asked,
+          last.part.run,
+        ),
   ];
   const end =
     recovery === null

@@ -8,6 +8,8 @@ import {
 } from "../../../views/presenter/index.ts";
 import { eventText, type FormatContext } from "../../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../../views/wording/narrator/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import { formatNodeList } from "./node-lists.ts";
 import type { TraceMetadata } from "../../../trace/index.ts";
 import {
   clusterCaption,
@@ -557,12 +559,21 @@ type Group = readonly [Incident, ...Incident[]];
 
 function groupText(group: Group, format: FormatContext): string {
   const [{ event, isFreshStart }] = group;
-  if (isFreshStart && event.kind === "crashed")
-    return format.t("The cluster starts again, and {0} stays down", format.nameOf(event.node));
+  const down = group.flatMap((each) => keptDownBy(each) ?? []);
+  if (down.length > 0) {
+    const names = formatNodeList(down, format);
+    return down.length === 1
+      ? format.t("The cluster starts again, and {0} stays down", names)
+      : format.t("The cluster starts again, and {0} stay down", names);
+  }
   if (isFreshStart) return format.t("The cluster starts again, with all its nodes and links");
   const events = group.map((each) => each.event);
   const text = areLinkEvents(events) ? formatLinkChanges(events, format) : eventText(event, format);
   return event.kind === "failed" ? withoutPaths(text) : text;
+}
+
+function keptDownBy({ event, isFreshStart }: Incident): NodeId | undefined {
+  return isFreshStart && event.kind === "crashed" ? event.node : undefined;
 }
 
 /**
@@ -574,7 +585,9 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
     const group = groups.at(-1);
     const before = group?.at(-1);
     const isSame =
-      before?.part.run === incident.part.run && isSameNetworkChange(before.event, incident.event);
+      before?.part.run === incident.part.run &&
+      (isSameNetworkChange(before.event, incident.event) ||
+        [before, incident].every((each) => keptDownBy(each) !== undefined));
     if (group !== undefined && isSame) group.push(incident);
     else groups.push([incident]);
   }

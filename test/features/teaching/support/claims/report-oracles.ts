@@ -530,13 +530,16 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
       },
     ),
     asks: reads(
-      "While the others are down, N asks for votes (?:once|# times), and gets no majority",
-      ({ truth, text }, node, count = "1") => {
+      "While the others are down(?: in run #)?, N asks for votes (?:once|# times), and gets no majority",
+      ({ truth, text }, run: string | undefined, node, count = "1") => {
         const last = Number(/Its term is then (\d+)/.exec(text)?.[1]);
         const terms = truth.candidacies.filter(
           (each) => !each.hasMajority && each.node === node && each.term <= last,
         );
-        return terms.at(-1)?.term === last && terms.length >= Number(count);
+        const final = terms.at(-1);
+        if (final?.term !== last || terms.length < Number(count)) return false;
+        const end = truth.wins.find((win) => isBefore(final, win)) ?? truth.now;
+        return run === (end.run === final.run ? undefined : String(final.run));
       },
     ),
     termThen: explains("Its term is then #"),
@@ -814,7 +817,8 @@ function faultRow(row: Row, reading: Reading): boolean {
   if (text.startsWith("The cluster starts again")) {
     const { states } =
       reading.truth.moments.find(({ run }) => run === reading.when.run) ?? assert.fail();
-    return node === undefined ? states.size === reading.truth.names.length : !states.has(node);
+    const down = reading.truth.names.filter((name) => !states.has(name));
+    return areSame(down, namesIn(text));
   }
   if (/crashed|finished its script/.test(text)) return hasFault(reading, "crash", time, node);
   if (/start/.test(text)) return hasFault(reading, "restart", time, node);

@@ -30,8 +30,10 @@ export function reportToolbarView({
   const t = createTranslator(report.strings);
   const buttons = report.actions.map((action) => {
     const [icon, label, tip] = buttonOf(action, t);
+    // With this label, the buttons would need a second row on a laptop.
+    const text = action === "other" ? html`<span class="visually-hidden">${label}</span>` : label;
     return html`<button class="button" title=${tip} @click=${() => press(action)}>
-      <span class="codicon codicon-${icon}" aria-hidden="true"></span>${label}
+      <span class="codicon codicon-${icon}" aria-hidden="true"></span>${text}
     </button>`;
   });
   return html`<div class="tools">

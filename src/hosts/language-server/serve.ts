@@ -246,9 +246,14 @@ function registerRequestHandlers(
   };
   connection.onDefinition(({ textDocument: { uri }, position }, token) =>
     withDocument(uri, token, async ({ lab, file, uriOf }) => {
+      const sameEntry = () => {
+        const location = lab.folder.sameEntry(file, position);
+        return location && toLocation(location, uriOf);
+      };
+      const known = sameEntry() ?? (await printAt(uri, position.line));
+      if (known) return known;
       await lab.readyWithNodeFiles();
-      const location = lab.folder.sameEntry(file, position);
-      return location === null ? printAt(uri, position.line) : toLocation(location, uriOf);
+      return sameEntry();
     }),
   );
   connection.onImplementation(({ textDocument: { uri }, position }, token) =>

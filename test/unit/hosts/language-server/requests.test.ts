@@ -159,6 +159,22 @@ for (const request of ["definition", "references"]) {
   });
 }
 
+test("the same entry in an open log is found before the folder has been read", async (t) => {
+  const reads = holdReads(t);
+  const [editor, path] = [await TestEditor.open(t), await folderFor(t)];
+  const [first = "", second = ""] = [1, 2].map((node) =>
+    uriOf(join(path, `127.0.0.1_800${node}.log`)),
+  );
+  for (const each of [first, second]) await editor.show(each, good);
+  const answers: (Location | null)[] = [];
+  const answered = editor
+    .ask<Location | null>("textDocument/definition", first, at(1))
+    .then((found) => answers.push(found));
+  await until("the answer", () => answers[0]).finally(reads.release);
+  await answered;
+  assert.equal(answers[0]?.uri, second);
+});
+
 test("tokens of some lines are those of the whole file there", async (t) => {
   const text = good.repeat(1) + log("3:y=1 3:y=2 3:y=3");
   const editor = await opened(t, text, text, good);

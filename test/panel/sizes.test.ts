@@ -103,7 +103,34 @@ test("in the lowest picture, each node holds its sign above its name, and its te
     });
     const gaps = edges.slice(1).map((edge, at) => edge - (edges[at] ?? edge));
     assert(Math.min(...gaps) >= 1, `${look}: ${gaps.join(", ")}`);
+    assert((gaps[1] ?? 0) > 3.9, `${look}: the sign is ${gaps[1]} px high`);
   }
+  const follower = page.locator(".ring .node:not(.is-leader, .is-down)");
+  const baselineOf = async (part: string) => Number(await follower.locator(part).getAttribute("y"));
+  assert((await baselineOf(".node-term")) - (await baselineOf(".node-name")) >= 11);
+  await server.release(page);
+});
+
+test("a shadow below the logs shows that more rows follow, and only then", async () => {
+  const { page, post } = await server.open({ theme: "light", width: 700, height: 300 });
+  const cluster = new SampleCluster(5, 7);
+  cluster.elect();
+  await post(cluster.pause().update());
+  const region = page.locator(".log-table-region");
+  /** Compares two empty strips of the logs: at their lower edge, and above it. */
+  const hasShadow = async () => {
+    await hiddenIn(page, "mark");
+    const { x, y, height } = (await region.boundingBox()) ?? assert.fail();
+    const strip = (above: number) =>
+      page.screenshot({ clip: { x: x + 200, y: y + height - above, width: 20, height: 4 } });
+    return !(await strip(5)).equals(await strip(14));
+  };
+  assert(await region.evaluate((logs) => logs.scrollHeight > logs.clientHeight));
+  assert(!(await hasShadow()), "only the room below the last row is hidden");
+  await page.setViewportSize({ width: 700, height: 270 });
+  assert(await hasShadow());
+  await region.evaluate((logs) => logs.scrollTo(0, 1000));
+  assert(!(await hasShadow()), "at the end");
   await server.release(page);
 });
 

@@ -89,7 +89,7 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
   );
 }
 
-/** In a node with a smaller radius, the term has its short form, and stands closer to the name. */
+/** In a node with a smaller radius, the term stands closer to the name. */
 const minRoomyRadius = 22;
 const minRadiusForTerm = 17;
 /** A name with a smaller font size, in pixels, could not be read. */
@@ -292,9 +292,9 @@ export class NodeMark {
     // A crown or a cross above the texts pushes them down.
     const nameLine = this.#drawName(node, context, nameSize, mark === null ? -1 : radius * 0.17);
     const term = context.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
-    const isTight = radius < minRoomyRadius;
-    const y = nameLine + (isTight ? (mark === null ? 11.5 : 10) : 1.15 * size);
-    const fits = !isTight && y <= textReach(shapeOf(node), radius, textWidth(term, `${size}px`));
+    const tightLineHeight = mark === null ? 11.5 : 10;
+    const y = nameLine + (radius < minRoomyRadius ? tightLineHeight : 1.15 * size);
+    const fits = y <= textReach(shapeOf(node), radius, textWidth(term, `${size}px`));
     setText(this.#term, fits ? term : shortTermOf(node));
     setAttributes(this.#term, { y });
     setTextSize(this.#term, size);

@@ -818,7 +818,7 @@ function faultRow(row: Row, reading: Reading): boolean {
     const { states } =
       reading.truth.moments.find(({ run }) => run === reading.when.run) ?? assert.fail();
     const down = reading.truth.names.filter((name) => !states.has(name));
-    return areSame(down, namesIn(text));
+    return areSame(down, namesIn(text)) && text.endsWith("stays down") === (down.length === 1);
   }
   if (/crashed|finished its script/.test(text)) return hasFault(reading, "crash", time, node);
   if (/start/.test(text)) return hasFault(reading, "restart", time, node);

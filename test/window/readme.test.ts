@@ -73,11 +73,15 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       const { page } = workbench;
       const reader = new Reader(workbench, pace, sectionOf(readme, "Run a cluster"));
       await reader.run("Start Raft Cluster");
-      const manage = toast("trust").getByRole("button", { name: "Manage Workspace Trust" });
+      const manage = toast("trust").getByRole("button", {
+        name: reader.named("Manage Workspace Trust"),
+      });
       await manage.waitFor({ timeout });
       await picture("1-restricted");
       await reader.click(manage);
-      const trust = page.locator(".workspace-trust-editor .monaco-button", { hasText: /^Trust$/ });
+      const trust = page.locator(".workspace-trust-editor .monaco-button", {
+        hasText: new RegExp(`^${reader.named("Trust")}$`),
+      });
       await reader.click(trust);
       await page.locator(".workspace-trust-editor").waitFor({ state: "hidden", timeout });
       await reader.choose("3 nodes");

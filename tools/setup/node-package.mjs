@@ -62,7 +62,7 @@ export async function installNode(version, folder) {
 }
 
 /**
- * From version 25 on, Node for Linux needs libatomic, which small systems lack.
+ * Unlike Node 24, Node 26 for Linux needs libatomic, which small systems lack.
  *
  * @param {string} node its path
  */

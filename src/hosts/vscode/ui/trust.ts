@@ -56,9 +56,9 @@ async function openTrustPage(): Promise<void> {
   const before = allTabs().map(({ label }) => label);
   await commands.executeCommand(manageCommand);
   await tabsSettled();
-  // In VS Code 1.100, the Welcome tab may get another label when it goes to the back.
-  const opened = allTabs().find(({ label, isActive }) => isActive && !before.includes(label));
-  trustPageLabel = opened?.label;
+  // Other tabs, such as Welcome, may open or get another label meanwhile. Only the page takes the focus.
+  const inFront = window.tabGroups.activeTabGroup.activeTab?.label ?? "";
+  trustPageLabel = before.includes(inFront) ? undefined : inFront;
 }
 
 /** Closes the page for trust if we have opened it. It would lie behind the questions of the start. */

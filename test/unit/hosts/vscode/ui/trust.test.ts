@@ -23,6 +23,7 @@ function restrictedWindow(context: TestContext, tabs: readonly object[] = []) {
   const executeCommand = (id: string) => {
     if (id === "vscode.getEditorLayout") return;
     done.push(id);
+    Object.assign(activeTabGroup, { activeTab: trustPage });
     if (!tabs.includes(trustPage)) group.tabs = [...tabs, trustPage];
   };
   Object.assign(vscode.commands, { executeCommand });
@@ -58,15 +59,20 @@ test("while the list asks for trust, a start opens the page for trust without as
   assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
 });
 
-test("a tab that gets another label behind the page for trust is not taken for that page", async (context) => {
-  const welcome = { label: "Welcome", isActive: true };
-  const { done, start, grantOn } = restrictedWindow(context, [welcome]);
-  const opening = manageTrust(start);
-  Object.assign(welcome, { label: "Walkthrough", isActive: false });
-  await opening;
-  await grantOn(trustPage);
-  assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
-});
+for (const [place, isActive] of [
+  ["behind", false],
+  ["in another group than", true],
+] as const) {
+  test(`a tab that gets another label ${place} the page for trust is not taken for that page`, async (context) => {
+    const welcome = { label: "Welcome", isActive: true };
+    const { done, start, grantOn } = restrictedWindow(context, [welcome]);
+    const opening = manageTrust(start);
+    Object.assign(welcome, { label: "Walkthrough", isActive });
+    await opening;
+    await grantOn(trustPage);
+    assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
+  });
+}
 
 for (const [name, tabs, inFront] of [
   ["a page that the user had opened", [trustPage], trustPage],

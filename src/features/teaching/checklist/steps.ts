@@ -121,7 +121,7 @@ export const stepGuides: Partial<Record<LabStepId, string>> = {
   leader:
     "**Start Raft Cluster** with three nodes. Each has its own socket and files on this computer. Within a few seconds one is elected: the square with the crown.",
   crash:
-    "Choose **Crash Node** for the leader, and watch the election timers of the others run out. The step's link **Show Node Output** shows what each node prints about it.",
+    "Choose **Crash Node** for the leader, and watch the election timers of the others run out. To see what each node prints about it, choose **Show Node Output** at this step in **Your Lab**.",
   majority:
     "Choose **Crash Node** for the new leader. The last node starts one election after another, and wins none. Then choose **Restart Node** for one of the others, and a leader is elected again.",
   entries:

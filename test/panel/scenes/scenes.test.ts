@@ -91,6 +91,13 @@ test("a node wears the entry that it has just deleted, and its row names it", as
   assert((await visibleLines(window)).some(({ text }) => text === "x=2 deleted"));
 });
 
+test("below a later entry of another log, the note of a deletion names its own index", async () => {
+  await show("overwritten-and-behind", screens.narrow);
+  assert((await visibleLines(window)).some(({ text }) => text === "x=2 was at 3"));
+  await show("overwritten-and-behind", screens.half);
+  assert((await visibleLines(window)).some(({ text }) => text === "x=2 deleted at 3"));
+});
+
 test("each kind of fault is found", async () => {
   await show("experiment", screens.laptop);
   const planted = [

@@ -51,6 +51,12 @@ export const scenes: readonly Scene[] = [
   simulation("healed", three, [...experiment, "19000:healAll"], 24_000),
   simulation("overwritten", three, [...experiment, "19000:healAll"], 20_200),
   simulation(
+    "overwritten-and-behind",
+    three,
+    [...experiment, "19000:healAll", submit(22_000, { x: 4 }, "n2")],
+    22_100,
+  ),
+  simulation(
     "five-split",
     five,
     [submit(6000, { x: 1 }), "8000:partition:n1.n2:n3.n4.n5", submit(8100, { x: 2 }, "n1")],

@@ -246,7 +246,12 @@ export interface NodePicture {
   /** The length that it drew for that timeout. */
   readonly electionTimeout?: Millis;
   /** The last change of its log deleted entries. This is the newest command among them. */
-  readonly deleted?: { readonly command: string; readonly term: Term; readonly time: Millis };
+  readonly deleted?: {
+    readonly command: string;
+    readonly index: LogIndex;
+    readonly term: Term;
+    readonly time: Millis;
+  };
   /** When its commitIndex changed last, if that is known. */
   readonly committedAt?: Millis;
   /** When a leader sends its next heartbeats; null for all other nodes. */

@@ -53,10 +53,7 @@ export function deletedCommand(
   if (!deletions.has(deletion)) {
     const before = history.moment(cause.seq).view.nodes.get(node);
     const found = before && lastCommandIn(before.log, deletion.from, format);
-    deletions.set(
-      deletion,
-      found && { command: found.command, term: found.term, time: deletion.time },
-    );
+    deletions.set(deletion, found && { ...found, time: deletion.time });
   }
   return deletions.get(deletion);
 }

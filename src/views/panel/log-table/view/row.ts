@@ -176,17 +176,22 @@ function lessonNotes(
 
 /** Until its log changes again, a row says what the node has deleted. Longest form first. */
 function deletionNotes(
-  { node, nodes }: LogTableRow,
+  { node, nodes, cells }: LogTableRow,
   { picture, t }: LogTableContext,
 ): readonly string[] | undefined {
   const { deleted } = node;
   if (deleted === undefined || nodes.length > 1 || picture.beat !== null) return undefined;
-  const { command, term } = deleted;
+  const { command, index, term } = deleted;
   // A client may have sent the same command again, and that entry may be committed.
   const name = picture.logTable.commands.includes(command)
     ? t("{0} (term {1})", command, term)
     : command;
-  return [t("{0} deleted", name), t("entry deleted")];
+  // Without its index, the note would seem to be about the column in which it stands.
+  const isInColumn = cells.at(-1)?.kind === "missing";
+  const named = isInColumn
+    ? [t("{0} deleted at {1}", name, index), t("{0} was at {1}", name, index)]
+    : [t("{0} deleted", name)];
+  return [...named, t("entry deleted")];
 }
 
 /** A lesson and a picture on paper show only what they are about. */

@@ -132,6 +132,30 @@ test("the chip of a branch says where it comes from and what was changed, leads 
   });
 });
 
+test("the legend explains pale entries in the place of dashed ones, while the logs have only those", async () => {
+  const { opened } = openSample("normal", null);
+  assert(opened.kind === "opened" && opened.picture.entryTally !== null);
+  const { picture } = opened;
+  const { entryTally, logTable } = opened.picture;
+  await withPage("normal", async (preview) => {
+    const { page } = preview;
+    const isExplained = async (inheritedTerm: number, commitIndex: number) => {
+      const tally = { ...entryTally, inheritedTerm, commitIndex };
+      await preview.post({ ...opened, picture: { ...picture, entryTally: tally } });
+      await waitUntilDrawn(page);
+      const has = (hasText: string) => page.locator(".legend-item", { hasText }).isVisible();
+      assert.notEqual(await has("no commit seen"), await has("uncommitted"));
+      return has("no commit seen");
+    };
+    const term = Math.max(...Object.values(logTable.rows).flat().map(Number));
+    assert.equal(await isExplained(term, logTable.last - 1), true);
+    assert.equal(await isExplained(term, logTable.last), false);
+    assert.equal(await isExplained(term - 1, logTable.last - 1), false);
+    assert.equal(await isExplained(term, 0), true);
+    assert.equal(await isExplained(term - 1, 0), false);
+  });
+});
+
 test("VS Code offers Cut, Copy and Paste for texts only", async () => {
   await withPage("normal", async ({ page }) => {
     /**

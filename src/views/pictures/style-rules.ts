@@ -245,6 +245,10 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   [".legend-item", { "font-size": "11px" }],
   [".sign", { fill: "none", stroke: "var(--muted)", "stroke-width": "1.3" }],
   [".sign.is-filled", { fill: "var(--muted)" }],
+  [
+    ".sign.is-pale",
+    { fill: "color-mix(in srgb, var(--muted) 26%, var(--bg))", "stroke-width": "0.9" },
+  ],
   [".sign.is-dashed", { "stroke-dasharray": "3 2" }],
   [".sign.is-faint", { stroke: "var(--hair)", "stroke-width": "2" }],
   [".sign.is-thick", { "stroke-width": "2" }],

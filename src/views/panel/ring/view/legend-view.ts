@@ -21,8 +21,8 @@ export interface LegendParts {
 }
 
 /**
- * Explains the signs that have no word beside them, the most puzzling first. It depends on the kind of run and not on
- * its moment, so it stands still.
+ * Explains the signs that have no word beside them, the most puzzling first. It depends on the kind of run, and hardly
+ * on its moment, so it stands still.
  */
 export class LegendView implements View {
   readonly element = html("div", "legend");
@@ -88,17 +88,29 @@ function knownCommit(t: Translate): LegendItem {
   return [t("knows it is committed"), 8, tick];
 }
 
-function entries({ source }: PanelPicture, isPaper: boolean, t: Translate): readonly LegendItem[] {
+/** After Continue, the nodes do not know which of their entries are committed, until a leader commits one. */
+function hasOnlyInheritedEntries({ entryTally, logTable }: PanelPicture): boolean {
+  if (entryTally?.inheritedTerm === undefined) return false;
+  const { inheritedTerm, commitIndex } = entryTally;
+  const uncommitted = Object.values(logTable.rows).flatMap((terms) =>
+    terms.filter((_, at) => logTable.first + at > commitIndex),
+  );
+  return uncommitted.length > 0 && uncommitted.every((term) => (term ?? 0) <= inheritedTerm);
+}
+
+function entries(picture: PanelPicture, isPaper: boolean, t: Translate): readonly LegendItem[] {
   const cell = (look: string, width = 13) =>
     svg("rect", { class: look, x: 1, y: 3, width, height: 10, rx: 2.5 });
   const noOp = () => [
     svg("rect", { class: "sign is-filled", x: 1, y: 1.5, width: 18, height: 13, rx: 3 }),
     svg("text", { class: "sign-text", x: 10, y: 12, "text-anchor": "middle" }, "t1"),
   ];
-  const noOps = source.isObserved ? [] : [[noOpCommand, 20, noOp] as const];
+  const noOps = picture.source.isObserved ? [] : [[noOpCommand, 20, noOp] as const];
   if (isPaper) return noOps;
   return [
-    [t("uncommitted"), 15, () => [cell("sign is-dashed")]],
+    hasOnlyInheritedEntries(picture)
+      ? [t("no commit seen"), 15, () => [cell("sign is-pale")]]
+      : [t("uncommitted"), 15, () => [cell("sign is-dashed")]],
     ...noOps,
     [t("commit index"), 4, () => [svg("path", { class: "commit", d: "M2 1v14" })]],
   ];

@@ -10,4 +10,5 @@ export type {
   LiveClusterStatus,
   ProjectKind,
 } from "./progress.ts";
+export { progressAfterStartOver } from "./start-over.ts";
 export { isCheckBehind, needsRecheck } from "./progress.ts";

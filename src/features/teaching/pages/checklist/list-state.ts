@@ -1,9 +1,17 @@
 import type { Checklist, ChecklistItem } from "./protocol.ts";
 
+/** What outlives the page. VS Code discards a page when it is hidden, and in a reload. */
+interface SavedListState {
+  readonly skipped: readonly string[];
+  readonly chosen: string | undefined;
+  readonly hasBegun: boolean;
+  readonly progress: string | undefined;
+}
+
 /** What only the page knows: which step is open, and what is being typed. */
 export class ListState {
   /** The questions that the student has just left empty with Next. Otherwise Next would go round between two of them. */
-  readonly skipped: Set<string>;
+  readonly #skipped: Set<string>;
   /** The step that the student has opened, or is answering. */
   #chosen: string | undefined;
   /** The work on the chosen step may tick others, and the student must still find the rest of its instructions. */
@@ -11,16 +19,35 @@ export class ListState {
   /** The host's answer may lag behind the keys, so the typed text counts until the host has it. */
   readonly #typed = new Map<string, { readonly text: string; isKnown: boolean }>();
   #shown: Checklist | undefined;
+  /** The choice of an earlier page. It holds only if the lab has not moved on since. */
+  readonly #earlier: Partial<Record<keyof SavedListState, unknown>>;
 
-  constructor(skipped: readonly string[]) {
-    this.skipped = new Set(skipped);
+  /** `saved` is from an earlier page. Releases up to 0.11.0 saved only the skipped questions, as an array. */
+  constructor(saved?: unknown) {
+    this.#earlier = Array.isArray(saved) ? { skipped: saved } : (saved ?? {});
+    const { skipped } = this.#earlier;
+    this.#skipped = new Set(Array.isArray(skipped) ? skipped.map(String) : []);
+  }
+
+  get saved(): SavedListState {
+    const progress = this.#shown && progressIn(this.#shown);
+    return {
+      skipped: [...this.#skipped],
+      chosen: this.#chosen,
+      hasBegun: this.#hasBegun,
+      progress,
+    };
   }
 
   /** `isTyping` is true while the keyboard is in an answer. */
   take(checklist: Checklist, isTyping: boolean): void {
     const { items } = checklist;
+    if (this.#shown === undefined && this.#earlier.progress === progressIn(checklist)) {
+      this.#chosen = items.find(({ id }) => id === this.#earlier.chosen)?.id;
+      this.#hasBegun = this.#earlier.hasBegun === true;
+    }
     const hasMovedOn =
-      this.#shown === undefined || progressIn(checklist) !== progressIn(this.#shown);
+      this.#shown !== undefined && progressIn(checklist) !== progressIn(this.#shown);
     if (this.#shown && hasSetback(checklist, this.#shown)) this.#hasBegun = false;
     const chosen = items.find(({ id }) => id === this.#chosen);
     const isUnfinished =
@@ -29,7 +56,7 @@ export class ListState {
     const unticked = this.#shown && untickedIn(checklist, this.#shown);
     if (unticked !== undefined && !isTyping) this.#choose(unticked.id);
     // After Start Over, the steps ask again.
-    for (const { id, state } of items) if (state === "open") this.skipped.delete(id);
+    for (const { id, state } of items) if (state === "open") this.#skipped.delete(id);
     this.#shown = checklist;
     for (const { id, question } of items) {
       const typed = this.#typed.get(id);
@@ -42,7 +69,7 @@ export class ListState {
   }
 
   open(id: string): void {
-    if (id !== this.opened?.id) this.skipped.clear();
+    if (id !== this.opened?.id) this.#skipped.clear();
     this.#choose(id);
   }
 
@@ -61,8 +88,8 @@ export class ListState {
   /** Leaves the open step for the next one that is undone or unanswered, or else for the first such one. */
   next(): void {
     const { opened } = this;
-    if (opened !== undefined && this.lacksAnswer(opened)) this.skipped.add(opened.id);
-    else this.skipped.clear();
+    if (opened !== undefined && this.lacksAnswer(opened)) this.#skipped.add(opened.id);
+    else this.#skipped.clear();
     const items = this.#shown?.items ?? [];
     const below = items.slice(items.findIndex((item) => item === opened) + 1);
     this.#choose(below.find((item) => this.#isDue(item))?.id);
@@ -95,7 +122,7 @@ export class ListState {
 
   #isDue(item: ChecklistItem): boolean {
     return (
-      item.id === this.#shown?.current || (this.lacksAnswer(item) && !this.skipped.has(item.id))
+      item.id === this.#shown?.current || (this.lacksAnswer(item) && !this.#skipped.has(item.id))
     );
   }
 }

@@ -10,7 +10,7 @@ const main = document.createElement("main");
 main.className = "checklist";
 document.body.append(main);
 
-const state = new ListState(Array.isArray(host.savedState) ? host.savedState.map(String) : []);
+const state = new ListState(host.savedState);
 let shown: Checklist | undefined;
 let drawnHeight = 0;
 
@@ -52,7 +52,7 @@ host.listen((checklist) => {
 
 function draw(): void {
   if (shown === undefined) return;
-  host.saveState([...state.skipped]);
+  host.saveState(state.saved);
   const focused = document.activeElement;
   const hadFocus = document.hasFocus() && main.contains(focused);
   const before = main.querySelector(".is-opened");

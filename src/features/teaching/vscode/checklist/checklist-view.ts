@@ -10,12 +10,14 @@ import {
   type WebviewView,
 } from "vscode";
 import { runInThread } from "../../../../platform/node/index.ts";
+import { readClusterId } from "../../../../sources/saved/index.ts";
 import { setupName } from "../../../own-nodes/index.ts";
 import {
   areLogsWorthSeeing,
   createChecklist,
   isCheckBehind,
   needsRecheck,
+  progressAfterStartOver,
   type LabChecklist,
   type LabProgress,
   type LabWindowState,
@@ -231,6 +233,7 @@ export class ChecklistView implements Disposable {
       window.onDidChangeWindowState(({ focused }) => focused && refreshNow()),
       lab.onDidChange(() => {
         this.#followCluster();
+        void this.#followStartOver();
         refreshNow();
       }),
       lab.onDidFind(({ running }) => running.isOwnProgram && refresh()),
@@ -260,6 +263,19 @@ export class ChecklistView implements Disposable {
       this.#show(shown);
       this.refresh(true);
     }, 0);
+  }
+
+  /** Clears the ticks of the earlier cluster without waiting for the check, which takes seconds on a busy computer. */
+  async #followStartOver(): Promise<void> {
+    const { progress, paths } = this.#shown ?? {};
+    if (progress?.cluster === undefined || paths === undefined) return;
+    // The check reports a folder that cannot be read.
+    const cluster = await readClusterId(paths.folder).catch(() => undefined);
+    const shown = this.#shown;
+    if (shown?.progress !== progress || cluster === undefined || cluster === progress.cluster)
+      return;
+    const situation = { ...shown.situation, cluster: "busy" } as const;
+    this.#show({ ...shown, progress: progressAfterStartOver(progress, cluster), situation });
   }
 
   async #do(request: ChecklistRequest): Promise<void> {

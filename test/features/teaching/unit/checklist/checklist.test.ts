@@ -111,7 +111,7 @@ test("the step with the entries asks for a crash only after an election, and kee
 
 const asked = labQuestions(createTranslator({}));
 
-function openedBy(list: Checklist, state = new ListState([])): string | undefined {
+function openedBy(list: Checklist, state = new ListState()): string | undefined {
   state.take(list, false);
   return state.opened?.id;
 }
@@ -120,7 +120,7 @@ function openedBy(list: Checklist, state = new ListState([])): string | undefine
 async function afterReadme() {
   const one = await labStudent();
   await one.does();
-  const state = new ListState([]);
+  const state = new ListState();
   openedBy(await one.list(), state);
   await one.does("crash n1", 'submit "x=1"', "restart n1");
   const list = await one.list();
@@ -141,10 +141,35 @@ test("steps that are ticked on the way pass over no question, and show that it h
   );
 });
 
+test("a new page opens the step that was open, unless the lab has moved on since", async () => {
+  const { list, state } = await afterReadme();
+  const withTick = (id: string): Checklist => ({
+    ...list,
+    items: list.items.map((item) => (item.id === id ? { ...item, state: "done" } : item)),
+  });
+  const newPage = () => new ListState(JSON.parse(JSON.stringify(state.saved)));
+  const openedAfter = (...lists: readonly Checklist[]) => {
+    const page = newPage();
+    return lists.map((each) => openedBy(each, page));
+  };
+  state.open("majority");
+  assert.deepEqual(openedAfter(list, withTick("agree")), ["majority", "leader"]);
+  state.press(state.opened?.button?.key ?? assert.fail());
+  assert.deepEqual(openedAfter(list, withTick("agree")), ["majority", "majority"]);
+  assert.deepEqual(openedAfter(withTick("agree")), ["leader"]);
+  const page = newPage();
+  page.take(list, false);
+  page.open("entries");
+  assert.equal(openedBy(list, page), "entries", "a later choice holds");
+  for (const saved of [null, 7, "majority", { skipped: 1, chosen: {} }])
+    assert.equal(openedBy(list, new ListState(saved)), "leader");
+});
+
 test("Next goes down to a step that is undone or unanswered, and up only from the last one", async () => {
   const { list, state, next } = await afterReadme();
   assert.deepEqual([next(), next()], ["crash", "majority"]);
-  assert.equal(openedBy(list, new ListState([...state.skipped])), "majority", "after a reload");
+  assert.equal(openedBy(list, new ListState(state.saved)), "majority", "after a reload");
+  assert.equal(openedBy(list, new ListState(["leader", "crash"])), "majority", "saved by 0.11.0");
   state.open("entries");
   assert.deepEqual([next(), next()], ["leader", "crash"]);
   state.type("crash", "The term rises.");
@@ -158,7 +183,7 @@ test("Next goes down to a step that is undone or unanswered, and up only from th
 test("a step that the student has opened asks its question when it is ticked", async () => {
   const one = await labStudent();
   await one.does("crash n1");
-  const state = new ListState([]);
+  const state = new ListState();
   openedBy(await one.list(), state);
   state.open("entries");
   await one.does("crash n1", 'submit "x=1"', "restart n1");
@@ -173,7 +198,7 @@ test("an opened step stays open when its own button ticks another, but not if it
   const after = await one.list();
   const stepOf = (id: string) => before.items.find((item) => item.id === id) ?? assert.fail(id);
   const openedAfter = (id: string, pressedIn: string | null, lists = [after], text?: string) => {
-    const state = new ListState([]);
+    const state = new ListState();
     const items = before.items.map((item) => ({ ...item, text: text ?? item.text }));
     state.take({ ...before, items }, false);
     state.open(id);
@@ -198,7 +223,7 @@ test("an opened step stays open when its own button ticks another, but not if it
   assert.equal(openedAfter("majority", "majority", [withState("agree", "broken")]), "leader");
   assert.equal(openedAfter("majority", "majority", [withState("majority", "done")]), "leader");
   const afterVisits = (...visited: readonly string[]) => {
-    const state = new ListState([]);
+    const state = new ListState();
     state.take(before, false);
     state.open("majority");
     state.press(stepOf("majority").button?.key ?? assert.fail());
@@ -214,7 +239,7 @@ test("an opened step stays open when its own button ticks another, but not if it
 longTest("a step that is done stays open until its question is answered or passed", async () => {
   const one = await student();
   await one.does();
-  const state = new ListState([]);
+  const state = new ListState();
   assert.equal(openedBy(await one.list(), state), "leader");
   state.type("leader", "node1");
   await one.does("crash n1");
@@ -243,7 +268,7 @@ longTest("a step that is done stays open until its question is answered or passe
 
 test("a typed answer gives way to a later one in the report, but never to an older one", async () => {
   const list = await (await student()).list();
-  const state = new ListState([]);
+  const state = new ListState();
   const shownWith = (answer: string) => {
     const items = list.items.map((item) => ({ ...item, question: { text: "?", answer } }));
     state.take({ ...list, items }, false);

@@ -50,7 +50,7 @@ longTest(
   "the list opens each step whose answer must be confirmed, and then the report",
   async () => {
     const { checklist } = await (await afterStartOver("aaaaaaaa")).look();
-    const state = new ListState([]);
+    const state = new ListState();
     state.take(checklist, false);
     const opened = [0, 1, 2].map(() => {
       const id = state.opened?.id ?? "";

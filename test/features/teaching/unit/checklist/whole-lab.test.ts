@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { storyFolderName } from "../../../../../src/cluster/index.ts";
 import {
   createChecklist,
   isCheckBehind,
+  progressAfterStartOver,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
 import { findScoreRegression } from "../../../../../src/features/teaching/report/score-regression.ts";
@@ -22,6 +23,11 @@ import { labStudent } from "./lab-student.ts";
 const twoCrashes = ["crash n1", "crash leader"];
 const wholeLab = [...twoCrashes, "restart n1", 'submit "x=1"', "restart n2"];
 const logs = [8000, 8001, 8002].map((port) => `127.0.0.1_${port}.log`);
+
+const readyMadeTask = await readFile(
+  new URL("../../../../../samples/course/lab.jsonc", import.meta.url),
+  "utf8",
+);
 
 test("the list leads to the second crash, waits for a failed election, and leads back", async () => {
   const one = await labStudent();
@@ -58,11 +64,6 @@ test("the list leads to the second crash, waits for a failed election, and leads
   await one.does(...twoCrashes, "restart n1");
   assert.deepEqual((await one.sees()).done, ["tour", "leader", "crash", "majority"]);
 });
-
-const readyMadeTask = await readFile(
-  new URL("../../../../../samples/course/lab.jsonc", import.meta.url),
-  "utf8",
-);
 
 for (const [name, files] of Object.entries({ with: { "lab.jsonc": readyMadeTask }, without: {} })) {
   test(`${name} a task file, each open step has a button`, async () => {
@@ -332,6 +333,30 @@ test("after Start Over, the report loses its tick, and is said to be about an ea
   assert.equal(await reportStep(), `${earlier} [Open the Report]`);
 });
 
+for (const [name, files] of Object.entries({
+  "the default lab": {},
+  "a task file": { "lab.jsonc": readyMadeTask },
+  practice: { "lab.jsonc": '{ "entries": 1, "practice": { "questions": { "election": 3 } } }' },
+})) {
+  test(`with ${name}, the list right after Start Over is the one that the next check gives`, async () => {
+    const one = await labStudent(files);
+    const nameCluster = (cluster: string) =>
+      writeFile(join(one.paths.folder, "cluster.json"), JSON.stringify({ cluster }));
+    const now = { isTourTaken: true, cluster: "busy", seenLogs: logs } as const;
+    await one.does(...wholeLab);
+    await nameCluster("aaaaaaaa");
+    await one.writesReport();
+    const before = await checkLabProgress(one.paths);
+    await rm(one.paths.folder, { recursive: true });
+    await mkdir(one.paths.folder);
+    await nameCluster("bbbbbbbb");
+    const checked = await checkLabProgress({ ...one.paths, isRunOfOtherCluster: true });
+    const early = createChecklist(progressAfterStartOver(before, "bbbbbbbb"), now, inEnglish);
+    assert.deepEqual(early, createChecklist({ ...checked, hasBegun: true }, now, inEnglish));
+    assert.notEqual(early.summary, createChecklist(before, now, inEnglish).summary);
+  });
+}
+
 test("a step that loses its tick opens, unless the student is typing", async () => {
   const one = await labStudent();
   await one.does('submit "x=1"');
@@ -339,7 +364,7 @@ test("a step that loses its tick opens, unless the student is typing", async () 
   const now = { isTourTaken: true, cluster: "none", seenLogs: logs } as const;
   const editorError = { file: "node2.log", line: 2, text: "This is wrong." };
   const openedAfterEdit = (isTyping: boolean) => {
-    const state = new ListState([]);
+    const state = new ListState();
     state.take(createChecklist(progress, now, inEnglish).checklist, false);
     state.open("leader");
     state.take(createChecklist(progress, { ...now, editorError }, inEnglish).checklist, isTyping);

@@ -251,7 +251,7 @@ function registerRequestHandlers(
         return location && toLocation(location, uriOf);
       };
       const known = sameEntry() ?? (await printAt(uri, position.line));
-      if (known) return known;
+      if (known || !lab.folder.isAboutEntry(file, position)) return known;
       await lab.readyWithNodeFiles();
       return sameEntry();
     }),

@@ -46,7 +46,11 @@ import { committedPrefixOf } from "./rules/entry-status.ts";
 import { toRaftLog } from "./documents/to-raft-log.ts";
 import { isMembersFile } from "./documents/members-file.ts";
 import { outlineOf } from "./editor/outline.ts";
-import { findSameEntryLocations, nextSameEntryLocation } from "./editor/same-entry.ts";
+import {
+  entryIndexAtPosition,
+  findSameEntryLocations,
+  nextSameEntryLocation,
+} from "./editor/same-entry.ts";
 import { computeSemanticTokens } from "./editor/tokens.ts";
 
 /** The log of one node, as its files show it. */
@@ -293,6 +297,12 @@ export class LabFolder {
     const found = this.#locate(file, position);
     const next = found && nextSameEntryLocation(found.document, found.position, found.analysis);
     return next ? locationInFile(next, this.analysis().groups?.parts) : null;
+  }
+
+  /** Whether the line contains an entry, or tells about one. */
+  isAboutEntry(file: string, position: Position): boolean {
+    const found = this.#locate(file, position);
+    return found !== undefined && entryIndexAtPosition(found.document, found.position) !== null;
   }
 
   /** The entry at the same index in the log of every node. */

@@ -159,6 +159,20 @@ for (const request of ["definition", "references"]) {
   });
 }
 
+test("a line without an entry gets its empty answer before the folder has been read", async (t) => {
+  const reads = holdReads(t);
+  const [editor, path] = [await TestEditor.open(t), await folderFor(t)];
+  const first = uriOf(join(path, "127.0.0.1_8001.log"));
+  await editor.show(first, good);
+  const answers: unknown[] = [];
+  const answered = editor
+    .ask("textDocument/definition", first, at(good.split("\n").length - 1))
+    .then((found) => answers.push(found));
+  await until("the answer", () => answers.length > 0).finally(reads.release);
+  await answered;
+  assert.deepEqual(answers, [null]);
+});
+
 test("the same entry in an open log is found before the folder has been read", async (t) => {
   const reads = holdReads(t);
   const [editor, path] = [await TestEditor.open(t), await folderFor(t)];

@@ -168,7 +168,7 @@ test("a line without an entry gets its empty answer before the folder has been r
   const answered = editor
     .ask("textDocument/definition", first, at(good.split("\n").length - 1))
     .then((found) => answers.push(found));
-  await until("the answer", () => answers.length > 0).finally(reads.release);
+  await until("the answer", () => answers[0]).finally(reads.release);
   await answered;
   assert.deepEqual(answers, [null]);
 });

@@ -243,6 +243,9 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await until("all steps to be done", async () =>
       (await list.locator("li.is-done").count()) === 7 ? true : undefined,
     );
+    // The step that was open before the reload is open again.
+    await step("crash").and(list.locator(".is-opened")).waitFor();
+    await goOn("Next");
     await goOn("Open the Report");
     const kept = await fieldsOf(await workbench.report());
     const values = [kept.name, ...kept.answers].map((field) => field.inputValue());

@@ -162,6 +162,11 @@ export function clusterCommitIndex({ entryTally, nodes }: PanelPicture): LogInde
   return Math.max(entryTally?.commitIndex ?? 0, ...nodes.map((node) => node.commitIndex));
 }
 
+/** The run does not show whether the entries of such a term were committed before it began. */
+export function isInheritedTerm(term: Term, { entryTally }: PanelPicture): boolean {
+  return term <= (entryTally?.inheritedTerm ?? 0);
+}
+
 /** Only then can we tell that an entry will never be committed. */
 export function keepsRules({ source, findings }: PanelPicture): boolean {
   return !source.isObserved && source.without.length === 0 && findings.length === 0;
@@ -248,7 +253,7 @@ function columnsOf(context: ModelContext): readonly LogTableColumn[] {
       isCommitted,
       ...(!isCommitted &&
         term !== null &&
-        term <= (picture.entryTally?.inheritedTerm ?? 0) && { isCommitUnknown: true }),
+        isInheritedTerm(term, picture) && { isCommitUnknown: true }),
       isWaiting: !isCommitted && isOld && mayExplain && isQuorum(configuration, isCopied),
       isBroken: nodes.some((node) => isBrokenAt(context, node, at)),
       isDisputed,

@@ -2,7 +2,7 @@ import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import { voteTallies } from "../cluster/node-status.ts";
 import { ownConfiguration, talliesOf } from "../cluster/voting.ts";
 import type { LessonParts } from "../lesson-parts.ts";
-import { clusterCommitIndex, keepsRules } from "../log-table/model.ts";
+import { clusterCommitIndex, isInheritedTerm, keepsRules } from "../log-table/model.ts";
 import type { NewestCommand, NodePicture, PanelPicture } from "../protocol/protocol.ts";
 
 /** What a node wears: the result of the messages that it has got. It depends only on the moment shown. */
@@ -81,7 +81,7 @@ function entryBadge(node: NodePicture, picture: PanelPicture, time: Millis): Nod
   const { index, term, command, isValid, isOutdated } = newest;
   const isDecided = index <= clusterCommitIndex(picture);
   const isDoomed = keepsRules(picture) && (isDecided ? !isValid : isOutdated);
-  const open = term <= (picture.entryTally?.inheritedTerm ?? 0) ? "unknown" : "uncommitted";
+  const open = isInheritedTerm(term, picture) ? "unknown" : "uncommitted";
   const status = isDecided && isValid ? "committed" : isDoomed ? "doomed" : open;
   const knowsCommit = life === "running" && index <= node.commitIndex;
   const isOver = status === "committed" && isOldNews(newest, picture, time);

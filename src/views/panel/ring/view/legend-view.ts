@@ -1,5 +1,6 @@
 import { lessonParts } from "../../lesson-parts.ts";
 import { downLegendText, maxLabelledNodes } from "../../cluster/node-status.ts";
+import { isInheritedTerm } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
 import { isLogPlayback, noOpCommand, type PanelPicture } from "../../protocol/protocol.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
@@ -21,8 +22,8 @@ export interface LegendParts {
 }
 
 /**
- * Explains the signs that have no word beside them, the most puzzling first. It depends on the kind of run, and hardly
- * on its moment, so it stands still.
+ * Explains the signs that have no word beside them, the most puzzling first. Most items depend only on the kind of
+ * run, so the legend seldom changes while the run plays.
  */
 export class LegendView implements View {
   readonly element = html("div", "legend");
@@ -89,13 +90,13 @@ function knownCommit(t: Translate): LegendItem {
 }
 
 /** After Continue, the nodes do not know which of their entries are committed, until a leader commits one. */
-function hasOnlyInheritedEntries({ entryTally, logTable }: PanelPicture): boolean {
+function hasOnlyInheritedEntries(picture: PanelPicture): boolean {
+  const { entryTally, logTable } = picture;
   if (entryTally?.inheritedTerm === undefined) return false;
-  const { inheritedTerm, commitIndex } = entryTally;
   const uncommitted = Object.values(logTable.rows).flatMap((terms) =>
-    terms.filter((_, at) => logTable.first + at > commitIndex),
+    terms.filter((_, at) => logTable.first + at > entryTally.commitIndex),
   );
-  return uncommitted.length > 0 && uncommitted.every((term) => (term ?? 0) <= inheritedTerm);
+  return uncommitted.length > 0 && uncommitted.every((term) => isInheritedTerm(term ?? 0, picture));
 }
 
 function entries(picture: PanelPicture, isPaper: boolean, t: Translate): readonly LegendItem[] {

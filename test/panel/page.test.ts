@@ -132,6 +132,35 @@ test("the chip of a branch says where it comes from and what was changed, leads 
   });
 });
 
+test("back in the user's cluster, a narrow panel has Details beside a whole title, and still leads to the branch", async () => {
+  await withPage("n3", async (preview) => {
+    const { page } = preview;
+    const sample = openSample("returned", null);
+    await showSample(preview, sample);
+    const chip = page.getByRole("button", { name: "Your Cluster" });
+    const look = async (width: number) => {
+      await page.setViewportSize({ width, height: 676 });
+      await waitUntilDrawn(page);
+      assert.equal(await page.locator(".has-small-title").count(), 0, `${width}`);
+      return {
+        hasDetails: await page.locator(".tool.details").isVisible(),
+        isIcon: ((await chip.boundingBox())?.width ?? assert.fail()) < 36,
+      };
+    };
+    assert.deepEqual(await look(480), { hasDetails: true, isIcon: false });
+    assert.deepEqual(await look(479), { hasDetails: true, isIcon: true });
+    assert.deepEqual(await look(369), { hasDetails: false, isIcon: false });
+    assert.deepEqual(await look(370), { hasDetails: true, isIcon: true });
+    assert(await chip.locator(".codicon-pulse").isVisible());
+    await chip.click();
+    await page.getByRole("menuitemradio", { name: "Branch 1" }).click();
+    assert.deepEqual(await lastOf(preview, "showRun"), { kind: "showRun", id: 2 });
+    await showSample(preview, openSample("branch", null));
+    assert.equal(await page.locator(".tool.details").count(), 0);
+    assert.equal(await page.locator(".run-chip.is-icon").count(), 0);
+  });
+});
+
 test("the legend explains pale entries in the place of dashed ones, while the logs have only those", async () => {
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened" && opened.picture.entryTally !== null);

@@ -319,6 +319,14 @@ function branch(): SampleCluster {
   return cluster;
 }
 
+/** The user's cluster, after the return from a branch of it. */
+function returned(): SampleCluster {
+  const [cluster, { history }] = [healthy(3), healthy(3)];
+  const of = { id: 1, name: "Your Cluster", history: cluster.history, origin: null };
+  cluster.runs = [of, { id: 2, name: "Branch 1", history, origin: { of, seq: history.count } }];
+  return cluster;
+}
+
 /** Two tests of a student's program. The second test has failed, or still runs if `outcome` is null. */
 function recorded(outcome: "failed" | null): SampleRun {
   const run = new SampleRun([]);
@@ -419,6 +427,7 @@ export const samples: Readonly<Record<string, () => SampleRun>> = {
   virtual,
   diagnosed,
   branch,
+  returned,
   played,
   fresh,
   ...Object.fromEntries(

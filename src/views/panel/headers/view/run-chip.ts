@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { seedOf } from "../../../../trace/index.ts";
 import { timeText, type Translate } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
-import type { PanelPicture, RunPicture } from "../../protocol/protocol.ts";
+import { isRunInProgress, type PanelPicture, type RunPicture } from "../../protocol/protocol.ts";
 
 /** The chip that names the shown run, and its menu. */
 export interface RunChip {
@@ -10,6 +10,8 @@ export interface RunChip {
   readonly icon: string;
   /** The user acts on nodes that are only simulated. */
   readonly isSimulated: boolean;
+  /** The run is the cluster that Raft Lab hosts. Without a chip, the panel shows that one, so it needs no name. */
+  readonly isHosted: boolean;
   /** What kind of run this is, the other runs, and the way out. */
   readonly groups: readonly unknown[];
 }
@@ -40,14 +42,16 @@ export function runChip(
             ),
           ),
         ];
+  const isSimulated = isBranch || seed !== null;
   return {
     name: shown?.name ?? t("Simulation"),
     icon: isBranch ? "git-branch" : seed === null ? "pulse" : "beaker",
-    isSimulated: isBranch || seed !== null,
+    isSimulated,
+    isHosted: !isSimulated && source.hasControl && !source.isObserved && isRunInProgress(source),
     groups: [
       about,
       listed.length < 2 ? [] : listed.map((run) => runItem(run, t, send)),
-      isBranch || seed !== null ? [item("close", t("Close Simulation"), close)] : [],
+      isSimulated ? [item("close", t("Close Simulation"), close)] : [],
     ].filter((group) => group.length > 0),
   };
 }

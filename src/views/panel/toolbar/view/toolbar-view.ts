@@ -27,8 +27,10 @@ import { chipContent } from "./status-chip.ts";
 import { SubmitBox } from "./submit-box.ts";
 import { menuItem, toolButton, toolIcon } from "./tool-button.ts";
 
-/** In a narrower panel, the chip of a run takes the place of Details, which moves into the menu. */
-const minWidthForChipAndDetails = 480;
+/** In a narrower panel, the name of a run takes the place of Details, which moves into the menu. */
+const minWidthForNameAndDetails = 480;
+/** From this width, the title has room beside Details and a chip that is only an icon. */
+const minWidthForIconAndDetails = 370;
 /** The room that the button of the menu takes, with its gap. */
 const menuButtonWidth = 30;
 
@@ -107,8 +109,7 @@ export class ToolbarView implements View {
     this.#drawn = key;
     const focused = [this.element, this.player].map((bar) => bar.querySelector(":focus"));
     const chip = runChip(picture, t, this.#context.send);
-    const hasDetailsButton =
-      this.#width >= (chip === undefined ? breakpoints.tiny : minWidthForChipAndDetails);
+    const hasDetailsButton = this.#width >= minWidthForDetails(chip);
     const measure = { width: this.#width, textWidth: labelWidth };
     // Heal has its room while the network is whole, too. Otherwise a fault would push a button away. A tiny panel
     // needs that room for Crash or Restart.
@@ -224,6 +225,8 @@ export class ToolbarView implements View {
     );
     if (chip !== undefined) {
       this.#runs.button.classList.toggle("is-simulated", chip.isSimulated);
+      const isIcon = hasDetailsButton && this.#width < minWidthForNameAndDetails;
+      this.#runs.button.classList.toggle("is-icon", isIcon);
       const label = template`${chipContent(chip.icon, chip.name)}${toolIcon("chevron-down")}`;
       this.#runs.draw(t("Runs"), label, chip.groups);
     }
@@ -284,6 +287,11 @@ export class ToolbarView implements View {
     if (event.key === " " || event.key === "Enter") return event.stopPropagation();
     moveFocus(event, this.#toolsIn(bar), ["ArrowLeft", "ArrowRight"]);
   }
+}
+
+function minWidthForDetails(chip: RunChip | undefined): number {
+  if (chip === undefined) return breakpoints.tiny;
+  return chip.isHosted ? minWidthForIconAndDetails : minWidthForNameAndDetails;
 }
 
 /** An item that the page handles without the host. */

@@ -155,9 +155,20 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
     await chip.click();
     await page.getByRole("menuitemradio", { name: "Branch 1" }).click();
     assert.deepEqual(await lastOf(preview, "showRun"), { kind: "showRun", id: 2 });
-    await showSample(preview, openSample("branch", null));
-    assert.equal(await page.locator(".tool.details").count(), 0);
-    assert.equal(await page.locator(".run-chip.is-icon").count(), 0);
+    await showSample(preview, openSample("returnedWithFinding", null));
+    assert.deepEqual(await look(370), { hasDetails: false, isIcon: true });
+    await page.getByRole("button", { name: "More Actions…" }).click();
+    assert(await page.getByRole("menuitemcheckbox", { name: "Details" }).isVisible());
+    await page.keyboard.press("Escape");
+    await look(479);
+    await page.locator(".tool.details").focus();
+    await page.setViewportSize({ width: 370, height: 676 });
+    await waitUntilDrawn(page);
+    assert(await page.locator(".tool.details:focus").isVisible());
+    for (const named of ["branch", "returnedToSaved"]) {
+      await showSample(preview, openSample(named, null));
+      assert.equal(await page.locator(".tool.details, .run-chip.is-icon").count(), 0, named);
+    }
   });
 });
 

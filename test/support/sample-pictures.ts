@@ -320,8 +320,8 @@ function branch(): SampleCluster {
 }
 
 /** The user's cluster, after the return from a branch of it. */
-function returned(): SampleCluster {
-  const [cluster, { history }] = [healthy(3), healthy(3)];
+function returned(cluster: SampleCluster): SampleCluster {
+  const { history } = healthy(3);
   const of = { id: 1, name: "Your Cluster", history: cluster.history, origin: null };
   cluster.runs = [of, { id: 2, name: "Branch 1", history, origin: { of, seq: history.count } }];
   return cluster;
@@ -427,7 +427,9 @@ export const samples: Readonly<Record<string, () => SampleRun>> = {
   virtual,
   diagnosed,
   branch,
-  returned,
+  returned: () => returned(healthy(3)),
+  returnedWithFinding: () => returned(withFinding()),
+  returnedToSaved: () => returned(saved()),
   played,
   fresh,
   ...Object.fromEntries(

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { seedOf } from "../../../../trace/index.ts";
 import { timeText, type Translate } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
-import { isRunInProgress, type PanelPicture, type RunPicture } from "../../protocol/protocol.ts";
+import type { PanelPicture, RunPicture } from "../../protocol/protocol.ts";
 
 /** The chip that names the shown run, and its menu. */
 export interface RunChip {
@@ -10,8 +10,8 @@ export interface RunChip {
   readonly icon: string;
   /** The user acts on nodes that are only simulated. */
   readonly isSimulated: boolean;
-  /** The run is the cluster that Raft Lab hosts. Without a chip, the panel shows that one, so it needs no name. */
-  readonly isHosted: boolean;
+  /** The run is the user's own cluster. The panel usually shows that one, so it can do without its name. */
+  readonly isOwn: boolean;
   /** What kind of run this is, the other runs, and the way out. */
   readonly groups: readonly unknown[];
 }
@@ -47,7 +47,7 @@ export function runChip(
     name: shown?.name ?? t("Simulation"),
     icon: isBranch ? "git-branch" : seed === null ? "pulse" : "beaker",
     isSimulated,
-    isHosted: !isSimulated && source.hasControl && !source.isObserved && isRunInProgress(source),
+    isOwn: !isSimulated && source.hasControl,
     groups: [
       about,
       listed.length < 2 ? [] : listed.map((run) => runItem(run, t, send)),

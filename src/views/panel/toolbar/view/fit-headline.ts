@@ -1,5 +1,5 @@
 /** Each of these classes gives the title more room than the one before. */
-const squeezes = ["without-quiet-chips", "has-icon-chips", "has-small-title"];
+const squeezes = ["without-quiet-chips", "has-icon-chips", "without-details", "has-small-title"];
 
 /**
  * Fits a headline into its fixed height without cutting a word. The chips get shorter, and the last notes are

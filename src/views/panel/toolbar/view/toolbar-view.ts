@@ -29,7 +29,7 @@ import { menuItem, toolButton, toolIcon } from "./tool-button.ts";
 
 /** In a narrower panel, the name of a run takes the place of Details, which moves into the menu. */
 const minWidthForNameAndDetails = 480;
-/** From this width, the title has room beside Details and a chip that is only an icon. */
+/** From this width, the usual title has room beside Details and a chip that is only an icon. */
 const minWidthForIconAndDetails = 370;
 /** The room that the button of the menu takes, with its gap. */
 const menuButtonWidth = 30;
@@ -208,8 +208,11 @@ export class ToolbarView implements View {
     const { toggleDetails } = this.#options;
     const hasRules = selection?.kind === "rules";
     const toggleRules = () => this.#context.select(hasRules ? null : { kind: "rules" });
+    // A long title may then take the room of the button (`fitHeadline`), so the menu has Details too.
+    const isTight =
+      chip !== undefined && hasDetailsButton && this.#width < minWidthForNameAndDetails;
     const switches = [
-      ...(hasDetailsButton
+      ...(hasDetailsButton && !isTight
         ? []
         : [checkItem("details", t("Details"), showsDetails, toggleDetails)]),
       ...(showsDetails || hasRules
@@ -225,8 +228,7 @@ export class ToolbarView implements View {
     );
     if (chip !== undefined) {
       this.#runs.button.classList.toggle("is-simulated", chip.isSimulated);
-      const isIcon = hasDetailsButton && this.#width < minWidthForNameAndDetails;
-      this.#runs.button.classList.toggle("is-icon", isIcon);
+      this.#runs.button.classList.toggle("is-icon", isTight);
       const label = template`${chipContent(chip.icon, chip.name)}${toolIcon("chevron-down")}`;
       this.#runs.draw(t("Runs"), label, chip.groups);
     }
@@ -291,7 +293,7 @@ export class ToolbarView implements View {
 
 function minWidthForDetails(chip: RunChip | undefined): number {
   if (chip === undefined) return breakpoints.tiny;
-  return chip.isHosted ? minWidthForIconAndDetails : minWidthForNameAndDetails;
+  return chip.isOwn ? minWidthForIconAndDetails : minWidthForNameAndDetails;
 }
 
 /** An item that the page handles without the host. */

@@ -152,6 +152,7 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
     assert.deepEqual(await look(369), { hasDetails: false, isIcon: false });
     assert.deepEqual(await look(370), { hasDetails: true, isIcon: true });
     assert(await chip.locator(".codicon-pulse").isVisible());
+    assert.equal(await chip.getAttribute("title"), "Your Cluster");
     await chip.click();
     await page.getByRole("menuitemradio", { name: "Branch 1" }).click();
     assert.deepEqual(await lastOf(preview, "showRun"), { kind: "showRun", id: 2 });
@@ -162,9 +163,10 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
     await page.keyboard.press("Escape");
     await look(479);
     await page.locator(".tool.details").focus();
-    await page.setViewportSize({ width: 370, height: 676 });
-    await waitUntilDrawn(page);
-    assert(await page.locator(".tool.details:focus").isVisible());
+    await look(440);
+    assert.equal(await page.locator(".tool.details:focus").count(), 1);
+    await look(370);
+    assert.equal(await page.locator(".tool.more:focus").count(), 1);
     for (const named of ["branch", "returnedToSaved"]) {
       await showSample(preview, openSample(named, null));
       assert.equal(await page.locator(".tool.details, .run-chip.is-icon").count(), 0, named);

@@ -10,12 +10,15 @@ export function fitHeadline(headline: Element): void {
   const box = headline.querySelector(".say-notes");
   if (title === null || box === null) return;
   const notes = [...box.children];
+  const focused = headline.querySelector(".tool.details:focus");
   headline.classList.remove(...squeezes);
   box.classList.remove("is-small");
   for (const note of notes) note.classList.remove("visually-hidden");
   for (const squeeze of squeezes) {
     if (title.scrollWidth > title.clientWidth) headline.classList.add(squeeze);
   }
+  // Details has left its room to the title. The keyboard goes on at the menu, which has it too.
+  if (focused?.getClientRects().length === 0) headline.querySelector<HTMLElement>(".more")?.focus();
   const overflows = () => box.scrollHeight > box.clientHeight + 2;
   const shown = notes.filter((note) => note.getClientRects().length > 0);
   for (const note of shown.slice(1).toReversed()) {

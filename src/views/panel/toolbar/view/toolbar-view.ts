@@ -231,6 +231,7 @@ export class ToolbarView implements View {
       this.#runs.button.classList.toggle("is-icon", isTight);
       const label = template`${chipContent(chip.icon, chip.name)}${toolIcon("chevron-down")}`;
       this.#runs.draw(t("Runs"), label, chip.groups);
+      if (isTight) this.#runs.button.title = chip.name;
     }
     this.switches.ariaLabel = t("View");
     const details = template`<button class="tool details" aria-pressed=${String(showsDetails)}

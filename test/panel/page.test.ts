@@ -142,14 +142,21 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
       await page.setViewportSize({ width, height: 676 });
       await waitUntilDrawn(page);
       assert.equal(await page.locator(".has-small-title").count(), 0, `${width}`);
+      const cut = await page
+        .locator(".say-title")
+        .evaluate((title) => title.scrollWidth - title.clientWidth);
+      assert.equal(cut, 0, `${width}`);
       return {
         hasDetails: await page.locator(".tool.details").isVisible(),
         isIcon: ((await chip.boundingBox())?.width ?? assert.fail()) < 36,
       };
     };
     assert.deepEqual(await look(480), { hasDetails: true, isIcon: false });
+    assert.equal(await chip.getAttribute("title"), "Runs");
     assert.deepEqual(await look(479), { hasDetails: true, isIcon: true });
+    await page.locator(".tool.details").focus();
     assert.deepEqual(await look(369), { hasDetails: false, isIcon: false });
+    assert.equal(await page.locator(".tool.more:focus").count(), 1);
     assert.deepEqual(await look(370), { hasDetails: true, isIcon: true });
     assert(await chip.locator(".codicon-pulse").isVisible());
     assert.equal(await chip.getAttribute("title"), "Your Cluster");
@@ -157,6 +164,7 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
     await page.getByRole("menuitemradio", { name: "Branch 1" }).click();
     assert.deepEqual(await lastOf(preview, "showRun"), { kind: "showRun", id: 2 });
     await showSample(preview, openSample("returnedWithFinding", null));
+    await look(369);
     assert.deepEqual(await look(370), { hasDetails: false, isIcon: true });
     await page.getByRole("button", { name: "More Actions…" }).click();
     assert(await page.getByRole("menuitemcheckbox", { name: "Details" }).isVisible());
@@ -171,6 +179,12 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
       await showSample(preview, openSample(named, null));
       assert.equal(await page.locator(".tool.details, .run-chip.is-icon").count(), 0, named);
     }
+    await showSample(preview, openSample("n3", null));
+    assert.equal(
+      await page.locator(".toolbar .details").count(),
+      1,
+      "without a chip, it is not in the menu",
+    );
   });
 });
 

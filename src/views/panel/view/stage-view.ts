@@ -33,6 +33,7 @@ interface StageHandlers {
 export class StageView implements View {
   readonly element = html("main", "stage");
   readonly #toolbar: ToolbarView;
+  readonly #status: StatusView;
   readonly #ring: RingView;
   readonly #logTable: LogTableView;
   readonly #timeline: TimelineView;
@@ -58,6 +59,7 @@ export class StageView implements View {
     const group = new GroupView(context, this.element);
     this.#toolbar = new ToolbarView(context, { toggleDetails, groupBar: group.element });
     const status = new StatusView(context, this.#toolbar.switches, () => this.#story.showsEvents);
+    this.#status = status;
     this.#futureLinks = new FutureLinks(status.element, this.#story.element, context.send);
     // The parts that measure sizes come first, because nothing has changed yet in this frame. The
     // ring, which moves, comes last.
@@ -188,6 +190,7 @@ export class StageView implements View {
   #resize(): void {
     const { offsetWidth: width, clientHeight: height } = this.element;
     this.#toolbar.resize(this.element.clientWidth);
+    this.#status.resize();
     const headHeight = this.#headers.reduce((sum, head) => sum + head.offsetHeight, 0);
     const buttonHeight = Number.parseFloat(
       getComputedStyle(this.element).getPropertyValue("--button-height"),

@@ -55,6 +55,7 @@ export class StatusView implements View {
   #drawn = "";
   #inputs: readonly unknown[] = [];
   #fitted = "";
+  #size = "";
   #announced = "";
   #isWaiting = false;
   /** Undefined until the user has chosen. */
@@ -70,7 +71,14 @@ export class StatusView implements View {
     this.#spoken.setAttribute("aria-live", "polite");
     this.element.append(this.#shown, this.#spoken);
     this.element.addEventListener("keydown", isolateButtonKeys);
-    new ResizeObserver(() => this.#fit()).observe(this.element);
+  }
+
+  /** Call this after the toolbar has drawn the switches for the new width, because they take room from the title. */
+  resize(): void {
+    const { width, height } = this.element.getBoundingClientRect();
+    const size = `${width} ${height}`;
+    if (size !== this.#size) this.#fit();
+    this.#size = size;
   }
 
   draw(model: PanelModel): void {

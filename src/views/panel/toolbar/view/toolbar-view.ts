@@ -108,6 +108,7 @@ export class ToolbarView implements View {
     if (key === this.#drawn) return;
     this.#drawn = key;
     const focused = [this.element, this.player].map((bar) => bar.querySelector(":focus"));
+    const focusedDetails = this.switches.querySelector(".tool.details:focus");
     const chip = runChip(picture, t, this.#context.send);
     const hasDetailsButton = this.#width >= minWidthForDetails(chip);
     const measure = { width: this.#width, textWidth: labelWidth };
@@ -142,6 +143,7 @@ export class ToolbarView implements View {
     const [action, step] = focused;
     if (action?.isConnected === false) this.#toolsIn(this.element).at(-1)?.focus();
     if (step?.isConnected === false) this.#toolsIn(this.player)[0]?.focus();
+    if (focusedDetails?.isConnected === false) this.#menu.button.focus();
   }
 
   #drawActions(

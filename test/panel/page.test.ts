@@ -179,7 +179,12 @@ test("back in the user's cluster, a narrow panel has Details beside a whole titl
       await showSample(preview, openSample(named, null));
       assert.equal(await page.locator(".tool.details, .run-chip.is-icon").count(), 0, named);
     }
-    await showSample(preview, openSample("n3", null));
+    await page.setViewportSize({ width: 340, height: 676 });
+    await showSample(preview, openSample("finding", null));
+    assert(
+      await page.locator(".without-details .tool.details").isVisible(),
+      "without a chip, it stays",
+    );
     assert.equal(
       await page.locator(".toolbar .details").count(),
       1,

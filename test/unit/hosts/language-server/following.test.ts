@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { appendFile, mkdir, mkdtemp, rm, symlink, truncate, writeFile } from "node:fs/promises";
+import { appendFile, mkdir, rm, symlink, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -9,6 +9,7 @@ import { promisify } from "node:util";
 import type { CheckFolderResponse } from "../../../../src/sources/node-files/index.ts";
 import type { LabTiming } from "../../../../src/hosts/language-server/lab-timing.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { folderFor } from "../../sources/live/folders.ts";
 import { log, TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 
 const good = log("1: 1:x=1 2:x=2");
@@ -45,8 +46,7 @@ class Lab {
   }
 
   static async at(timing: LabTiming, t: TestContext, logs: readonly string[]): Promise<Lab> {
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-server-"));
-    t.after(() => rm(folder, { recursive: true, force: true }));
+    const folder = await folderFor(t);
     const lab = new Lab(await TestEditor.open(t, timing), folder);
     for (const [i, text] of logs.entries()) await lab.write(names[i] ?? "", text);
     await lab.editor.show(lab.open, logs[0] ?? "");

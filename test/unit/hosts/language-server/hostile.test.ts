@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import type { Diagnostic, SemanticTokens } from "vscode-languageserver";
+import { folderFor } from "../../sources/live/folders.ts";
 import { log, TestEditor, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -77,8 +77,7 @@ longTest("storage and state of a node may hold anything, too", async (t) => {
 });
 
 test("any bytes in any file of a folder are read", async (t) => {
-  const disk = await mkdtemp(join(tmpdir(), "raft-lab-server-"));
-  t.after(() => rm(disk, { recursive: true, force: true }));
+  const disk = await folderFor(t);
   const editor = await TestEditor.open(t);
   const names = [
     "127.0.0.1_1.log",

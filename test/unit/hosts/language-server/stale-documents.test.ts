@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
-import { appendFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import {
@@ -9,6 +8,7 @@ import {
   type Highlights,
 } from "../../../../src/sources/node-files/index.ts";
 import { until as untilFound } from "../../../support/until.ts";
+import { folderFor } from "../../sources/live/folders.ts";
 import { log, TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 
 const timing: typeof testTiming = { ...testTiming, poll: 20 };
@@ -25,8 +25,7 @@ async function openLog(
   labTiming = timing,
   encoding: BufferEncoding = "utf8",
 ) {
-  const folder = await mkdtemp(join(tmpdir(), "raft-lab-stale-"));
-  t.after(() => rm(folder, { recursive: true, force: true }));
+  const folder = await folderFor(t);
   const path = (file: string) => join(folder, file);
   const write = (file: string, content: string) => writeFile(path(file), content, encoding);
   await write(name, text);

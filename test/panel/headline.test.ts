@@ -39,6 +39,23 @@ test("the header keeps its height whatever happens, and cuts no text", async (co
   assert.deepEqual(errors, []);
 });
 
+test("a resize fits the headline again only if the header has another size", async (context) => {
+  const preview = await server.open(size);
+  const { page } = preview;
+  context.after(() => server.release(page));
+  await showSample(preview, openSample("n3", null));
+  // Fitting begins by removing this class, and adds it again only for a title that is too long.
+  const headline = page.locator(".headline");
+  await headline.evaluate((element) => element.classList.add("has-small-title"));
+  const isFittedAt = async (width: number, height: number) => {
+    await page.setViewportSize({ width, height });
+    await waitUntilDrawn(page);
+    return await headline.evaluate((element) => !element.classList.contains("has-small-title"));
+  };
+  assert.equal(await isFittedAt(size.width, size.height + 1), false);
+  assert.equal(await isFittedAt(size.width + 1, size.height + 1), true);
+});
+
 test("by keys a row opens, leads to a moment and closes; and a paused cluster resumes", async (context) => {
   const preview = await server.open(size);
   const { page } = preview;

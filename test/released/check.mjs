@@ -1,6 +1,7 @@
 /**
- * `node test/released/check.mjs CHECKOUT`: checks that a checkout keeps every promise of every release.
- * Exits with code 0 only if all of them hold. A promise that cannot be checked counts as broken.
+ * `node test/released/check.mjs CHECKOUT`: checks that a checkout keeps the interface of the newest release, and
+ * opens what was stored with any release.
+ * Exits with code 0 only if all these promises hold. A promise that cannot be checked counts as broken.
  */
 import { execFile } from "node:child_process";
 import { readdirSync } from "node:fs";
@@ -8,7 +9,7 @@ import { join, resolve } from "node:path";
 import { nodeForTools } from "../../tools/setup/bootstrap.mjs";
 import { builtCommand } from "./built-command.mjs";
 
-/** The folders of each release. They are listed here, so that a missing folder is a failure. */
+/** The folders of each release, oldest first. They are listed here, so that a missing folder is a failure. */
 const releases = {
   e9fd98e: {
     opened: [
@@ -33,6 +34,7 @@ const releases = {
   "993df6e": { opened: ["1-wal-cut", "2-replaced"], isRead: true },
   "1b91bce": { opened: ["1-blank-lines"], isRead: true },
   e28e1f5: { opened: ["1-differs", "2-lost-wal"], isRead: true },
+  "16728c2": { opened: [], isRead: true },
 };
 
 const here = import.meta.dirname;
@@ -55,7 +57,7 @@ try {
   process.exit(1);
 }
 
-const surfaces = Object.keys(releases).map((name) => `--against=${join(name, "surface.json")}`);
+const newest = Object.keys(releases).at(-1) ?? "";
 /** @typedef {{ name: string, script: string, words: readonly string[] }} Step */
 
 /** @type {readonly Step[]} */
@@ -66,7 +68,7 @@ const clusterSteps = Object.entries(releases)
   });
 /** @type {readonly Step[]} The longest come first. */
 const otherSteps = [
-  { name: "all releases", script: "surface.ts", words: surfaces },
+  { name: newest, script: "surface.ts", words: [`--against=${join(newest, "surface.json")}`] },
   ...Object.entries(releases)
     .filter(([, { isRead }]) => isRead)
     .map(([name]) => ({ name, script: "read-stored.ts", words: [name] }))

@@ -32,8 +32,8 @@ export interface SubmitRequest {
   readonly command: string;
   /** The client sends the command to `node`, and never again, whatever becomes of it. */
   readonly isOnce?: boolean;
-  /** The client waits for a leader even if the cluster is paused already. A program might wait for ever. */
-  readonly waitsWhilePaused?: boolean;
+  /** The client waits for a leader as long as it takes. Only a leader that refuses the command uses up the timeout. */
+  readonly waitsUntilCancelled?: boolean;
   /** Cancels the submission. */
   readonly signal: AbortSignal;
   /** The submission waits this long for a leader. A pause does not count, and a slower speed stretches the time. */
@@ -69,6 +69,8 @@ export type SubmitResult =
   | { readonly kind: "stopped" }
   /** The submission was cancelled after a node had got the command. It may still be committed. */
   | { readonly kind: "nothingYet" }
+  /** The cluster was stopped before a node got the command. */
+  | { readonly kind: "stoppedUnsent" }
   /** The submission was cancelled before a node got the command. */
   | { readonly kind: "cancelled" }
   /** No leader was elected within `timeoutMillis`. */
@@ -132,13 +134,15 @@ class Client {
   async submit(): Promise<SubmitResult> {
     const { watch } = this.#target;
     const isStuck = this.#node === null && watch.view.paused && !hasLeader(watch.view);
-    if (isStuck && this.#submission.waitsWhilePaused !== true)
+    if (isStuck && this.#submission.waitsUntilCancelled !== true)
       return { kind: "noLeaderWhilePaused" };
     for (;;) {
       const obstacle = this.#node === null ? await this.#waitForLeader() : undefined;
-      if (obstacle !== undefined) return this.#indeterminateResult ?? this.#replaced ?? obstacle;
       if (watch.isEnded)
-        return this.#indeterminateResult ?? { kind: "refused", reason: { kind: "stopped" } };
+        return this.#indeterminateResult === undefined
+          ? (this.#replaced ?? { kind: "stoppedUnsent" })
+          : { kind: "stopped" };
+      if (obstacle !== undefined) return this.#indeterminateResult ?? this.#replaced ?? obstacle;
       const end = await this.#handleOutcome(await this.#submitOnce());
       if (end !== undefined) return end;
     }
@@ -207,11 +211,11 @@ class Client {
   /** Waits for a leader. Returns why there is none. */
   async #waitForLeader(): Promise<SubmitResult | undefined> {
     const { watch } = this.#target;
-    if (!hasLeader(watch.view)) this.#submission.onWait?.();
+    const { signal, onWait, waitsUntilCancelled } = this.#submission;
+    if (!hasLeader(watch.view)) onWait?.();
     while (!hasLeader(watch.view) && !watch.isEnded && !this.#hasGivenUp)
-      await this.#waitAtCurrentPace();
-    if (watch.isEnded) return { kind: "refused", reason: { kind: "stopped" } };
-    if (this.#submission.signal.aborted) return { kind: "cancelled" };
+      await (waitsUntilCancelled ? watch.until(hasLeader, signal) : this.#waitAtCurrentPace());
+    if (signal.aborted) return { kind: "cancelled" };
     return hasLeader(watch.view) ? undefined : { kind: "noLeader" };
   }
 
@@ -273,7 +277,7 @@ function hasLeader(view: ClusterView): boolean {
   return leaderIn(view) !== undefined;
 }
 
-/** How fast the timeout is used up. A high speed does not shorten it, because the user needs time to restart a node. */
+/** How fast the timeout is used up. A high speed does not shorten it, because the caller needs time to restart a node. */
 function timeoutPace({ paused, speed }: ClusterView): number {
   return paused ? 0 : Math.min(1, speed);
 }

@@ -29,7 +29,7 @@ import { unansweredText } from "./perform-action.ts";
 import { refuseWithoutLeader } from "./refuse-without-leader.ts";
 import { suggestEntry } from "./suggest-entry.ts";
 
-/** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
+/** A program's submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const timeoutMillis = 10_000;
 
 /** A healthy cluster commits sooner, even with the slowest timing. A notification would only cover its logs. */
@@ -102,9 +102,11 @@ const clientNotes: Partial<Record<SubmitResult["kind"], ClientNote["kind"]>> = {
   noLeader: "notStored",
   noLeaderWhilePaused: "notStored",
   cancelled: "notStored",
+  stoppedUnsent: "notStored",
   busy: "notStored",
   unanswered: "unknown",
   nothingYet: "unknown",
+  stopped: "unknown",
 };
 
 function noteClient(
@@ -127,39 +129,47 @@ async function submitAndWait(
   call: ClusterCall,
 ): Promise<SubmitResult> {
   const { running, host, isByUser } = call;
+  const { watch, waitingEntries } = running;
   const cancelling = new AbortController();
-  const onWait = () => noteClient("waiting", command, call);
+  const cancel = () => cancelling.abort();
   abandonPausedPlan(running);
+  const remove = isByUser() && node === null ? waitingEntries.add({ command, cancel }) : undefined;
   const result = submit(running, {
     node,
     command,
     isOnce,
-    waitsWhilePaused: isByUser(),
+    waitsUntilCancelled: isByUser(),
     signal: cancelling.signal,
     timeoutMillis,
-    onWait,
+    onWait: () => noteClient("waiting", command, call),
   });
   const ending = new AbortController();
-  const end = () => ending.abort();
+  const end = () => {
+    remove?.();
+    ending.abort();
+  };
   void result.then(end, end);
-  const isShown = () => isWatched() && isInSomeLog(command, running);
-  // A user who steps through an election reads in the headline that the entry waits.
-  const isExplained = () =>
-    isShown() || (isByUser() && isWatched() && leaderIn(running.watch.view) === undefined);
-  void offerResumeAtEachPause(isExplained, ending.signal, running, host);
-  do {
-    await sleep(progressDelayMillis, ending.signal);
-    if (ending.signal.aborted) return result;
-  } while (running.watch.view.paused || isShown());
-  const title =
-    leaderIn(running.watch.view) === undefined
-      ? host.t("Submitting an entry: waiting for a leader")
-      : host.t("Submitting an entry: it is not committed yet");
-  return host.withProgress(title, (signal) => {
-    if (signal.aborted) cancelling.abort();
-    signal.addEventListener("abort", () => cancelling.abort());
-    return result;
-  });
+  const isShown = () =>
+    isWatched() && (waitingEntries.commands.includes(command) || isInSomeLog(command, running));
+  void offerResumeAtEachPause(isShown, ending.signal, running, host);
+  const progressTitle = () => {
+    if (ending.signal.aborted || isShown()) return undefined;
+    return leaderIn(watch.view) === undefined
+      ? host.t("Submitting {0}: waiting for a leader", commandText(command, 40))
+      : host.t("Submitting {0}: it is not committed yet", commandText(command, 40));
+  };
+  const showWhileTrue = (title: string) =>
+    host.withProgress(title, async (signal) => {
+      if (signal.aborted) cancel();
+      signal.addEventListener("abort", cancel);
+      while (progressTitle() === title) await sleep(progressDelayMillis, ending.signal);
+    });
+  await sleep(progressDelayMillis, ending.signal);
+  while (!ending.signal.aborted) {
+    const title = watch.view.paused ? undefined : progressTitle();
+    await (title === undefined ? sleep(progressDelayMillis, ending.signal) : showWhileTrue(title));
+  }
+  return result;
 }
 
 /** True if a node holds the command, and has not committed it. */
@@ -396,6 +406,8 @@ function reportSubmitResult(
         ),
       );
     case "cancelled":
+      if (!given.isWatched())
+        host.showDoneStatus(host.t("{0} was not stored.", commandText(given.command, 40)));
       return undefined;
     case "notLeader": {
       const { node, leaderId } = submitted;
@@ -452,6 +464,11 @@ function reportSubmitResult(
         host.t(
           "The cluster was stopped before the entry was confirmed. It may or may not be committed when you start the cluster again.",
         ),
+      );
+    case "stoppedUnsent":
+      // The text names no entry, so that several entries get one notification. The story names each.
+      return host.refuse(
+        host.t("Your entry was not stored: the cluster was stopped before a leader accepted it."),
       );
     case "noLeaderWhilePaused":
     case "noLeader":

@@ -16,6 +16,7 @@ import {
   type SourceInfo,
 } from "../../views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
+import { commandText } from "../../views/wording/sentences/index.ts";
 import { calledBy, callerProperties, type Caller } from "../host/caller.ts";
 import { showOutputAction, type Host } from "../host/host.ts";
 import { Emitter } from "./emitter.ts";
@@ -23,6 +24,7 @@ import type { Lab } from "./lab.ts";
 import type { ShownRun } from "./open-runs.ts";
 import { ownRun, runNotice } from "./run-notice.ts";
 import { FutureOffers } from "./future-offers.ts";
+import type { WaitingEntries } from "./waiting-entries.ts";
 
 /** Leads the user through one run or several, as the guided tour does. */
 export interface Guide {
@@ -252,6 +254,7 @@ export abstract class Panel {
     if (isRequest(raw, "ready")) this.#offers.reset();
     const watch = isRequest(raw, "watchFutures") ? decodePanelRequest(raw) : undefined;
     if (watch?.kind === "watchFutures") return this.#offers.watch(watch.futures);
+    if (isRequest(raw, "cancelEntries")) return this.#waitingEntriesOf(this.run)?.cancel();
     const { session } = this;
     if (session === undefined) return this.#onMessageWhileClosed(raw);
     const response = session.request(raw);
@@ -301,6 +304,7 @@ export abstract class Panel {
         ...this.#edited.get(run),
         ...this.#hiddenCluster(),
         ...this.#wayBackFrom(run),
+        ...this.#waitingIn(run),
         ...(this.#steppingRun === run && { isStepping: true }),
         ...(this.#lab.run === run &&
           this.#lab.running?.cluster.isPlayingPlan === true && { isPlayingFuture: true }),
@@ -324,6 +328,17 @@ export abstract class Panel {
   #wayBackFrom(run: Run): Pick<SourceInfo, "wayBack"> {
     const wayBack = runNotice(run, this.#lab, this.#host.t)?.wayBack;
     return wayBack?.to === undefined ? {} : { wayBack: { ...wayBack.to, label: wayBack.label } };
+  }
+
+  #waitingEntriesOf(run: Run | undefined): WaitingEntries | undefined {
+    return this.#lab.runs.of(run)?.running?.waitingEntries;
+  }
+
+  #waitingIn(run: Run): Pick<SourceInfo, "waitingEntries"> {
+    const commands = this.#waitingEntriesOf(run)?.commands ?? [];
+    const [first] = commands;
+    if (first === undefined) return {};
+    return { waitingEntries: { first: commandText(first, 25), count: commands.length } };
   }
 
   #onLabChanged(): void {

@@ -18,6 +18,7 @@ import type {
   RunPosition,
 } from "../../sources/simulator/index.ts";
 import { createNameLookup, type FormatContext } from "../../views/wording/sentences/index.ts";
+import { WaitingEntries } from "./waiting-entries.ts";
 
 /** A cluster that runs in step with real time until it is closed. */
 export interface HostedCluster extends Cluster, RunControl {
@@ -62,6 +63,7 @@ export interface RunningCluster {
   readonly format: FormatContext;
   /** The sessions of clients. With them, an entry that is submitted twice is stored only once. */
   readonly sessions: ClientSessions;
+  readonly waitingEntries: WaitingEntries;
   /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
   perform(action: Action, signal: AbortSignal): Promise<ActionOutcome>;
   /** Begins to take the cluster's events. The lab calls this once it knows the cluster. */
@@ -105,6 +107,7 @@ export function runningCluster(
       isOwnProgram: () => isOwnProgram,
     },
     sessions: new ClientSessions(nameClient, () => cluster.logTime),
+    waitingEntries: new WaitingEntries(watch),
     perform: (action, signal) => run.perform(action, signal),
     start(listener) {
       ended = run.start(stopping.signal, listener);

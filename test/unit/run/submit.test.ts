@@ -229,7 +229,7 @@ test("a cluster that is stopped while there is no leader has not taken the entry
   const { watch, give, asked } = cluster(committed);
   const given = give({});
   watch.end();
-  assert.deepEqual(await given, { kind: "refused", reason: { kind: "stopped" } });
+  assert.deepEqual(await given, { kind: "stoppedUnsent" });
   assert.deepEqual(asked, []);
 });
 

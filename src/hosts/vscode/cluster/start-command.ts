@@ -39,6 +39,7 @@ import {
 } from "./start-choice.ts";
 import { refuseFolderInUse, stopForOtherWindow } from "./folder-in-use.ts";
 import { closeLeftoverPanelTabs } from "./leftover-tabs.ts";
+import { rememberWaitingEntries } from "./remember-waiting-entries.ts";
 import {
   notify,
   refuse,
@@ -176,6 +177,7 @@ async function startAndShow(
     );
   }
   if (started === undefined || "refused" in started) return started;
+  rememberWaitingEntries(started, { folder: folder.path, isContinued: !startAnew }, context);
   if (keepsCrashes) notifyStillDown((await readCrashedNodes(folder.path)).map(({ name }) => name));
   if (!hadPanel && context.panel.isOpen) await closeLeftoverPanelTabs();
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again

@@ -15,6 +15,7 @@ import {
   isScriptDriven,
   type NodePicture,
   type PanelPicture,
+  type SourceInfo,
 } from "../protocol/protocol.ts";
 import {
   canLeaderCommit,
@@ -41,6 +42,8 @@ export interface ClusterHeadline {
   readonly title: string;
   /** The title goes on with this term, in its colour. */
   readonly term?: Term;
+  /** The user's entries that wait for a leader. They follow the title, with the button that cancels them. */
+  readonly waiting?: string;
   /** A sentence that comes first if the leader cannot do its job. */
   readonly caveat?: string;
   /** The rule that is broken, in whole sentences. */
@@ -79,13 +82,14 @@ export function currentEventText(
 
 /** The headline as text, for a screen reader. A broken rule comes first. */
 export function headlineText(
-  { title, term, caveat, alarm, notes }: ClusterHeadline,
+  { title, term, waiting, caveat, alarm, notes }: ClusterHeadline,
   t: Translate,
 ): string {
   const who = term === undefined ? title : `${title} ${t("term {0}", term)}.`;
   return [
     ...(alarm === undefined ? [] : [alarm]),
     who,
+    ...(waiting === undefined ? [] : [waiting]),
     ...(caveat === undefined ? [] : [caveat]),
     ...notes,
   ].join(" ");
@@ -95,9 +99,11 @@ function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
   const { source, clock, members } = shown;
   const state = source.hasControl && clock.position === "live" ? source.state : undefined;
   if (state === "ended") {
+    const last = shown.entryTally?.last;
+    const unstored = last?.claim === "notStored" ? [last.text] : [];
     return {
       title: t("The cluster has stopped."),
-      notes: [t("You can still explore its timeline.")],
+      notes: [...unstored, t("You can still explore its timeline.")],
     };
   }
   if (members.length === 0) return { title: t("No node has started yet."), notes: [] };
@@ -106,13 +112,24 @@ function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
   // In the past, the event of the moment is one of the sentences.
   const hasEvent = clock.position === "past" && shown.event !== null && !shown.event.isInternal;
   const count = hasEvent ? maxNotes - 1 : maxNotes;
-  const aboutCluster = clusterNotes(shown, t).map(({ text }) => text);
+  const waiting = state === undefined ? undefined : waitingText(source, t);
+  const aboutCluster = clusterNotes(shown, t)
+    .filter(({ claim }) => claim !== "notAcceptedYet" || waiting === undefined)
+    .map(({ text }) => text);
   const notes = [...(shown.plan === null ? [] : [shown.plan]), ...aboutCluster].slice(0, count);
-  if (leader === undefined) return { title: t("No leader."), notes };
+  if (leader === undefined) return { title: t("No leader."), ...(waiting && { waiting }), notes };
   const isBlocked = isPredictable(picture) && !canLeaderCommit(leader, picture);
   const caveat = isBlocked && { caveat: t("The leader has no majority.") };
   const title = t("{0} leads", nodeNameLookup(picture)(leader.id));
   return { title, term: leader.currentTerm, ...caveat, notes };
+}
+
+function waitingText({ waitingEntries }: SourceInfo, t: Translate): string | undefined {
+  if (waitingEntries === undefined) return undefined;
+  const { first, count } = waitingEntries;
+  return count === 1
+    ? t("{0} is waiting.", first)
+    : t("{0} and {1} more are waiting.", first, count - 1);
 }
 
 /** All that the headline could say about the cluster, the most important first. */

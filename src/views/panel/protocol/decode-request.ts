@@ -53,6 +53,8 @@ const request = v.variant("kind", [
     inPapersWords: v.exactOptional(v.boolean()),
     future: v.exactOptional(future),
   }),
+  // Cancels the user's entries that wait for a leader.
+  v.object({ kind: v.literal("cancelEntries") }),
   // Answers the question with the choice at this index, from 0, and plays on. Null skips it.
   v.object({ kind: v.literal("predict"), choice: v.nullable(count) }),
   // Jumps to a beat of the lesson or the tour, from 0.

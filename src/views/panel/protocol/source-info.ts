@@ -14,6 +14,8 @@ export interface SourceInfo extends HostLimits {
   readonly isStepping?: true;
   /** The cluster follows the plan of a future, which may be paused. */
   readonly isPlayingFuture?: true;
+  /** The user's entries that wait for a leader now. `first` is the oldest one, as a user types it. */
+  readonly waitingEntries?: { readonly first: string; readonly count: number };
   /** Whether the user acts on the nodes, as long as the run goes on. */
   readonly hasControl: boolean;
   /** Whether the guided tour plays the run. */

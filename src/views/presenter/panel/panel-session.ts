@@ -320,6 +320,7 @@ export class PanelSession {
         return undefined;
       }
       // These do not depend on the run, so the panel handles them and not its session.
+      case "cancelEntries":
       case "preferDetails":
       case "showDetails":
       case "answered":

@@ -53,7 +53,9 @@ async function play(seed: number, tick: () => void) {
       notify: (_severity: string, text: string) => note(text),
       showDoneStatus: note,
     });
-    void commands.get(`raftLab.${name}`)?.(raw, { host, lab, panel, caller: "sideBar" });
+    // Only a program's client gives up.
+    const caller = raw.node === undefined && from % 2 === 0 ? "program" : "sideBar";
+    void commands.get(`raftLab.${name}`)?.(raw, { host, lab, panel, caller });
   };
   const fault = (name: string, raw: unknown) => void run(`raftLab.${name}`, raw);
   const submit = (at: number, to: { node?: string }) =>

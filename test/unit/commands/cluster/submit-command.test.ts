@@ -3,6 +3,7 @@ import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { ClientSessions, type Action } from "../../../../src/cluster/index.ts";
 import { submitEntry } from "../../../../src/commands/cluster/submit-command.ts";
+import { WaitingEntries } from "../../../../src/commands/lab/waiting-entries.ts";
 import { slice } from "../../../../src/raft/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { until } from "../../../support/until.ts";
@@ -33,6 +34,7 @@ async function submitToCutOffLeader(context: TestContext, shows: Partial<PanelSt
     history,
     cluster: { members, known: members },
     format: { t: inEnglish, nameOf: createNameLookup(members) },
+    waitingEntries: new WaitingEntries(watch),
     sessions: new ClientSessions(
       () => "client",
       () => 0,

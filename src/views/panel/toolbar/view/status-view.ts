@@ -157,7 +157,7 @@ export class StatusView implements View {
     render(
       template`${this.#header(picture, t)}
         <div class="headline" ?data-own=${source.hasControl} ?data-tall=${mayBreakRules}>
-          <div class="say">${titleLine(headline, t)} ${notesLine({ ...headline, could }, refusal, shownEvent, past)}</div>
+          <div class="say">${titleLine(headline, this.#cancelEntries, t)} ${notesLine({ ...headline, could }, refusal, shownEvent, past)}</div>
           <div class="chips">${this.#chips(picture, t)}${hasToolsInHeadline(picture) ? this.#switches : null}</div>
         </div>`,
       this.#shown,
@@ -224,6 +224,12 @@ export class StatusView implements View {
     >${chipContent("warning", text)}</button>`;
   }
 
+  readonly #cancelEntries = (): void => {
+    // The button goes away, and the box gets the entry back.
+    this.element.parentElement?.querySelector<HTMLElement>(".submit-text")?.focus();
+    this.#context.send({ kind: "cancelEntries" });
+  };
+
   #goTo({ seq, check }: FindingLine): void {
     this.#context.select({ kind: "finding", seq, check });
     this.#context.send({ kind: "seek", seq });
@@ -262,7 +268,16 @@ function sourceChip(source: PanelPicture["source"], t: Translate): TemplateResul
   return isRunInProgress(source) ? chip("record", t("Recording")) : chip("archive", t("Recorded"));
 }
 
-function titleLine({ title, term }: ClusterHeadline, t: Translate): TemplateResult {
+function titleLine(
+  { title, term, waiting }: ClusterHeadline,
+  cancel: () => void,
+  t: Translate,
+): TemplateResult {
+  if (waiting !== undefined) {
+    return template`<div class="say-title has-waiting">${title}
+      <span class="waiting-entries" id="waiting-entries" title=${waiting}>${waiting}</span>
+      <button class="tool is-button" aria-describedby="waiting-entries" @click=${cancel}>${t("Cancel")}</button></div>`;
+  }
   const end =
     term === undefined
       ? null

@@ -56,7 +56,7 @@ export const diskBugs: readonly Bug[] = [
     name: "a crashed node restarts from an older copy of its files",
     id: "",
     file: "sources/live/node-files.ts",
-    find: '(await left?.findLoss(await FolderListing.read(folder), "last")) ??',
+    find: '(await left?.findLoss(await FolderListing.read(folder), "last", startTimeoutMillis)) ??',
     replace: "",
     caughtBy: [needed("a crashed node starts again only from the files that it left")],
   },
@@ -153,6 +153,29 @@ export const diskBugs: readonly Bug[] = [
     find: "await writeSnapshot(this.#snapshotFile.path, this.#owner, snapshot, beforeRename);",
     replace: "void writeSnapshot(this.#snapshotFile.path, this.#owner, snapshot);",
     caughtBy: [cut("a snapshot is synced before it has its name, and the wal is cut after that")],
+  },
+  {
+    name: "a snapshot is saved before the wal has recorded it",
+    id: "",
+    file: "sources/live/wal/wal-file.ts",
+    find: "await this.#recordSnapshot(id);",
+    replace: "",
+    caughtBy: [
+      cut("whatever a power cut leaves at any step of the disk, the node goes on from it"),
+    ],
+  },
+  {
+    name: "a node believes a snapshot of another past",
+    id: "",
+    file: "sources/live/wal/wal-and-snapshot.ts",
+    find: " && each.crc === crc",
+    replace: "",
+    caughtBy: [
+      sentence(
+        "sources/live/snapshots-on-disk.test.ts",
+        "a snapshot that is gone, unrecorded, damaged or another's stops its node",
+      ),
+    ],
   },
   {
     name: "a node whose wal is gone begins anew under its old name",

@@ -38,7 +38,7 @@ const testsByCause = {
     "a change has the edited, the moved and the new files",
     "if nothing has changed, the last commit is the change",
     "a commit that does not exist is refused",
-    "after git stash, the way out that Troubleshooting describes brings everything back",
+    "if git refuses a command, the way out that Troubleshooting describes keeps every entry",
   ],
   "the taskkill of Wine 8 cannot end children": [
     "a node's children end when the program that started it is killed",

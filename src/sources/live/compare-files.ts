@@ -142,7 +142,11 @@ async function compareNode(
   const state = (await read(paths.stateMachine))?.toString("latin1");
   const log = await read(paths.log);
   const storage = (await read(paths.storage))?.toString("latin1");
-  const truth = await readRecoveredState(paths, { node: member.id, cluster }, { differs, signal });
+  const truth = await readRecoveredState(
+    paths,
+    { node: member.id, cluster },
+    { differs, signal, isRunning: running !== null },
+  );
   if (truth === undefined) return { differences, saved: undefined };
 
   const { saved, logFile } = truth;
@@ -189,16 +193,17 @@ interface RecoveredState {
 interface Reader {
   readonly differs: (path: string, difference: Difference) => void;
   readonly signal: AbortSignal;
+  readonly isRunning: boolean;
 }
 
 /**
- * Reads the wal, then the snapshot. A node writes the snapshot first, so this order never finds a wal that
- * is newer than its snapshot.
+ * Reads the wal, then the snapshot. A node saves the snapshot before it cuts the wal, so this order never finds a
+ * wal that is newer than its snapshot.
  */
 async function readRecoveredState(
   paths: NodePaths,
   owner: WalOwner,
-  { differs, signal }: Reader,
+  { differs, signal, isRunning }: Reader,
 ): Promise<RecoveredState | undefined> {
   let path = paths.wal;
   try {
@@ -208,7 +213,9 @@ async function readRecoveredState(
     else if (recovery.kind !== "recovered") differs(path, { kind: "damaged", line: recovery.line });
     if (recovery?.kind !== "recovered") return undefined;
     path = paths.snapshot;
-    const found = walWithSnapshot(recovery.saved, await readSnapshot(path, owner));
+    // A running node may have recorded another snapshot since we read its wal. It guards that file itself.
+    const wal = isRunning ? { ...recovery, snapshots: null } : recovery;
+    const found = await walWithSnapshot(wal, await readSnapshot(path, owner));
     switch (found.kind) {
       case "joined":
         return { saved: found.saved, logFile: recovery.logFile };

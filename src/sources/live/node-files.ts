@@ -19,7 +19,7 @@ import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { RaftosFiles } from "./raftos/raftos-files.ts";
 import type { LeftFiles, UnusableFiles } from "./wal/left-files.ts";
 import type { BadSnapshot } from "./wal/snapshot-file.ts";
-import { WalFile } from "./wal/wal-file.ts";
+import { startTimeoutMillis, WalFile } from "./wal/wal-file.ts";
 
 export interface NodeFilesOptions {
   readonly folder: string;
@@ -133,7 +133,7 @@ export async function openNodeFiles(
   const walName = basename(paths.wal);
   try {
     const opened =
-      (await left?.findLoss(await FolderListing.read(folder), "last")) ??
+      (await left?.findLoss(await FolderListing.read(folder), "last", startTimeoutMillis)) ??
       (await WalFile.open(paths.wal, { node: member.id, cluster }, knownLog?.()));
     if (opened.kind !== "opened") {
       return { kind: "failed", failure: failureOfFiles(opened, paths) };

@@ -33,10 +33,13 @@ function notifyWarning(text: string, channel: LogOutputChannel): void {
   notify("warning", text, [showOutputButton()]);
 }
 
-/** Git takes the files that were written again for the user's changes, and refuses to overwrite them. */
+/**
+ * Git takes the files that were written again for the user's changes, and refuses to overwrite them. Only these files
+ * have all entries, so the way out must keep them.
+ */
 function gitAdvice({ shown }: ClusterFolder): string {
   return l10n.t(
-    'If git did this, stop the cluster, and run "git checkout ." in {0}. Then "git stash pop" or a checkout works again.',
+    'If git now refuses a command, stop the cluster, and move {0} out of the repository. Run "git checkout -- {0}", and repeat the refused command. Then copy the moved files back, unless that command was a pull.',
     shown,
   );
 }

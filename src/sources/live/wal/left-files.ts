@@ -6,7 +6,7 @@ import { isSameStamp, readFileStamp, type FileStamp } from "../file-change-detec
 import type { FolderListing } from "../folder-listing.ts";
 import { readsContent, type FileCheck } from "../needed-file.ts";
 import { snapshotBeside } from "../node-paths.ts";
-import { readWal } from "./read-wal.ts";
+import { hasChecksum, readWal } from "./read-wal.ts";
 import { isSameSnapshot, isSameWalContent } from "./same-content.ts";
 import { readSnapshot } from "./snapshot-file.ts";
 import { walWithSnapshot, type UnusableSnapshot } from "./wal-and-snapshot.ts";
@@ -34,16 +34,19 @@ export class LeftFiles {
   readonly #path: string;
   readonly #owner: WalOwner;
   readonly #saved: Persistent;
+  /** The checksum of the wal's bytes, if it is known. */
+  readonly #crc: number | undefined;
   /** The result of the last comparison, which holds as long as the files have these stamps. */
   #compared: { readonly stamps: Stamps; readonly loss: UnusableFiles | undefined };
   /** The stamps with which a file had another version, and when we first saw them, by `performance.now()`. */
   #suspected: { readonly stamps: Stamps; readonly since: number } | undefined;
   #checking: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, owner: WalOwner, saved: Persistent, stamps: Stamps) {
+  constructor(path: string, owner: WalOwner, saved: Persistent, stamps: Stamps, crc?: number) {
     this.#path = path;
     this.#owner = owner;
     this.#saved = saved;
+    this.#crc = crc;
     this.#compared = { stamps, loss: undefined };
   }
 
@@ -60,10 +63,14 @@ export class LeftFiles {
   /**
    * Undefined if the node may start. Before the last check, also if that is not known yet. The calls run one after the
    * other, so no earlier one can move a file that the node has opened. Rejects if the disk fails, or if the folder is no
-   * longer ours.
+   * longer ours, or if another program holds a file for longer than `timeoutMillis`.
    */
-  findLoss(listing: FolderListing, check: FileCheck): Promise<UnusableFiles | undefined> {
-    const loss = this.#checking.then(() => this.#findLoss(listing, check));
+  findLoss(
+    listing: FolderListing,
+    check: FileCheck,
+    timeoutMillis?: number,
+  ): Promise<UnusableFiles | undefined> {
+    const loss = this.#checking.then(() => this.#findLoss(listing, check, timeoutMillis));
     this.#checking = loss.catch(() => undefined);
     return loss;
   }
@@ -72,13 +79,17 @@ export class LeftFiles {
    * A damaged file stays in its place, because every start refuses it. Another valid version is moved aside once it has
    * rested: after the cluster has stopped, nobody would know that it is the wrong one.
    */
-  async #findLoss(listing: FolderListing, check: FileCheck): Promise<UnusableFiles | undefined> {
+  async #findLoss(
+    listing: FolderListing,
+    check: FileCheck,
+    timeoutMillis: number | undefined,
+  ): Promise<UnusableFiles | undefined> {
     for (let waits = 0; ; waits++) {
       const stamps = await this.#readStamps(listing);
       const isKnown = areSame(stamps, this.#compared.stamps);
       if (isKnown && !stamps.some((stamp) => readsContent(check, stamp)))
         return this.#compared.loss;
-      const { loss, others } = await this.#compare();
+      const { loss, others } = await this.#compare(timeoutMillis);
       if (others.length === 0 || this.#hasRested(await this.#readStamps(listing), stamps)) {
         for (const path of others) await moveAsideAndReport(path);
         this.#compared = { stamps: others.length === 0 ? stamps : [], loss };
@@ -108,17 +119,26 @@ export class LeftFiles {
   }
 
   /** `others` are the files that hold another valid version. The loss is what remains without them. */
-  async #compare(): Promise<{ loss: UnusableFiles | undefined; others: readonly string[] }> {
+  async #compare(
+    timeoutMillis: number | undefined,
+  ): Promise<{ loss: UnusableFiles | undefined; others: readonly string[] }> {
     await findFolderLease(this.#path)?.look();
     const snapshotPath = snapshotBeside(this.#path);
-    const found = await readSnapshot(snapshotPath, this.#owner);
-    const isOther = found.kind === "snapshot" && !isSameSnapshot(found, this.#saved.snapshot);
+    const found = await readSnapshot(snapshotPath, this.#owner, timeoutMillis);
+    const isSame = isSameSnapshot(found, this.#saved.snapshot);
+    if (
+      isSame &&
+      this.#crc !== undefined &&
+      (await hasChecksum(this.#path, this.#crc, timeoutMillis))
+    )
+      return { loss: undefined, others: [] };
+    const isOther = found.kind === "snapshot" && !isSame;
     const others = isOther ? [snapshotPath] : [];
-    const wal = await readWal(this.#path, this.#owner, () => {}, this.#saved.log);
+    const wal = await readWal(this.#path, this.#owner, () => {}, this.#saved.log, timeoutMillis);
     if (wal?.kind !== "recovered") return { loss: wal ?? { kind: "missing" }, others };
     if (!(await isSameWalContent(wal.saved, this.#saved)))
       return { loss: { kind: "missing" }, others: [...others, this.#path] };
-    const joined = walWithSnapshot(wal.saved, isOther ? { kind: "missing" } : found);
+    const joined = await walWithSnapshot(wal, isOther ? { kind: "missing" } : found);
     return { loss: joined.kind === "joined" ? undefined : joined, others };
   }
 }

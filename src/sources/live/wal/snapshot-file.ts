@@ -1,13 +1,15 @@
 import type { FileHandle } from "node:fs/promises";
 import * as v from "valibot";
 import type { Snapshot } from "../../../raft/index.ts";
+import { runInTimeSlices } from "../../../platform/index.ts";
 import {
+  crc32,
   isNotFoundError,
   openRegular,
   readAt,
   writeAtomically,
 } from "../../../platform/node/index.ts";
-import { decodeJson, encodeJson, recordLimit } from "./wal-record.ts";
+import { decodeJson, encodeJson, recordLimit, type SnapshotId } from "./wal-record.ts";
 import { detectForeignFile, type ForeignFile, type WalOwner } from "./wal.ts";
 
 // The file with a node's snapshot. Its lines have the same format as those of a wal. The first line is a
@@ -79,11 +81,35 @@ export function* snapshotLines(owner: WalOwner, snapshot: Snapshot): Iterable<st
   }
 }
 
-/** Reads a snapshot. Rejects only if the disk fails, or if the path is not a file. */
-export async function readSnapshot(path: string, owner: WalOwner): Promise<SnapshotReadResult> {
+/** The name under which a wal records the snapshot. */
+export async function snapshotIdOf(snapshot: Snapshot): Promise<SnapshotId> {
+  const { index, term } = snapshot;
+  return { index, term, crc: await runInTimeSlices(checksumInSteps(snapshot)) };
+}
+
+/** Wals store this checksum, so it must never change. With UTF-16, it does not depend on where a piece ends. */
+function* checksumInSteps({ configuration, data }: Snapshot): Generator<void, number> {
+  const { voters, outgoing, learners } = configuration;
+  let crc = crc32(JSON.stringify([voters, outgoing, learners]));
+  for (let at = 0; at < data.length; at += charactersInPiece) {
+    crc = crc32(Buffer.from(data.slice(at, at + charactersInPiece), "utf16le"), crc);
+    yield;
+  }
+  return crc;
+}
+
+/**
+ * Reads a snapshot. Rejects only if the disk fails, if the path is not a file, or if another program holds the file
+ * for longer than `timeoutMillis`.
+ */
+export async function readSnapshot(
+  path: string,
+  owner: WalOwner,
+  timeoutMillis?: number,
+): Promise<SnapshotReadResult> {
   let file: FileHandle;
   try {
-    file = await openRegular(path, "read");
+    file = await openRegular(path, "read", timeoutMillis);
   } catch (error) {
     if (isNotFoundError(error)) return { kind: "missing" };
     throw error;

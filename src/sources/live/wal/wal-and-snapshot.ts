@@ -1,5 +1,13 @@
-import { logWithSnapshot, termAt, type LogIndex, type Persistent } from "../../../raft/index.ts";
-import type { BadSnapshot, SnapshotReadResult } from "./snapshot-file.ts";
+import {
+  logWithSnapshot,
+  termAt,
+  type LogIndex,
+  type Persistent,
+  type Snapshot,
+} from "../../../raft/index.ts";
+import { snapshotIdOf, type BadSnapshot, type SnapshotReadResult } from "./snapshot-file.ts";
+import type { SnapshotId } from "./wal-record.ts";
+import type { RecoveredWal } from "./wal.ts";
 
 /** The result of combining a wal with the snapshot beside it. */
 export interface MergedWalAndSnapshot {
@@ -19,31 +27,42 @@ export type UnusableSnapshot =
 /**
  * Combines the wal and the snapshot of a node.
  *
- * The node writes the snapshot first. So the snapshot may be newer than the wal, but never older. If
- * entries are gone from the wal, only the snapshot still has their effect. If no entries are gone, the wal
- * is enough, and a bad snapshot does no harm. Such a wal believes only a snapshot of its own entries. Any other is left
- * from another past, as after `git checkout`, or from an installation that the node has never acknowledged.
+ * The node records a snapshot in the wal, then saves it, and then cuts the wal. Any other snapshot may be left from
+ * another past, as after `git checkout`, so the node does not believe it. If entries are gone from the wal, only the
+ * snapshot still has their effect. If no entries are gone, the wal is enough, and a bad snapshot does no harm.
  */
-export function walWithSnapshot(
-  saved: Persistent,
+export async function walWithSnapshot(
+  { saved, snapshots }: Pick<RecoveredWal, "saved" | "snapshots">,
   found: SnapshotReadResult,
-): MergedWalAndSnapshot | UnusableSnapshot {
+): Promise<MergedWalAndSnapshot | UnusableSnapshot> {
   const { log } = saved;
-  if (found.kind !== "snapshot") {
-    if (log.start === 0) return { kind: "joined", saved, isRestarted: false };
-    const index = log.start;
-    if (found.kind === "missing") return { kind: "missingSnapshot", index };
-    return { kind: "badSnapshot", index, found };
+  if (found.kind === "snapshot" && found.snapshot.index >= log.start) {
+    const { snapshot } = found;
+    const isBelieved =
+      snapshots === null ? mayBelongTo(saved, snapshot) : await isRecorded(snapshot, snapshots);
+    if (isBelieved) {
+      const whole = logWithSnapshot(log, { snapshot, logStart: log.start });
+      const isRestarted = termAt(log, snapshot.index) !== snapshot.term;
+      return { kind: "joined", saved: { ...saved, snapshot, log: whole }, isRestarted };
+    }
   }
-  const { snapshot } = found;
-  const { index, term } = snapshot;
-  if (index < log.start) return { kind: "missingSnapshot", index: log.start };
-  // Either the two files have different terms for the same committed entry, or the snapshot has a term that
-  // the node never reached. So the same node cannot have written both files.
-  const isOther = (index === log.start && term !== log.startTerm) || term > saved.currentTerm;
-  const isRestarted = termAt(log, index) !== term;
-  if (isOther || (isRestarted && log.start === 0))
-    return walWithSnapshot(saved, { kind: "damaged", line: 1 });
-  const whole = logWithSnapshot(log, { snapshot, logStart: log.start });
-  return { kind: "joined", saved: { ...saved, snapshot, log: whole }, isRestarted };
+  if (log.start === 0) return { kind: "joined", saved, isRestarted: false };
+  return found.kind === "snapshot" || found.kind === "missing"
+    ? { kind: "missingSnapshot", index: log.start }
+    : { kind: "badSnapshot", index: log.start, found };
+}
+
+async function isRecorded(snapshot: Snapshot, recorded: readonly SnapshotId[]): Promise<boolean> {
+  const { index, term, crc } = await snapshotIdOf(snapshot);
+  return recorded.some((each) => each.index === index && each.term === term && each.crc === crc);
+}
+
+/**
+ * The rule for a wal that records no snapshots. It believes a snapshot of its own entries. If it has lost entries, it
+ * also takes a later snapshot for an installation that a crash has interrupted.
+ */
+function mayBelongTo({ log, currentTerm }: Persistent, { index, term }: Snapshot): boolean {
+  const isOfOwnEntries = termAt(log, index) === term;
+  const mayBeInstalled = log.start > 0 && index > log.start;
+  return term <= currentTerm && (isOfOwnEntries || mayBeInstalled);
 }

@@ -14,6 +14,7 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import {
+  crc32,
   findFolderLease,
   heldTimeoutMillis,
   isNotFoundError,
@@ -35,12 +36,19 @@ import { SerialQueue } from "./serial-queue.ts";
 import { FileCheckTimer } from "./file-check-timer.ts";
 import { runInTimeSlices } from "../../../platform/index.ts";
 import { LeftFiles, type UnusableFiles } from "./left-files.ts";
-import { readWal, readWalFromHandle } from "./read-wal.ts";
+import { checksumOfFile, hasChecksum, readWal, readWalFromHandle } from "./read-wal.ts";
 import { isSameSnapshot, isSameWalContent } from "./same-content.ts";
-import { readSnapshot, writeSnapshot, type SnapshotReadResult } from "./snapshot-file.ts";
+import {
+  readSnapshot,
+  snapshotIdOf,
+  writeSnapshot,
+  type SnapshotReadResult,
+} from "./snapshot-file.ts";
 import { walWithSnapshot, type MergedWalAndSnapshot } from "./wal-and-snapshot.ts";
+import type { SnapshotId } from "./wal-record.ts";
 import {
   encodeChangesInSteps,
+  encodeSnapshotId,
   encodeWalInChunks,
   uncompactedLogFileBeginning,
   type EncodedRecords,
@@ -71,8 +79,8 @@ export class TornWrite extends Error {
   }
 }
 
-/** How long a node that starts waits for its held wal. Stopping the cluster waits for that start. */
-const startTimeoutMillis = 10_000;
+/** How long a node that starts waits for a held wal or snapshot. Stopping the cluster waits for that start. */
+export const startTimeoutMillis = 10_000;
 
 const noopSubscriber: WalSubscriber = {
   saved() {},
@@ -85,8 +93,8 @@ const noopSubscriber: WalSubscriber = {
  * append to the wal or replace it as a whole, so what is durable stays durable. Only one process may write
  * to it, see `lockFolder`.
  *
- * The snapshot is durable before the wal loses the entries that it replaces. After a crash in between, both
- * files are there, and `joined` follows the rule of §7.
+ * The wal records a snapshot before we save it, and loses the entries that it replaces only afterwards. After a
+ * crash at any step, `walWithSnapshot` can therefore combine the two files.
  */
 export class WalFile implements SubscribedWal {
   readonly #path: string;
@@ -95,6 +103,10 @@ export class WalFile implements SubscribedWal {
   /** The file at our last look. Our writes since then have changed its length and its times, but not its id. */
   #stamp: FileStamp | null = null;
   #length: number;
+  /** The checksum of all bytes that the file should have. */
+  #crc: number;
+  /** False while the file has an older version, which cannot record a snapshot. */
+  #recordsSnapshots: boolean;
   readonly #snapshotFile: NeededFile;
   #nextNumber: number;
   /** Everything that is durable. */
@@ -108,13 +120,16 @@ export class WalFile implements SubscribedWal {
   private constructor(
     about: { readonly path: string; readonly owner: WalOwner; readonly file: FileHandle },
     saved: Persistent,
-    { length, nextNumber, logFile }: RecoveredWal,
+    { length, nextNumber, logFile, snapshots }: RecoveredWal,
+    crc: number,
   ) {
     this.#path = about.path;
     this.#owner = about.owner;
     this.#file = about.file;
     this.#saved = saved;
     this.#length = length;
+    this.#crc = crc;
+    this.#recordsSnapshots = snapshots !== null;
     const snapshotPath = snapshotBeside(about.path);
     this.#snapshotFile = new NeededFile(snapshotPath, async () =>
       isSameSnapshot(await readSnapshot(snapshotPath, this.#owner), this.#saved.snapshot),
@@ -143,10 +158,7 @@ export class WalFile implements SubscribedWal {
    */
   static async create(path: string, owner: WalOwner, saved: Persistent): Promise<void> {
     if ((await readFileStamp(path)) !== null) throw new Error(`${path} exists`);
-    await writeAtomically(
-      path,
-      encodeWalInChunks(owner, saved, uncompactedLogFileBeginning, { length: 0, nextNumber: 0 }),
-    );
+    await writeAtomically(path, encodeWalInChunks(owner, saved, uncompactedLogFileBeginning));
   }
 
   /**
@@ -179,8 +191,8 @@ export class WalFile implements SubscribedWal {
         await file.close();
         return recovery;
       }
-      const snapshot = await readSnapshot(snapshotBeside(path), owner);
-      const found = walWithSnapshot(recovery.saved, snapshot);
+      const snapshot = await readSnapshot(snapshotBeside(path), owner, startTimeoutMillis);
+      const found = await walWithSnapshot(recovery, snapshot);
       if (found.kind !== "joined") {
         await file.close();
         return found;
@@ -190,7 +202,8 @@ export class WalFile implements SubscribedWal {
       await writeAgain(file, recovery.lastWrite, length);
       await file.sync();
       await syncFolder(dirname(path));
-      const wal = new WalFile({ path, owner, file }, found.saved, { ...recovery, length });
+      const crc = await checksumOfFile(file);
+      const wal = new WalFile({ path, owner, file }, found.saved, { ...recovery, length }, crc);
       return await wal.#finishRecovery(recovery, found, snapshot);
     } catch (error) {
       await file.close();
@@ -215,7 +228,7 @@ export class WalFile implements SubscribedWal {
 
   /**
    * Appends the changes in one write, and resolves when all of them are durable. For a snapshot, we first
-   * save the changes before it, then the snapshot, then a new wal without the entries that it replaces.
+   * save the changes before it, then its record, then the snapshot, then a new wal without the entries that it replaces.
    *
    * After one failure, this always rejects, and the node must stop. After a failed sync, the system may
    * wrongly treat the data as written. So a second attempt could succeed and still lose the data.
@@ -280,7 +293,8 @@ export class WalFile implements SubscribedWal {
       ? await this.#readAfterFailure().catch(() => undefined)
       : undefined;
     const snapshotStamp = this.#saved.snapshot === undefined ? null : this.#snapshotFile.stamp;
-    return afterFailure ?? new LeftFiles(path, owner, this.#saved, [this.#stamp, snapshotStamp]);
+    const stamps = [this.#stamp, snapshotStamp];
+    return afterFailure ?? new LeftFiles(path, owner, this.#saved, stamps, this.#crc);
   }
 
   /** Undefined if the wal is no longer the file that we wrote to. */
@@ -344,19 +358,24 @@ export class WalFile implements SubscribedWal {
     if (this.#checkTimer.isDue()) await this.#repairIfChanged(FolderListing.empty);
     const steps = encodeChangesInSteps(changes, this.#nextNumber);
     const first = steps.next();
-    const { text, nextNumber } = first.done === true ? first.value : await this.#encodeRest(steps);
+    const records = first.done === true ? first.value : await this.#encodeRest(steps);
     const start = this.#length;
-    this.#length = await writeDurably(this.#file, start, text);
-    // Another process may have taken the folder while we slept. Then the changes do not count as saved.
-    await findFolderLease(this.#path)?.confirm();
+    await this.#appendRecords(records);
     if (this.#shouldTearWrite) {
-      this.#length = start + tornLength(text);
+      this.#length = start + tornLength(records.text);
       await this.#file.truncate(this.#length);
       throw new TornWrite();
     }
-    this.#nextNumber = nextNumber;
     this.#saved = changes.reduce(applyChange, this.#saved);
     subscriber.saved(changes);
+  }
+
+  async #appendRecords({ text, nextNumber }: EncodedRecords): Promise<void> {
+    this.#length = await writeDurably(this.#file, this.#length, text);
+    // Another process may have taken the folder while we slept. Then the records do not count as saved.
+    await findFolderLease(this.#path)?.confirm();
+    this.#crc = crc32(text, this.#crc);
+    this.#nextNumber = nextNumber;
   }
 
   /** Encodes a long write in slices. That takes time, so we then check again that the folder is ours. */
@@ -380,6 +399,7 @@ export class WalFile implements SubscribedWal {
   }
 
   async #writeSnapshot(snapshot: Snapshot, beforeRename?: () => Promise<void>): Promise<void> {
+    await makeWritable(this.#snapshotFile.path);
     await writeSnapshot(this.#snapshotFile.path, this.#owner, snapshot, beforeRename);
     await this.#snapshotFile.remember();
   }
@@ -423,6 +443,8 @@ export class WalFile implements SubscribedWal {
 
   /** Undefined if the file cannot be read. */
   async #holdsWhatIsSaved(): Promise<boolean | undefined> {
+    const hasOurBytes = await hasChecksum(this.#path, this.#crc).catch(() => undefined);
+    if (hasOurBytes !== false) return hasOurBytes;
     const { log } = this.#saved;
     const found = await readWal(this.#path, this.#owner, () => {}, log).catch(() => undefined);
     if (found === undefined) return undefined;
@@ -439,19 +461,28 @@ export class WalFile implements SubscribedWal {
       snapshot.index >= before.start,
       "a snapshot stands for all that is gone from the log",
     );
+    const id = await snapshotIdOf(snapshot);
     await subscriber.beforeCut();
     // Both files are about to be replaced, and a version that somebody has put there must not be lost.
     await this.#repairIfChanged(await FolderListing.read(dirname(this.#path)));
+    await this.#recordSnapshot(id);
     await this.#writeSnapshot(snapshot);
     const isKept = termAt(before, snapshot.index) === snapshot.term;
     const log = logWithSnapshot(before, { snapshot, logStart });
     this.#saved = { ...this.#saved, snapshot, log };
-    if (isKept && log.start === before.start) return;
+    // Without a cut, we still need the stamp that the record has given to the file.
+    if (isKept && log.start === before.start) return await this.#repairWal();
     const logFile = isKept
       ? await extendLogFileBeginning(this.#logFile, before, log.start)
       : emptyLogFileBeginning(log.start);
     await this.#replace(this.#saved, logFile);
     if (!isKept) subscriber.restarted(log.start);
+  }
+
+  async #recordSnapshot(id: SnapshotId): Promise<void> {
+    if (!this.#recordsSnapshots) await this.#replace(this.#saved, this.#logFile);
+    await findFolderLease(this.#path)?.confirm();
+    await this.#appendRecords(encodeSnapshotId(id, this.#nextNumber));
   }
 
   /** Replaces the wal with a new one that holds this, and writes to the new one from then on. */
@@ -460,25 +491,28 @@ export class WalFile implements SubscribedWal {
     logFile: LogFileBeginning,
     beforeRename?: () => Promise<void>,
   ): Promise<void> {
-    const written = { length: 0, nextNumber: 0 };
+    const written = { length: 0, nextNumber: 0, crc: 0 };
+    const snapshot = saved.snapshot && (await snapshotIdOf(saved.snapshot));
     // Windows cannot replace an open file.
     await this.#file.close();
     await writeAtomically(
       this.#path,
-      encodeWalInChunks(this.#owner, saved, logFile, written),
+      encodeWalInChunks(this.#owner, saved, logFile, written, snapshot),
       "umask",
       beforeRename,
     );
     this.#file = await openRegular(this.#path, "durable", heldTimeoutMillis.essential);
     this.#stamp = await readFileStamp(this.#path);
     this.#length = written.length;
+    this.#crc = written.crc;
+    this.#recordsSnapshots = true;
     this.#nextNumber = written.nextNumber;
     this.#saved = saved;
     this.#logFile = logFile;
   }
 }
 
-/** The new wal inherits the mode of a copy that has taken its place. Windows could not even replace a read-only one. */
+/** A new file inherits the mode of a copy that has taken its place. Windows could not even replace a read-only one. */
 async function makeWritable(path: string): Promise<void> {
   const found = await lstat(path).catch(() => undefined);
   if (found?.isFile() !== true || (found.mode & 0o600) === 0o600) return;

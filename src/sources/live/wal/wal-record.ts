@@ -16,7 +16,13 @@ import type { LogFileBeginning } from "../wal-subscriber.ts";
  * If an older version of Raft Lab does not know one of these kinds or fields, it refuses the wal. It must
  * not ignore the record, because the node may have promised to keep what the record says.
  */
-export type WalRecord = HeaderRecord | VoteRecord | EntryRecord | TruncationRecord | StartRecord;
+export type WalRecord =
+  | HeaderRecord
+  | VoteRecord
+  | EntryRecord
+  | TruncationRecord
+  | StartRecord
+  | SnapshotRecord;
 
 /** The position of a record in the wal. */
 export interface WalPosition {
@@ -70,7 +76,7 @@ export interface TruncationRecord extends WalPosition {
 
 /**
  * Says that the log begins after this entry, because a snapshot replaces it and all earlier ones (§7). This
- * record comes directly after the header of a wal with `startVersion`, and nowhere else.
+ * record comes directly after the header, and nowhere else.
  */
 export interface StartRecord extends WalPosition {
   readonly kind: "start";
@@ -79,14 +85,26 @@ export interface StartRecord extends WalPosition {
   readonly logFile: LogFileBeginning;
 }
 
-/** The version of the format, in the header of a wal that begins with the first entry. */
+/** Identifies a snapshot. Two pasts of a cluster may have the same index and term, so it has a checksum, too. */
+export interface SnapshotId {
+  readonly index: LogIndex;
+  readonly term: Term;
+  readonly crc: number;
+}
+
+/** Allows the node to start from this snapshot. The record is durable before the snapshot's file is. */
+export interface SnapshotRecord extends WalPosition, SnapshotId {
+  readonly kind: "snapshot";
+}
+
+/** The first version of the format. Such a wal begins with the first entry. */
 export const walVersion = 1;
 
-/**
- * The version of a wal with a `StartRecord`. An older Raft Lab does not know this version and refuses the
- * wal. Otherwise it would take the next entry for the first one.
- */
+/** A wal of this version must have a `StartRecord`. */
 export const startVersion = 2;
+
+/** The version that we write. Such a wal records its snapshots, and has a `StartRecord` if entries are gone. */
+export const currentWalVersion = 3;
 
 /** The longest record, in bytes. Commands have a much lower limit, so no record becomes this long. */
 export const recordLimit = 1024 * 1024;
@@ -266,6 +284,11 @@ function parseRecordFields(
       const logFile = parseLogFileBeginning(fields.get("logFile"));
       if (!isCount(index) || !isCount(term) || logFile === undefined) return undefined;
       return { kind: "start", n, write, index, term, logFile };
+    }
+    case "snapshot": {
+      const [index, term, crc] = [fields.get("index"), fields.get("term"), fields.get("crc")];
+      if (!isCount(index) || !isCount(term) || !isCount(crc)) return undefined;
+      return { kind: "snapshot", n, write, index, term, crc };
     }
     default:
       return undefined;

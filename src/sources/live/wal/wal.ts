@@ -16,8 +16,10 @@ import {
   type NodeId,
   type Persistent,
 } from "../../../raft/index.ts";
+import { crc32 } from "../../../platform/node/index.ts";
 import { isIdenticalEntry } from "../../../trace/index.ts";
 import {
+  currentWalVersion,
   decodeLine,
   decodeTrailingRecord,
   encodeRecord,
@@ -28,6 +30,7 @@ import {
   writeOfPrefix,
   type DecodedLine,
   type EntryRecord,
+  type SnapshotId,
   type StartRecord,
   type VoteRecord,
   type WalPosition,
@@ -113,8 +116,8 @@ export function* encodeChangesInSteps(
 export const uncompactedLogFileBeginning: LogFileBeginning = { after: 0, bytes: 0, crc: 0 };
 
 /** The header with which a wal begins. */
-export function encodeHeader({ node, cluster }: WalOwner, version = walVersion): string {
-  return encodeRecord({ kind: "header", n: 0, version, node, cluster });
+export function encodeHeader({ node, cluster }: WalOwner): string {
+  return encodeRecord({ kind: "header", n: 0, version: currentWalVersion, node, cluster });
 }
 
 /** The header, and a `StartRecord` if the log does not begin with the first entry. */
@@ -125,7 +128,12 @@ export function encodeBeginning(
 ): EncodedRecords {
   if (index === 0) return { text: encodeHeader(owner), nextNumber: 1 };
   const record: StartRecord = { kind: "start", n: 1, index, term, logFile };
-  return { text: encodeHeader(owner, startVersion) + encodeRecord(record), nextNumber: 2 };
+  return { text: encodeHeader(owner) + encodeRecord(record), nextNumber: 2 };
+}
+
+/** A write that records this snapshot. */
+export function encodeSnapshotId(id: SnapshotId, n: number): EncodedRecords {
+  return { text: encodeRecord({ kind: "snapshot", n, ...id }), nextNumber: n + 1 };
 }
 
 const chunkBytes = 64 * 1024;
@@ -135,7 +143,8 @@ export function* encodeWalInChunks(
   owner: WalOwner,
   { currentTerm, votedFor, log }: Persistent,
   logFile: LogFileBeginning,
-  written: WalWriteProgress,
+  written: WalWriteProgress = { length: 0, nextNumber: 0, crc: 0 },
+  snapshot?: SnapshotId,
 ): Iterable<string> {
   let piece = "";
   const take = ({ text, nextNumber }: EncodedRecords): void => {
@@ -144,22 +153,29 @@ export function* encodeWalInChunks(
     written.length += text.length;
     written.nextNumber = nextNumber;
   };
+  const finishPiece = (): string => {
+    const finished = piece;
+    piece = "";
+    written.crc = crc32(finished, written.crc);
+    return finished;
+  };
   take(encodeBeginning(owner, log, logFile));
+  if (snapshot !== undefined) take(encodeSnapshotId(snapshot, written.nextNumber));
   const vote = { currentTerm, votedFor };
   take(encodeChanges([{ vote, log: null }], written.nextNumber));
   for (let from = log.start + 1; from <= lastIndex(log); from++) {
     const change = { vote: null, log: { from, entries: slice(log, from, from) } };
     take(encodeChanges([change], written.nextNumber));
     if (piece.length < chunkBytes) continue;
-    yield piece;
-    piece = "";
+    yield finishPiece();
   }
-  yield piece;
+  if (piece !== "") yield finishPiece();
 }
 
-/** The length of the text so far, and the number of the next record. Both are final after the last piece. */
+/** The length and the checksum of the text so far, and the number of the next record. All are final after the last piece. */
 export interface WalWriteProgress {
   length: number;
+  crc: number;
   nextNumber: number;
 }
 
@@ -176,6 +192,8 @@ export interface RecoveredWal {
   readonly kind: "recovered";
   /** Everything that the node has saved, except a snapshot. */
   readonly saved: Persistent;
+  /** The snapshots that the wal has recorded; null if its version records none. */
+  readonly snapshots: readonly SnapshotId[] | null;
   readonly logFile: LogFileBeginning;
   /**
    * The log before its last truncation; null if it was never truncated. Other files may lag behind and
@@ -213,8 +231,8 @@ export class WalReader {
   readonly #onRecord: ((record: WalRecord) => void) | undefined;
   #saved: Persistent = nothingSaved;
   #logFile = uncompactedLogFileBeginning;
-  /** True if the next record must be a `StartRecord`, as the header says. */
-  #isStartDue = false;
+  #version = walVersion;
+  #snapshots: readonly SnapshotId[] = [];
   #earlierLog: Log | null = null;
   /** Entries that we have read but not yet added to the log. It costs less to add many of them together. */
   #pending: Entry[] = [];
@@ -277,11 +295,13 @@ export class WalReader {
     // Even the header is missing. That is damage, because a wal gets its name only after its
     // header is written.
     if (this.#nextNumber === 0) return { kind: "damaged", line: 1 };
-    // The `StartRecord` is missing. That is damage, too, because it is written together with the header.
-    if (this.#isStartDue) return { kind: "damaged", line: 2 };
+    // The second record may be a `StartRecord`. It is written together with the header, so no crash loses it.
+    if (this.#nextNumber === 1 && this.#version >= startVersion)
+      return { kind: "damaged", line: 2 };
     return {
       kind: "recovered",
       saved: this.#saved,
+      snapshots: this.#version === currentWalVersion ? this.#snapshots : null,
       logFile: this.#logFile,
       earlierLog: this.#earlierLog,
       nextNumber: this.#nextNumber,
@@ -356,20 +376,24 @@ export class WalReader {
     }
     this.#nextNumber++;
     const isFirst = n === 0;
-    if (this.#isStartDue && record.kind !== "start") return { kind: "damaged", line: this.#line };
+    const isStartDue = n === 1 && this.#version === startVersion;
+    if (isStartDue && record.kind !== "start") return { kind: "damaged", line: this.#line };
     switch (record.kind) {
       case "header":
         if (!isFirst) break;
-        if (record.version !== walVersion && record.version !== startVersion) {
+        if (record.version < walVersion || record.version > currentWalVersion) {
           return { kind: "unsupported", line: this.#line };
         }
-        this.#isStartDue = record.version === startVersion;
+        this.#version = record.version;
         return detectForeignFile(this.#owner, record);
       case "start":
-        if (!this.#isStartDue || !isStart(record)) break;
-        this.#isStartDue = false;
+        if (n !== 1 || this.#version < startVersion || !isStart(record)) break;
         this.#saved = { ...this.#saved, log: logAfter(record.index, record.term) };
         this.#logFile = record.logFile;
+        return undefined;
+      case "snapshot":
+        if (this.#version !== currentWalVersion) break;
+        this.#snapshots = [...this.#snapshots, record];
         return undefined;
       case "vote":
         if (isFirst || !this.#isNextVote(record)) break;

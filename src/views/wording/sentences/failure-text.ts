@@ -42,7 +42,7 @@ export function failureText(failure: Failure, format: FormatContext): string {
       return format.t("it cannot listen on {0}: {1}", failure.address, failure.error);
     case "missingSnapshot":
       return format.t(
-        "{0} is missing, or is an older version. Only this file held the entries up to {1}.",
+        "{0} is missing, or is an older or newer version than the node's wal expects. Only this file held the entries up to {1}.",
         failure.file,
         failure.index,
       );

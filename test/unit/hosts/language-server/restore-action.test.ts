@@ -103,10 +103,7 @@ test("after a snapshot, earlier entries are restored only from a log with their 
     log: append(logAfter(2, 1), [{ kind: "noOp", term: 2 }]),
   };
   const beginning = { after: 0, bytes: replaced.length, crc: crc32(replaced) };
-  const wal = encodeWalInChunks({ node: "n2", cluster }, saved, beginning, {
-    length: 0,
-    nextNumber: 0,
-  });
+  const wal = encodeWalInChunks({ node: "n2", cluster }, saved, beginning);
   await writeFile(join(folder, `${stem}.wal`), wal);
   assert.equal(await restored(log("1: 1:x=1 9:"), { saves: false }), log("1: 1:x=1 2:"));
   assert.equal(await restored(log("1: 1:x=7 2:")), log("1: 1:x=1 2:"));

@@ -7,10 +7,24 @@ import { readLabFile } from "../../../../src/sources/node-files/node/index.ts";
 import { AppendOnlyFile } from "../../../../src/sources/live/append-only-file.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { thisMachine } from "../../../../src/sources/live/folder-lock/machine.ts";
+import { openNodeFiles } from "../../../../src/sources/live/node-files.ts";
 import { fileHolder } from "./file-holder.ts";
 import { folderFor } from "./folders.ts";
 import { entries, logChange, voteChange } from "./logs.ts";
-import { content, differencesIn, lines, newNode, open, stem, tryToOpen } from "./node-folder.ts";
+import {
+  addressOf,
+  content,
+  differencesIn,
+  lines,
+  member,
+  newNode,
+  open,
+  owner,
+  snapshotChange,
+  snapshotOf,
+  stem,
+  tryToOpen,
+} from "./node-folder.ts";
 
 // Simulates Windows, where a file that another program holds cannot even be opened.
 
@@ -55,6 +69,27 @@ for (const code of ["EBUSY", "EPERM", "EACCES"]) {
       assert.deepEqual([await hasCaughtUp(folder), laterNotices], [true, []]);
     }
     assert.equal(await content(folder, "log"), lines("1a 2b 3b 4b"));
+  });
+}
+
+for (const ending of ["wal", "snapshot"]) {
+  test(`a restart waits ten seconds for a held .${ending}`, async (t) => {
+    const folder = await usedNode(t);
+    const { files } = await open(t, folder);
+    await files.save([snapshotChange(snapshotOf(1, 1, '{"a": 1}'), 1)]);
+    await files.close();
+    const holder = fileHolder(t, folder);
+    const options = { folder, cluster: owner.cluster, addressOf, fileFailed: () => assert.fail() };
+    const results = [];
+    for (const left of [await files.leftFiles(), undefined]) {
+      for (const millis of [12_000, 9000]) {
+        holder.hold(`${stem}.${ending}`, millis);
+        const opened = await openNodeFiles(member, options, () => {}, left);
+        if (opened.kind === "opened") await opened.files.close();
+        results.push(opened.kind);
+      }
+    }
+    assert.deepEqual(results, ["failed", "opened", "failed", "opened"]);
   });
 }
 

@@ -4,15 +4,17 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { appendFile, chmod, open, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { logWithSnapshot, nothingSaved, simpleConfiguration } from "../../../../src/raft/index.ts";
+import { nothingSaved, simpleConfiguration } from "../../../../src/raft/index.ts";
 import { FolderListing } from "../../../../src/sources/live/folder-listing.ts";
+import { snapshotBeside } from "../../../../src/sources/live/node-paths.ts";
 import { isSameWalContent } from "../../../../src/sources/live/wal/same-content.ts";
 import { readSnapshot, writeSnapshot } from "../../../../src/sources/live/wal/snapshot-file.ts";
-import { walWithSnapshot } from "../../../../src/sources/live/wal/wal-and-snapshot.ts";
+import { WalReader } from "../../../../src/sources/live/wal/wal.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
 import { modeOf, needsFileModes } from "../../../support/file-modes.ts";
 import { folderOf } from "./lab.ts";
 import { logChange, voteChange } from "./logs.ts";
+import { snapshotChange, snapshotOf } from "./node-folder.ts";
 import { owner } from "./wal-text.ts";
 
 async function openWal(context: TestContext, entries = "1 1a") {
@@ -78,18 +80,35 @@ test(
   },
 );
 
-test("only a wal that has lost entries believes a snapshot beyond its end", () => {
-  const snapshot = { index: 9, term: 1, configuration: simpleConfiguration(["n1"]), data: "{}" };
-  const snapshotWith = (start: number) => {
-    const log = logWithSnapshot(nothingSaved.log, {
-      snapshot: { ...snapshot, index: start },
-      logStart: start,
-    });
-    const saved = { ...nothingSaved, currentTerm: 1, ...(start > 0 && { log }) };
-    const joined = walWithSnapshot(saved, { kind: "snapshot", snapshot });
-    return joined.kind === "joined" ? joined.saved.snapshot : joined.kind;
-  };
-  assert.deepEqual([snapshotWith(0), snapshotWith(3)], [undefined, snapshot]);
+test(
+  "a read-only snapshot is replaced by a file that the node can write",
+  needsFileModes,
+  async (context) => {
+    const { path, wal } = await openWal(context);
+    await wal.append([snapshotChange(snapshotOf(1, 1, "{}"), 1)]);
+    await chmod(snapshotBeside(path), 0o444);
+    await wal.append([snapshotChange(snapshotOf(2, 1, '{"a": 1}'), 2)]);
+    assert.equal(await modeOf(snapshotBeside(path)), "644");
+  },
+);
+
+test("the last checks parse a wal only if its bytes have changed", async (context) => {
+  const { folder, path, wal: created } = await openWal(context);
+  await created.close();
+  const feed = context.mock.method(WalReader.prototype, "feed");
+  // The checksum must follow a start, an append and a cut.
+  for (const changes of [[], [logChange(3, "1b")], [snapshotChange(snapshotOf(2, 1, "{}"), 2)]]) {
+    const opened = await WalFile.open(path, owner);
+    assert(opened.kind === "opened");
+    await opened.wal.append(changes);
+    feed.mock.resetCalls();
+    await opened.wal.close();
+    const left = await opened.wal.leftFiles();
+    const findLoss = async () => await left.findLoss(await FolderListing.read(folder), "last");
+    assert.deepEqual([await findLoss(), feed.mock.callCount()], [undefined, 0]);
+    await writeFile(path, (await readFile(path, "utf8")).replaceAll(/\r?\n/g, "\r\n"));
+    assert.deepEqual([await findLoss(), feed.mock.callCount()], [undefined, 1]);
+  }
 });
 
 test("a snapshot may end with blank lines, but with no other text", async (context) => {

@@ -2,7 +2,16 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { appendFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { open as openFile, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import {
+  cp,
+  open as openFile,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  utimes,
+  writeFile,
+} from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -469,51 +478,65 @@ longTest("files in a folder that has taken the place of ours are not renamed", a
   );
 });
 
+/** What the user tells git while the cluster runs, and the command that git then refuses. */
+const gitAccidents = [
+  { accident: ["stash -u"], refused: "stash pop" },
+  { accident: ["add -A", "commit -m later", "checkout HEAD~"], refused: "checkout main" },
+  { accident: ["stash"], refused: "stash pop" },
+];
+
 longTest(
-  "after git stash, the way out that Troubleshooting describes brings everything back",
+  "if git refuses a command, the way out that Troubleshooting describes keeps every entry",
   async (context) => {
-    const root = await folderOf(context);
-    const [folder, work] = [join(root, "lab"), join(root, "work.txt")];
-    const git = (cwd: string, ...args: readonly string[]) =>
-      promisify(execFile)(
-        "git",
-        [
-          "-c",
-          "user.name=test",
-          "-c",
-          "user.email=test@example.invalid",
-          "-c",
-          "commit.gpgsign=false",
-          ...args,
-        ],
-        { cwd },
-      );
-    const first = await open(context, folder);
-    await first.lab.write('{"a": 1}');
-    await first.lab.cluster.close();
-    await writeFile(work, "old");
-    for (const args of [["init"], ["add", "-A"], ["commit", "-m", "saved"]])
-      await git(root, ...args);
-    await writeFile(work, "new");
+    for (const { accident, refused } of gitAccidents.slice(0, caseCount(gitAccidents.length))) {
+      const [root, aside] = [await folderOf(context), join(await folderOf(context), "lab")];
+      const [folder, work] = [join(root, "lab"), join(root, "work.txt")];
+      const settings = [
+        "user.name=test",
+        "user.email=test@example.invalid",
+        "commit.gpgsign=false",
+      ];
+      const git = (words: string) =>
+        promisify(execFile)(
+          "git",
+          [...settings.flatMap((each) => ["-c", each]), ...words.split(" ")],
+          { cwd: root },
+        );
+      const first = await open(context, folder);
+      await first.lab.write('{"a": 1}');
+      await first.lab.cluster.close();
+      await writeFile(work, "old");
+      for (const words of ["init -b main", "add -A", "commit -m saved"]) await git(words);
+      await writeFile(work, "new");
 
-    const { lab, moved } = await open(context, folder);
-    await lab.write('{"b": 2}');
-    await lab.agreed();
-    for (const node of ["n2", "n3"]) await lab.act({ kind: "crash", node });
-    await lab.act({ kind: "pause" });
-    await lab.cluster.settled();
-    // Git for Windows cannot replace the files that n1 has open.
-    if (process.platform === "win32") await lab.act({ kind: "crash", node: "n1" });
-    await git(root, "stash");
-    await lab.cluster.close();
-    assert.ok(moved.length >= 2);
-    await assert.rejects(git(root, "stash", "pop"));
+      const { lab, moved } = await open(context, folder);
+      await lab.write('{"b": 2}');
+      await takeSnapshots(lab);
+      await lab.act({ kind: "crash", node: "n3" });
+      await lab.act({ kind: "pause" });
+      await lab.cluster.settled();
+      // Git for Windows cannot replace the files that a node has open.
+      const runsOn = process.platform !== "win32";
+      if (!runsOn) for (const node of ["n1", "n2"]) await lab.act({ kind: "crash", node });
+      for (const words of accident) await git(words);
+      if (runsOn) {
+        await lab.act({ kind: "resume" });
+        await lab.write('{"c": 3}');
+      }
+      await lab.cluster.close();
+      assert.ok(moved.includes(`${basename(lab.cluster.filesOf("n3").wal)}.differs`));
+      await assert.rejects(git(refused));
 
-    await git(folder, "checkout", ".");
-    await git(root, "stash", "pop");
-    assert.equal(await readFile(work, "utf8"), "new");
-    const after = await open(context, folder);
-    assert.deepEqual(await valuesOf(after.lab), Array(3).fill('{"a": 1, "b": 2}'));
+      await rename(folder, aside);
+      await git("checkout -- lab");
+      await git(refused);
+      await cp(aside, folder, { recursive: true });
+      assert.equal(await readFile(work, "utf8"), "new");
+      const after = await open(context, folder);
+      const value = runsOn ? '{"a": 1, "b": 2, "c": 3}' : '{"a": 1, "b": 2}';
+      assert.deepEqual(await valuesOf(after.lab), Array(3).fill(value));
+      await after.lab.cluster.close();
+    }
   },
 );
 

@@ -45,6 +45,7 @@ test("a snapshot is synced before it has its name, and the wal is cut after that
       "rename storage",
       "write log",
       "sync log", // … and the lines that only this file will hold.
+      "sync wal", // The record of the snapshot.
       "sync new",
       "rename snapshot",
       "syncFolder",

@@ -92,7 +92,7 @@ async function cutNode(t: TestContext): Promise<string> {
   return folder;
 }
 
-test("a snapshot that is gone, older, damaged or another's stops its node", async (t) => {
+test("a snapshot that is gone, unrecorded, damaged or another's stops its node", async (t) => {
   const folder = await cutNode(t);
   const file = `${stem}.snapshot`;
   const text = await content(folder, "snapshot");
@@ -113,8 +113,18 @@ test("a snapshot that is gone, older, damaged or another's stops its node", asyn
   assert.deepEqual(await failureOf(), { kind: "missingSnapshot", file, index: 3 });
   await write({ ...owner, node: "n2" }, ownSnapshot);
   assert.deepEqual(await failureOf(), { kind: "foreignWal", file, owner: "n2" });
-  await write(owner, snapshotOf(9, 7, "{}"));
-  assert.deepEqual(await failureOf(), { kind: "damagedSnapshot", file, line: 1, index: 3 });
+  // The wal has recorded none of these: a later one, and two of another past.
+  const configuration = { ...ownSnapshot.configuration, learners: ["n3"] };
+  for (const other of [
+    snapshotOf(9, 1, "{}"),
+    snapshotOf(4, 1, "{}"),
+    { ...ownSnapshot, configuration },
+  ]) {
+    await write(owner, other);
+    assert.deepEqual(await failureOf(), { kind: "missingSnapshot", file, index: 3 });
+    const unrecorded = { kind: "noSnapshot", upTo: 3 };
+    assert.deepEqual(await differencesIn(folder), [{ node: "n1", file, difference: unrecorded }]);
+  }
 
   await rm(join(folder, file));
   assert.deepEqual(await failureOf(), { kind: "missingSnapshot", file, index: 3 });

@@ -156,7 +156,8 @@ test("whatever is on the disk of a long last write, the node starts with what wa
   const sizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1, maxLength: 6 });
   const fates = fc.array(fc.boolean(), { minLength: 1, maxLength: 20 });
   const property = fc.property(sizes, fates, fc.nat(), (drawnSizes, isLost, cut) => {
-    const history = historyOf(drawnSizes);
+    // The first vote is written together with the header.
+    const history = historyOf([1, ...drawnSizes]);
     const { lastWrite } = history;
     const end = lastWrite + (cut % (history.text.length - lastWrite + 1));
     let [text, firstLost] = [history.text.slice(0, end), end];

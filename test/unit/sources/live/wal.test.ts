@@ -38,7 +38,7 @@ test("a record is the CRC-32 of its JSON, the JSON, and a newline, and names the
   assert.equal(
     text,
     [
-      '34b5e9f1 {"kind":"header","n":0,"version":1,"node":"n1","cluster":"cluster-1"}',
+      'c525469a {"kind":"header","n":0,"version":3,"node":"n1","cluster":"cluster-1"}',
       '7fff5b8b {"kind":"vote","n":1,"term":3,"votedFor":"n2"}',
       '2e9bfd55 {"kind":"entry","n":2,"index":1,"term":3,"command":null}',
       'cd53ddd6 {"kind":"entry","n":3,"write":2,"index":2,"term":3,"command":"{\\"a\\": 1}"}',
@@ -61,8 +61,9 @@ test("what was saved is what is recovered", () => {
   );
 });
 
-test("a header alone is a node that has saved nothing", () => {
-  assert.deepEqual(recovered(encodeHeader(owner)).saved, nothingSaved);
+test("in version 1, a header alone is a node that has saved nothing", () => {
+  const header = encodeRecord({ kind: "header", n: 0, version: 1, ...owner });
+  assert.deepEqual(recovered(header).saved, nothingSaved);
 });
 
 test("an entry takes the place of what stood at its index and after", () => {
@@ -105,7 +106,7 @@ test("recovery does what the changes did, however the text is cut into pieces", 
   await fc.assert(
     fc.property(changes, fc.integer({ min: 1, max: 300 }), (drawn, pieceLength) => {
       let saved: Persistent = nothingSaved;
-      const batch: Change[] = [];
+      const batch: Change[] = [voteChange(0, null)];
       for (const { from: at, count, termStep, votes } of drawn) {
         const currentTerm = Math.max(saved.currentTerm + termStep, 1);
         const vote = { currentTerm, votedFor: votes && termStep > 0 ? "n2" : null };
@@ -287,7 +288,7 @@ test("a wal of another node or another cluster is told with its owner", () => {
 test("what a later version has written is not skipped", () => {
   const header = encodeHeader(owner);
   const unsupported: [string, number][] = [
-    [encodeRecord({ kind: "header", n: 0, version: 3, ...owner }), 1],
+    [encodeRecord({ kind: "header", n: 0, version: 4, ...owner }), 1],
     [line({ kind: "header", n: 0, version: 2, ...owner, members: [] }), 1],
     [header + line({ kind: "snapshot", n: 1, index: 7 }), 2],
     [header + line({ kind: "vote", n: 1, term: 1, votedFor: null, preVote: true }), 2],
@@ -350,20 +351,22 @@ test("a wal may begin after an entry, and says what the log file holds of those 
   assert.deepEqual(slice(cut.saved.log, 6), entriesOf("3c"));
 });
 
-test("a wal that begins with the first entry is of the first version still", () => {
+test("a new wal is of version 3, and has a start only if entries are gone", () => {
   assert.equal(encodeBeginning(owner, logOf([]), logFile).text, encodeHeader(owner));
-  assert.match(cutWal(), /"version":2/);
+  assert.match(cutWal(), /"version":3/);
 });
 
 test("what contradicts the beginning of a wal is damage", () => {
   const [header = "", start = ""] = cutWal().split("\n");
+  const headerOf = (version: number) => line({ kind: "header", n: 0, version, ...owner });
   const damaged: Readonly<Record<string, [string, number]>> = {
-    "no start, though the header says so": [`${header}\n`, 2],
+    "only the header": [`${header}\n`, 2],
+    "no start, though the header says so": [headerOf(startVersion), 2],
     "something else in its place": [
-      `${header}\n${line({ kind: "vote", n: 1, term: 1, votedFor: null })}`,
+      headerOf(startVersion) + line({ kind: "vote", n: 1, term: 1, votedFor: null }),
       2,
     ],
-    "a start that the header does not say": [`${encodeHeader(owner)}${start}\n`, 2],
+    "a start that the header does not say": [`${headerOf(1)}${start}\n`, 2],
     "two starts": [cutWal() + encodeRecord({ kind: "start", n: 2, index: 6, term: 2, logFile }), 3],
     "an entry that is gone": [cutWal(voteChange(3, null), logChange(5, "2a")), 4],
     "a truncation of what is gone": [cutWal(voteChange(3, null), logChange(5, "")), 4],
@@ -377,7 +380,7 @@ test("what contradicts the beginning of a wal is damage", () => {
 });
 
 test("a start that is not understood is told, as what a later version wrote", () => {
-  const header = encodeHeader(owner, startVersion);
+  const header = encodeHeader(owner);
   for (const more of [{ logFile: { after: 0 } }, { logFile: null }, { logFile, more: 1 }]) {
     const text = header + line({ kind: "start", n: 1, index: 5, term: 2, ...more });
     assert.deepEqual(recoverWal(text, owner), { kind: "unsupported", line: 2 });

@@ -47,6 +47,8 @@ export interface LiveClusterOptions {
   readonly imported: boolean;
   /** Called if a file cannot be written, but the node can go on without it. */
   readonly fileFailed: (node: NodeId, file: string, error: unknown) => void;
+  /** See `OpenOptions`. */
+  readonly cannotConnect: (error: Error) => void;
 }
 
 /** How often we look for deleted or changed files. An idle or paused cluster writes nothing, so no write would notice them. */
@@ -130,6 +132,7 @@ export class LiveCluster implements Cluster {
       recorder,
       imported,
       fileFailed,
+      cannotConnect: options.cannotConnect,
       network: this.#network,
       portOf: (id: NodeId) => this.#nodes.get(id)?.port ?? null,
       requested: this.#gateway.requested,

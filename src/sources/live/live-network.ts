@@ -57,10 +57,10 @@ export class LiveNetwork {
   }
 
   /**
-   * Records that the message was sent, and gives it to `put`, which puts it into a socket. If there is no
-   * socket, `put` returns false, and the message is dropped.
+   * Records that the message was sent, and gives it to `put`, which puts it into a socket. If that is not
+   * possible, `put` returns the reason, and the message is dropped.
    */
-  send(message: Message, put: (frame: MessageFrame) => boolean): void {
+  send(message: Message, put: (frame: MessageFrame) => DropReason | null): void {
     const { recorder } = this.#options;
     const { from, to } = message;
     const id = ++this.#lastMessageId;
@@ -69,7 +69,8 @@ export class LiveNetwork {
     recorder.node(from, { kind: "sent", id, message, arrival });
     if (arrival === null) return this.#drop(id, "lost");
     this.#inFlight.set(id, { message, text: "", arrival, held: false });
-    if (!put({ kind: "message", id, message })) this.#drop(id, "down");
+    const failure = put({ kind: "message", id, message });
+    if (failure !== null) this.#drop(id, failure);
   }
 
   /** Call this when a message has gone into a socket as this text. */

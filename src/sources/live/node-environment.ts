@@ -30,6 +30,8 @@ export interface LiveNodeEnvironment extends NodeFilesOptions {
   readonly clock: ClusterClock;
   readonly recorder: Recorder;
   readonly network: LiveNetwork;
+  /** See `OpenOptions`. */
+  readonly cannotConnect: (error: Error) => void;
   /** The port of a node; null while the node is down. */
   readonly portOf: (id: NodeId) => number | null;
   /** Called when a client that is connected to this node wants to write or read. */

@@ -88,6 +88,8 @@ export interface OpenOptions {
   readonly wroteAgain?: (file: string, keptAs: string | null) => void;
   /** Called if we have renamed a file from another time, so that no node starts from it. */
   readonly movedAside?: (file: string, keptAs: string) => void;
+  /** Called for each connection between two running nodes that fails to open for some seconds. */
+  readonly cannotConnect?: (error: Error) => void;
   /** Called with the share of the nodes' files that we have read so far, from 0 to 1. */
   readonly progress?: (share: number) => void;
   /** Called once the folder is ours. The nodes start when it has resolved. */
@@ -182,6 +184,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
         const isWithoutFolder = lost !== undefined || isNotFoundError(args[2]);
         if (!signal.aborted && !isWithoutFolder) fileFailed(...args);
       },
+      cannotConnect: options.cannotConnect ?? (() => {}),
       extensions,
       quickElections,
       snapshotAfter,

@@ -411,6 +411,8 @@ export const obstacleOracles: Record<ElectionObstacle, Oracle<ShownRow>> = {
   noMajorityReached: ofCandidates(
     ({ id }, moment, { truth }) => !truth.reachesMajority(moment, id),
   ),
+  // A simulation has no sockets.
+  noConnection: () => false,
   removed: ofCandidates(({ id }, { configurations, members }) => {
     const accepting = members.filter((other) => votersOf(configurations.get(other)).includes(id));
     return !isMajority(configurations.get(id), accepting);

@@ -6,13 +6,16 @@ import { notify, showOutputButton, type NotificationButton } from "../ui/notific
 import type { WindowContext } from "../window/window-context.ts";
 import type { ClusterFolder } from "../ui/settings.ts";
 
-/** Tells the user what happens to the files of a running cluster. */
+/** Tells the user what happens to the files and sockets of a running cluster. */
 export function fileNoticesOf(
   folder: ClusterFolder,
   context: WindowContext,
-): Pick<OpenOptions, "fileFailed" | "folderLost" | "waitsFor" | "wroteAgain" | "movedAside"> {
+): Pick<
+  OpenOptions,
+  "fileFailed" | "folderLost" | "waitsFor" | "wroteAgain" | "movedAside" | "cannotConnect"
+> {
   const { channel } = context;
-  let hasAdvised = false;
+  let [hasAdvised, hasConnectionFailed] = [false, false];
   // One git command replaces several files, and the way out is said once.
   const notifyReplaced = (text: string, keptAs: string | null) => {
     const advises = !hasAdvised && /^cluster\.json|\.(?:wal|snapshot)\.differs/.test(keptAs ?? "");
@@ -25,6 +28,11 @@ export function fileNoticesOf(
     waitsFor: (file) => notifyWarning(fileLockedText(file), channel),
     wroteAgain: (file, keptAs) => notifyReplaced(rewrittenText(file, keptAs), keptAs),
     movedAside: (file, keptAs) => notifyReplaced(movedAsideText(file, keptAs), keptAs),
+    // All connections usually fail for one reason.
+    cannotConnect(error) {
+      if (!hasConnectionFailed) notifyWarning(cannotConnectText(error), channel);
+      hasConnectionFailed = true;
+    },
   };
 }
 
@@ -75,6 +83,13 @@ export function folderLostText({ shown }: ClusterFolder, { loss }: FolderLost): 
         shown,
         loss.host,
       );
+}
+
+function cannotConnectText(error: Error): string {
+  return l10n.t(
+    "The nodes cannot connect to each other on 127.0.0.1: {0}. A firewall or a security program may block them. They keep trying.",
+    errorText(error),
+  );
 }
 
 function fileLockedText(file: string): string {

@@ -9,6 +9,7 @@ import {
 } from "../../../raft/index.ts";
 import {
   leaderIn,
+  linkName,
   type ClusterView,
   type EventOf,
   type NodeView,
@@ -96,7 +97,42 @@ function seriesOf(election: TermElection): ElectionSeries {
   return { kind: "elections", seq, time, newest: [election], earlier: 0, earlierObstacles: [] };
 }
 
-/** Adds an event that decides nothing, such as a request for a vote. */
+export function episodesAfterVoteRequest(
+  episodes: readonly Episode[],
+  request: EventOf<"sent">,
+): readonly Episode[] {
+  const { term, from } = request.message;
+  return withElection(episodes, term, from, (election) => ({
+    ...withEventAdded(election, request),
+    request,
+  }));
+}
+
+/** A message for which no socket opens is dropped directly after it is sent. */
+export function episodesAfterDisconnection(
+  episodes: readonly Episode[],
+  event: EventOf<"dropped">,
+  view: ClusterView,
+): readonly Episode[] {
+  const { message } =
+    episodes
+      .flatMap(electionsIn)
+      .map(({ request }) => request)
+      .find((request) => request?.id === event.id && request.seq === event.seq - 1) ?? {};
+  if (message === undefined) return episodes;
+  return withElection(episodes, message.term, message.from, (election) => {
+    const unconnected = [...election.unconnected, linkName(message.from, message.to)];
+    const obstacle = electionObstacle({ ...election, unconnected }, view);
+    return {
+      ...withEventAdded(election, event),
+      unconnected,
+      obstacle,
+      decidedAt: eventTimeOf(event),
+    };
+  });
+}
+
+/** Adds an event that decides nothing, such as a new term. */
 export function episodesAfterElectionEvent(
   episodes: readonly Episode[],
   event: TraceEvent,
@@ -155,7 +191,7 @@ export function candidatesLeft(
 
 /** Why none of the candidates can win in this view; null if one can, or if the reason is another. */
 export function electionObstacle(
-  { candidates, votes, term }: TermElection,
+  { candidates, votes, term, unconnected }: TermElection,
   view: ClusterView,
 ): ElectionObstacle | null {
   const nodes = candidates.flatMap((id) => view.nodes.get(id) ?? []);
@@ -164,6 +200,7 @@ export function electionObstacle(
     isQuorum(candidate.configuration, (id) => {
       const voter = view.nodes.get(id);
       if (votes.get(id) === candidate.id) return true;
+      if (unconnected.includes(linkName(candidate.id, id))) return false;
       return voter !== undefined && canRoundTrip({ view }, candidate.id, id) && isWilling(voter);
     });
   const canWin = (node: NodeView) => hasQuorum(node, (voter) => wouldVote(voter, node, term));
@@ -176,8 +213,10 @@ export function electionObstacle(
   if (leaderIn(view) !== undefined && !nodes.some(isMember)) return "removed";
   if (nodes.some(canWin)) return null;
   if (nodes.every((node) => lacksMajority(node, view))) return "noMajorityUp";
-  const connected = nodes.filter((node) => canRoundTripToQuorum(view, node));
-  if (connected.length === 0) return "noMajorityReached";
+  const inReach = nodes.filter((node) => canRoundTripToQuorum(view, node));
+  if (inReach.length === 0) return "noMajorityReached";
+  const connected = inReach.filter((node) => hasQuorum(node, () => true));
+  if (connected.length === 0) return "noConnection";
   if (connected.length < nodes.length) return null;
   const electable = nodes.filter((node) => hasQuorum(node, (voter) => wouldVote(voter, node)));
   // A voter in a newer term refuses before it compares the logs (§5.1).
@@ -216,6 +255,8 @@ function electionFrom(event: EventOf<"roleChanged">): TermElection {
     term: event.term,
     candidates: [event.node],
     votes: new Map(),
+    request: null,
+    unconnected: [],
     obstacle: null,
     decidedAt: eventTimeOf(event),
   };

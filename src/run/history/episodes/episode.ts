@@ -1,5 +1,5 @@
 import type { Entry, LogIndex, Millis, NodeId, Term } from "../../../raft/index.ts";
-import type { ClientRequest, MessageId, TraceEvent } from "../../../trace/index.ts";
+import type { ClientRequest, EventOf, MessageId, TraceEvent } from "../../../trace/index.ts";
 
 /** One thing that happened, such as an election, with the events that belong to it. */
 export type Episode =
@@ -80,6 +80,8 @@ export interface DeletionEpisode extends EventGroup {
 export type ElectionObstacle =
   | "noMajorityUp"
   | "noMajorityReached"
+  /** No link is cut, but the sockets of a live cluster do not open. */
+  | "noConnection"
   | "removed"
   | "logBehind"
   | "termBehind"
@@ -95,6 +97,10 @@ export interface TermElection extends EventGroup {
   readonly candidates: readonly NodeId[];
   /** The candidate of each node that has voted. */
   readonly votes: ReadonlyMap<NodeId, NodeId>;
+  /** The newest request for a vote. */
+  readonly request: EventOf<"sent"> | null;
+  /** The names of the links on which a request could not be sent. */
+  readonly unconnected: readonly string[];
   /** Why no candidate could win at the last vote or refusal, or else what ended the candidacy. Null if that is not known. */
   readonly obstacle: ElectionObstacle | null;
   /** The last vote or refusal that showed `obstacle`, or what ended the candidacy. */

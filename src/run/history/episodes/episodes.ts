@@ -15,9 +15,11 @@ import { canRoundTrip, hasVoters } from "../reachability.ts";
 import {
   episodesAfterCandidacy,
   episodesAfterCandidacyEnd,
+  episodesAfterDisconnection,
   episodesAfterElectionEvent,
   episodesAfterRefusal,
   episodesAfterVote,
+  episodesAfterVoteRequest,
   episodesAfterWin,
 } from "./elections.ts";
 import {
@@ -78,7 +80,7 @@ export function episodesAfter(earlier: Episodes, event: TraceEvent, view: Cluste
   const node = event.node === null ? undefined : view.nodes.get(event.node);
   const all =
     event.node === null
-      ? afterClusterEvent(before.list, event)
+      ? afterClusterEvent(before.list, event, view)
       : afterNodeEvent(before, event, node ?? unstartedNodeView(event.node), view);
   if (all === before.list && view === before.view) return before;
   const list = all.length > before.list.length ? withoutOldest(all, view) : all;
@@ -309,15 +311,18 @@ function afterSent(
   view: ClusterView,
 ): readonly Episode[] {
   const { message } = event;
-  if (message.kind === "RequestVote")
-    return episodesAfterElectionEvent(list, event, message.term, message.from);
+  if (message.kind === "RequestVote") return episodesAfterVoteRequest(list, event);
   if (message.kind === "RequestVoteReply" && !message.voteGranted)
     return episodesAfterRefusal(list, event, view);
   const isMismatch = message.kind === "AppendEntriesReply" && !message.outcome.success;
   return isMismatch ? episodesAfterCatchUp(list, event, node) : list;
 }
 
-function afterClusterEvent(list: readonly Episode[], event: ClusterEvent): readonly Episode[] {
+function afterClusterEvent(
+  list: readonly Episode[],
+  event: ClusterEvent,
+  view: ClusterView,
+): readonly Episode[] {
   switch (event.kind) {
     case "linkCut":
     case "linkHealed":
@@ -327,9 +332,11 @@ function afterClusterEvent(list: readonly Episode[], event: ClusterEvent): reado
       // A message may land just before Heal drops it.
       return event.reason.kind === "notInFlight" ? list : mergeOrAppendEpisode(list, event);
     case "dropped":
-      return event.action === undefined
-        ? afterMessageEnd(list, event)
-        : mergeOrAppendEpisode(list, event);
+      if (event.action !== undefined) return mergeOrAppendEpisode(list, event);
+      return afterMessageEnd(
+        event.reason === "disconnected" ? episodesAfterDisconnection(list, event, view) : list,
+        event,
+      );
     case "duplicated":
       return event.action === undefined ? list : appendEpisode(list, event, event.copy);
     case "delayed":

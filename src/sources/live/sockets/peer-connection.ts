@@ -1,6 +1,6 @@
 import { WebSocket } from "ws";
 import { encodeFrame, frameLimit, type HelloFrame, type MessageFrame } from "./frames.ts";
-import { bufferLimit, dial, ignoreSocketError } from "./sockets.ts";
+import { bufferLimit, dial } from "./sockets.ts";
 
 export interface PeerOptions {
   /** The port of the peer; null while the peer is down. We ask for it before each attempt to connect. */
@@ -11,6 +11,8 @@ export interface PeerOptions {
   /** Takes the place of `encodeFrame` for messages. */
   readonly encode?: (frame: MessageFrame) => string;
   readonly onState?: (state: PeerState) => void;
+  /** Called if the peer is up, but many attempts in a row have failed. The attempts go on. */
+  readonly onUnreachable?: (error: Error) => void;
   /** Called with the text of each frame that we have sent. */
   readonly onSent?: (frame: MessageFrame, text: string) => void;
 }
@@ -28,6 +30,8 @@ type State =
 
 /** The pause before the next attempt to connect. It doubles each time, until a connection lasts. */
 const backoffMillis = { first: 20, max: 500 };
+/** These attempts take at least 1.6 s. A peer that goes down meanwhile ends the count. */
+const maxQuietFailures = 8;
 
 /**
  * The connection on which one node sends messages to another. The other node answers on a connection
@@ -41,6 +45,8 @@ export class PeerConnection {
   readonly #options: PeerOptions;
   #state: State = { kind: "idle" };
   #reconnectDelayMillis = backoffMillis.first;
+  /** How many attempts have failed since the peer was last connected or down. */
+  #failures = 0;
 
   constructor(options: PeerOptions) {
     this.#options = options;
@@ -48,6 +54,11 @@ export class PeerConnection {
 
   get state(): PeerState {
     return this.#state.kind;
+  }
+
+  /** Whether the last attempt to connect has failed although the peer was up. */
+  get isFailing(): boolean {
+    return this.#failures > 0;
   }
 
   /** Tries to connect at once, for example because the peer has just come up. */
@@ -95,7 +106,7 @@ export class PeerConnection {
     const socket = dial(port, token);
     socket.on("open", () => this.#onOpen(socket));
     socket.on("close", () => this.#onClose(socket));
-    socket.on("error", ignoreSocketError);
+    socket.on("error", (error) => this.#onError(socket, error));
     this.#setState({ kind: "connecting", socket });
   }
 
@@ -103,6 +114,12 @@ export class PeerConnection {
     if (!this.#isCurrent(socket)) return;
     socket.send(encodeFrame(this.#options.hello));
     this.#setState({ kind: "open", socket, since: performance.now() });
+  }
+
+  /** The socket closes after each error, and `#onClose` then plans the next attempt. */
+  #onError(socket: WebSocket, error: Error): void {
+    if (!this.#isCurrent(socket) || this.#state.kind !== "connecting") return;
+    if (++this.#failures === maxQuietFailures) this.#options.onUnreachable?.(error);
   }
 
   #onClose(socket: WebSocket): void {
@@ -123,6 +140,7 @@ export class PeerConnection {
   #setState(state: State): void {
     const hasChanged = this.#state.kind !== state.kind;
     this.#state = state;
+    if (state.kind === "open" || state.kind === "idle") this.#failures = 0;
     if (hasChanged) this.#options.onState?.(state.kind);
   }
 }

@@ -1,7 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Message, NodeId } from "../../../raft/index.ts";
 import { PeerConnection, type PeerState } from "./peer-connection.ts";
-import type { MessageFrame } from "./frames.ts";
 import { MessageEncoder } from "./message-encoder.ts";
 import type { LiveNodeEnvironment } from "../node-environment.ts";
 
@@ -38,10 +37,12 @@ export class Peers {
   send(message: Message): void {
     const { network, portOf } = this.#environment;
     const connection = this.#connections.get(message.to);
-    const put = (frame: MessageFrame): boolean =>
+    network.send(message, (frame) => {
       // After the peer has crashed, our socket may still look open. So we ask for its port, too.
-      portOf(message.to) !== null && connection?.send(frame) === true;
-    network.send(message, put);
+      if (portOf(message.to) === null || connection === undefined) return "down";
+      if (connection.send(frame)) return null;
+      return connection.isFailing ? "disconnected" : "down";
+    });
   }
 
   close(): void {
@@ -49,7 +50,7 @@ export class Peers {
   }
 
   #connectionTo(peer: NodeId): PeerConnection {
-    const { clock, network, portOf, token, cluster } = this.#environment;
+    const { clock, network, portOf, token, cluster, cannotConnect } = this.#environment;
     let wasOpen = false;
     const onState = (state: PeerState): void => {
       // Messages in a socket that has closed do not arrive.
@@ -59,6 +60,14 @@ export class Peers {
     const hello = { kind: "hello", node: this.#self, cluster } as const;
     const port = (): number | null => portOf(peer);
     const { encode } = this.#encoder;
-    return new PeerConnection({ port, token, hello, encode, onState, onSent: network.sent });
+    return new PeerConnection({
+      port,
+      token,
+      hello,
+      encode,
+      onState,
+      onSent: network.sent,
+      onUnreachable: cannotConnect,
+    });
   }
 }

@@ -1,3 +1,4 @@
+import { Agent } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocket } from "ws";
 import { frameLimit } from "./frames.ts";
@@ -35,7 +36,9 @@ export function dial(port: number, token: string): WebSocket {
   const websocket = new WebSocket(`ws://${loopback}:${port}`, [protocol, tokenPrefix + token], {
     ...socketLimits,
     handshakeTimeout: 1000,
-    // A mask protects proxies from scripts in a browser (RFC 6455, §10.3), and loopback has no proxy. The mask
+    // Otherwise VS Code uses Node's global agent, which NODE_USE_ENV_PROXY sends through a proxy, with our token.
+    agent: new Agent(),
+    // A mask protects proxies from scripts in a browser (RFC 6455, §10.3), and we use no proxy. The mask
     // stays zero, so neither end has to change every byte.
     generateMask() {},
     // By default the Host header omits port 80; we always need the port.

@@ -507,6 +507,8 @@ function obstacleText(obstacle: ElectionObstacle, t: Translate): string {
       return t("no majority is up");
     case "noMajorityReached":
       return t("no majority is in reach");
+    case "noConnection":
+      return t("the nodes cannot connect to each other");
     case "removed":
       return t("the candidate is not a voter for the others");
     case "logBehind":

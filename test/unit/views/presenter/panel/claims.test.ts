@@ -414,6 +414,8 @@ longTest("every kind of claim occurs in runs with random faults, and is always t
   const count = runsFewerCases ? 0 : Number(process.env["RAFT_LAB_SEEDS"] ?? 100);
   const { counts, falseClaims } = tallyOf(new Set([...chosenSeeds, ...Array(count).keys()]));
   if (!runsFewerCases) context.diagnostic([...counts].map((each) => each.join(" ")).join(", "));
+  // Only a live cluster has sockets. cannot-connect.test.ts tests this claim.
+  counts.delete("row noConnection");
   const untested = [...counts].flatMap(([kind, tests]) => (tests === 0 ? `never: ${kind}` : []));
   assert.deepEqual([...falseClaims.values(), ...untested], []);
 });

@@ -10,4 +10,4 @@
 // page, an outline and a place for the answers. Parts import each other through their own index, so that the
 // web page gets no code that needs Node.
 
-export { markSubmissionsJob } from "./marking/index.ts";
+export { markSubmissionsJob } from "./marking/node/index.ts";

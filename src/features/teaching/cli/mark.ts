@@ -7,22 +7,24 @@ import {
   csvText,
   defaultTask,
   exampleTask,
-  findTask,
   formatMarksTable,
   formatSubmissionMarks,
   gradescopeText,
   hasAllPoints,
   jsonText,
-  markClass,
   markdownText,
-  markSubmission,
   missingForClassroom50,
-  peopleInZip,
-  writeResults,
   type MarkedClass,
   type MarkedSubmission,
   type Task,
 } from "../marking/index.ts";
+import {
+  findTask,
+  markClass,
+  markSubmission,
+  peopleInZip,
+  writeResults,
+} from "../marking/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import { errorExitCode, formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
 import { refuseUnwritable } from "../../../hosts/cli/out-file.ts";

@@ -2,7 +2,7 @@ import { join, resolve } from "node:path";
 import { oneLine } from "../../../sources/node-files/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { reportScorer } from "../checklist/node/index.ts";
-import { reportExtensions, writeReport, type ReportOutcome } from "../report/index.ts";
+import { reportExtensions, writeReport, type ReportOutcome } from "../report/node/index.ts";
 import { createTranslator } from "../../../views/wording/index.ts";
 import { fail, formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
 import { labFoldersBelow } from "../../../hosts/cli/folders.ts";

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
-import { openTask, type Task } from "../marking/index.ts";
+import type { Task } from "../marking/index.ts";
+import { openTask } from "../marking/node/index.ts";
 import { formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
 
 /** Reads the task in the file of `--task`. */

@@ -1,4 +1,4 @@
-import { markSubmissionsJob } from "../marking/index.ts";
+import { markSubmissionsJob } from "../marking/node/index.ts";
 import type { CliFeature } from "../../../hosts/cli/cli-feature.ts";
 import { markSubcommand } from "./mark.ts";
 import { loadTaskFilesForPage } from "./page-task.ts";

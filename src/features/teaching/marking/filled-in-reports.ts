@@ -1,11 +1,7 @@
 import { shortened } from "../../../cluster/index.ts";
 import { htmlOfReport } from "../../../sources/saved/index.ts";
-import {
-  extractReportSummary,
-  fieldsIn,
-  isDraftReport,
-  type ReportField,
-} from "../report/index.ts";
+import { fieldsIn, type ReportField } from "../report/index.ts";
+import { extractReportSummary, isDraftReport } from "../report/node/index.ts";
 import type { FilledInReport } from "./marked-submission.ts";
 import type { SubmissionFile } from "./reading/submission-file.ts";
 import { findReportCandidates } from "./reading/reports.ts";

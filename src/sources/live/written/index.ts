@@ -1,4 +1,3 @@
 // The language server imports this file, so that its bundle has no sockets and no running nodes.
 
-export { storageText } from "../raftos/raftos-format.ts";
 export { FolderWals, type NodeWal } from "./folder-wals.ts";

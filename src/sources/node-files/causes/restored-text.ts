@@ -1,4 +1,4 @@
-import { storageText } from "../../live/written/index.ts";
+import { storageText } from "../../live/raftos/index.ts";
 import { entryAfter } from "../rules/align-logs.ts";
 import type { LogDocument, StorageDocument } from "../documents/documents.ts";
 import { isSameStoredEntry, type StoredLogLine } from "../documents/log-line.ts";

@@ -8,12 +8,8 @@ import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { embeddedFiles, htmlOfReport } from "../../../../src/sources/saved/index.ts";
 import { detectReportFormat } from "../../../../src/sources/file-text/index.ts";
-import {
-  printPdf,
-  typedIn,
-  withoutAppendix,
-  writeReport,
-} from "../../../../src/features/teaching/report/index.ts";
+import { typedIn, withoutAppendix } from "../../../../src/features/teaching/report/index.ts";
+import { printPdf, writeReport } from "../../../../src/features/teaching/report/node/index.ts";
 import { toHtml } from "../../../../src/features/teaching/report/to-html.ts";
 import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";

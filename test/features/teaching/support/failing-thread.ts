@@ -1,6 +1,6 @@
 /** The thread for submissions, but it never gets past a person called "endless", and dies at "fatal". */
 import { serveJobs } from "../../../../src/platform/node/index.ts";
-import { markSubmissionsJob } from "../../../../src/features/teaching/marking/index.ts";
+import { markSubmissionsJob } from "../../../../src/features/teaching/marking/node/index.ts";
 
 const failingJob: typeof markSubmissionsJob = (pile, link) =>
   markSubmissionsJob(pile, {

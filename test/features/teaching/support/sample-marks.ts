@@ -1,11 +1,8 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  answerSheetOf,
-  markClass,
-  readTask,
-} from "../../../../src/features/teaching/marking/index.ts";
+import { answerSheetOf, readTask } from "../../../../src/features/teaching/marking/index.ts";
+import { markClass } from "../../../../src/features/teaching/marking/node/index.ts";
 import type { MarksUpdate } from "../../../../src/features/teaching/pages/marks/index.ts";
 import { classOf30, taskText, writeClass } from "./class-of-30.ts";
 

@@ -18,15 +18,14 @@ import {
 import { answersFileName, noAnswers } from "../../answers/index.ts";
 import { readAnswersFile } from "../../answers/node/index.ts";
 import {
-  checkPracticeAnswers,
   checkSubmission,
-  findTask,
-  openTask,
   showsRuleViolation,
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
-import { logLagsIn, nameOfNode, readReportSource, withNamesOfRun } from "../../report/index.ts";
+import { checkPracticeAnswers, findTask, openTask } from "../../marking/node/index.ts";
+import { logLagsIn, nameOfNode, withNamesOfRun } from "../../report/index.ts";
+import { readReportSource } from "../../report/node/index.ts";
 import { asksAboutCatchUp, catchUpInRuns, isStillTrue, type KnownCatchUp } from "../catch-up.ts";
 import { isFindingInFiles } from "../files-step-status.ts";
 import type { FileError, LabProgress } from "../progress.ts";

@@ -11,13 +11,10 @@ import {
   openRunFromBytes,
   selectClusterHistoryFiles,
 } from "../../../../sources/saved/index.ts";
-import { markSubmission, type MarkedRequirement, type Task } from "../../marking/index.ts";
-import {
-  clusterIdInReport,
-  fieldsIn,
-  isDraftReport,
-  normalizeQuestion,
-} from "../../report/index.ts";
+import type { MarkedRequirement, Task } from "../../marking/index.ts";
+import { markSubmission } from "../../marking/node/index.ts";
+import { fieldsIn, normalizeQuestion } from "../../report/index.ts";
+import { clusterIdInReport, isDraftReport } from "../../report/node/index.ts";
 import { asksAboutCatchUp, catchUpInRuns, lacksCatchUp, type CatchUp } from "../catch-up.ts";
 import { isOfOtherCluster, type LabProgress } from "../progress.ts";
 

@@ -1,5 +1,6 @@
 import type { Translate } from "../../../../views/wording/index.ts";
-import { markReport, type Task } from "../../marking/index.ts";
+import type { Task } from "../../marking/index.ts";
+import { markReport } from "../../marking/node/index.ts";
 import type { ReportScorer } from "../../report/index.ts";
 import { lacksCatchUp } from "../catch-up.ts";
 import { areLogsWorthSeeing } from "../files-step-status.ts";

@@ -1,5 +1,5 @@
 import { l10n, type Uri } from "vscode";
-import { describeWriteError, saveAnswers } from "../../report/index.ts";
+import { describeWriteError, saveAnswers } from "../../report/node/index.ts";
 import { notify } from "../../../../hosts/vscode/ui/notifications.ts";
 import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";

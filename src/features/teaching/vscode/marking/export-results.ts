@@ -4,9 +4,9 @@ import {
   csvText,
   jsonText,
   markdownText,
-  writeResults,
   type MarkedClass,
 } from "../../marking/index.ts";
+import { writeResults } from "../../marking/node/index.ts";
 import { notify, refuse } from "../../../../hosts/vscode/ui/notifications.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
 

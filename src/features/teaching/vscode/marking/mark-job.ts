@@ -1,12 +1,6 @@
 import type { Job, ThreadSpec } from "../../../../platform/node/index.ts";
-import {
-  defaultTask,
-  findTask,
-  markClass,
-  openTask,
-  type MarkedClass,
-  type TaskProblem,
-} from "../../marking/index.ts";
+import { defaultTask, type MarkedClass, type TaskProblem } from "../../marking/index.ts";
+import { findTask, markClass, openTask } from "../../marking/node/index.ts";
 
 export interface ClassToMark {
   readonly folder: string;

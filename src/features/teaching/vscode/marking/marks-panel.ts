@@ -9,13 +9,8 @@ import {
   type TextDocumentShowOptions,
   type WebviewPanel,
 } from "vscode";
-import {
-  answerSheetOf,
-  exampleTask,
-  pathOnDisk,
-  type MarkedClass,
-  type StoredSubmission,
-} from "../../marking/index.ts";
+import { answerSheetOf, exampleTask, type MarkedClass } from "../../marking/index.ts";
+import { pathOnDisk, type StoredSubmission } from "../../marking/node/index.ts";
 import {
   decodeMarksRequest,
   type MarksRequest,

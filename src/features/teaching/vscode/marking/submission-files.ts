@@ -5,7 +5,7 @@ import {
   readSubmissionFile,
   UnreadableSubmission,
   type StoredSubmission,
-} from "../../marking/index.ts";
+} from "../../marking/node/index.ts";
 import { pickOne } from "../../../../hosts/vscode/ui/ask.ts";
 
 /** A file in a zip or a report is not a file on disk, so VS Code shows it as a document of this scheme. */

@@ -2,7 +2,7 @@ import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscod
 import { errorName } from "../../../../cluster/index.ts";
 import { answerLimits, answersFileName } from "../../answers/index.ts";
 import { AnswerStorage, type FallbackStorageBackend } from "../../practice/index.ts";
-import { describeWriteError } from "../../report/index.ts";
+import { describeWriteError } from "../../report/node/index.ts";
 import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { writeAnswersFile } from "./node/write-answers-file.ts";
 import { readSmallFile } from "./small-file.ts";

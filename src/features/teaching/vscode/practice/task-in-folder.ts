@@ -1,7 +1,8 @@
 import { l10n, Uri, workspace } from "vscode";
 import { textOfUserFile } from "../../../../cluster/index.ts";
 import { answersFileName, isCustomPuzzle, type PracticeTask } from "../../answers/index.ts";
-import { isTaskFile, lineOfPuzzle, readTask } from "../../marking/index.ts";
+import { lineOfPuzzle, readTask } from "../../marking/index.ts";
+import { isTaskFile } from "../../marking/node/index.ts";
 import { readLevel } from "../../puzzles/index.ts";
 import { readSmallFile } from "./small-file.ts";
 

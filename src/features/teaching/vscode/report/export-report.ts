@@ -1,5 +1,6 @@
 import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
-import { findBrowser, printPdf, sanitizeReportPage, withoutAppendix } from "../../report/index.ts";
+import { withoutAppendix } from "../../report/index.ts";
+import { findBrowser, printPdf, sanitizeReportPage } from "../../report/node/index.ts";
 import { pickOne } from "../../../../hosts/vscode/ui/ask.ts";
 import { notify, notifyWithButtons, refuse } from "../../../../hosts/vscode/ui/notifications.ts";
 import { withProgress } from "../../../../hosts/vscode/ui/progress.ts";

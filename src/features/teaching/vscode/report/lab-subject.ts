@@ -2,7 +2,7 @@ import { Uri, workspace } from "vscode";
 import { textOfUserFile } from "../../../../cluster/index.ts";
 import { listClusterHistoryFiles } from "../../../../sources/saved/index.ts";
 import { answersFileName } from "../../answers/index.ts";
-import { isDraftReport } from "../../report/index.ts";
+import { isDraftReport } from "../../report/node/index.ts";
 import { readSettings } from "../../../../hosts/vscode/ui/settings.ts";
 import { workspaceOnDisk } from "../../../../hosts/vscode/ui/workspace-on-disk.ts";
 import { findRaftosOutputFolder } from "../raftos-output-folder.ts";

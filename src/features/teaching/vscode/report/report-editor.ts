@@ -12,15 +12,15 @@ import {
 import { textOfUserFile } from "../../../../cluster/index.ts";
 import { unreachable } from "../../../../raft/index.ts";
 import { embeddedFiles, embedLimits, isEmbeddedRun } from "../../../../sources/saved/index.ts";
+import { fieldsIn } from "../../report/index.ts";
 import {
   clusterIdInReport,
   describeWriteError,
-  fieldsIn,
   findBrowser,
   ReportFile,
   reportStyles,
   sanitizeReportBody,
-} from "../../report/index.ts";
+} from "../../report/node/index.ts";
 import {
   decodeReportRequest,
   type ReportAction,

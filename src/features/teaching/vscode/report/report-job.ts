@@ -1,7 +1,8 @@
 import { pathExists, type Job } from "../../../../platform/node/index.ts";
 import { reportScorer } from "../../checklist/node/index.ts";
-import { findTask, isPracticeOnly, openTask } from "../../marking/index.ts";
-import { writeReport, type ReportOutcome, type ReportRequest } from "../../report/index.ts";
+import { isPracticeOnly } from "../../marking/index.ts";
+import { findTask, openTask } from "../../marking/node/index.ts";
+import { writeReport, type ReportOutcome, type ReportRequest } from "../../report/node/index.ts";
 import { createTranslator } from "../../../../views/wording/index.ts";
 
 export interface ReportTask extends ReportRequest {

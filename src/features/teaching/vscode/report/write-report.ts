@@ -1,6 +1,7 @@
 import { l10n, Uri, window, workspace } from "vscode";
 import { argumentFields } from "../../../../commands/index.ts";
-import { reportExtensions, type ScoreRegression } from "../../report/index.ts";
+import type { ScoreRegression } from "../../report/index.ts";
+import { reportExtensions } from "../../report/node/index.ts";
 import { unreachable } from "../../../../raft/index.ts";
 import type { ReportWritten } from "../../../../hosts/vscode/ui/api.ts";
 import { reportArgument } from "../../../../hosts/vscode/ui/arguments.ts";

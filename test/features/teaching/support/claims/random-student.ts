@@ -6,13 +6,13 @@ import {
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
 import {
-  labQuestions,
   readReportSource,
   ReportFile,
   saveAnswers,
   writeReport,
-} from "../../../../../src/features/teaching/report/index.ts";
+} from "../../../../../src/features/teaching/report/node/index.ts";
 import { reportOfClusterHistory } from "../../../../../src/features/teaching/report/report-of-cluster-history.ts";
 import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
 import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";

@@ -10,12 +10,13 @@ import {
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
-import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
+import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
 import {
-  labQuestions,
   saveAnswers,
   writeReport,
-} from "../../../../../src/features/teaching/report/index.ts";
+} from "../../../../../src/features/teaching/report/node/index.ts";
 import type { Checklist } from "../../../../../src/features/teaching/pages/checklist/index.ts";
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";

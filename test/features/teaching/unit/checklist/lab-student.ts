@@ -13,7 +13,7 @@ import {
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
-import { writeReport } from "../../../../../src/features/teaching/report/index.ts";
+import { writeReport } from "../../../../../src/features/teaching/report/node/index.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { finishedRun } from "../../../../support/finished-run.ts";
 import { playedLab } from "../../support/played-lab.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { fieldHtml } from "../../../../../src/features/teaching/report/page/fields.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";

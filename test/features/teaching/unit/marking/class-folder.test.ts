@@ -2,11 +2,8 @@ import assert from "node:assert/strict";
 import { readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import {
-  defaultTask,
-  findTask,
-  markClass,
-} from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { findTask, markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
 import {
   folderWith,
   fullMarks,

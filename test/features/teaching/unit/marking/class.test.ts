@@ -3,11 +3,8 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import {
-  hasAllPoints,
-  markClass,
-  readTask,
-} from "../../../../../src/features/teaching/marking/index.ts";
+import { hasAllPoints, readTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { classOf30, taskText, writeClass } from "../../support/class-of-30.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "raft-lab-class-"));

@@ -6,18 +6,20 @@ import { defaultLabTask } from "../../../../../src/features/teaching/checklist/s
 import {
   answersCsvText,
   defaultTask,
+  readTask,
+} from "../../../../../src/features/teaching/marking/index.ts";
+import {
   listSubmissionPaths,
   markClass,
   markSubmission,
-  readTask,
-} from "../../../../../src/features/teaching/marking/index.ts";
+} from "../../../../../src/features/teaching/marking/node/index.ts";
 import { remarksWithReports } from "../../../../../src/features/teaching/marking/results/summary.ts";
+import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
 import {
-  labQuestions,
   ReportFile,
   sanitizeReportBody,
   saveAnswers,
-} from "../../../../../src/features/teaching/report/index.ts";
+} from "../../../../../src/features/teaching/report/node/index.ts";
 import {
   fieldHtml,
   questionHtml,

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import { defaultTask, markClass } from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { submissionLimits } from "../../../../../src/features/teaching/marking/reading/submission-file.ts";
 import {
   folderWith,

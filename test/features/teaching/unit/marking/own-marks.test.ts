@@ -1,12 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { csvText, defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import {
-  csvText,
-  defaultTask,
   markClass,
   markSubmission,
-} from "../../../../../src/features/teaching/marking/index.ts";
+} from "../../../../../src/features/teaching/marking/node/index.ts";
 import { uniqueSubmissionNames } from "../../../../../src/features/teaching/marking/results/summary.ts";
 import { fieldHtml } from "../../../../../src/features/teaching/report/page/fields.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { LabFolder } from "../../../../../src/sources/node-files/index.ts";
-import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { checkSubmission } from "../../../../../src/features/teaching/marking/check-submission.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../support/saved-own-run.ts";
 

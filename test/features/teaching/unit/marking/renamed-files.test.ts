@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import { defaultTask, markClass } from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { unassignedPracticeNote } from "../../../../../src/features/teaching/marking/mark-one-submission.ts";
 import { createTar } from "../../../../support/create-tar.ts";
 import {

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import {
-  defaultTask,
   listSubmissionPaths,
   markClass,
   markSubmission,
   readSubmissionFile,
-} from "../../../../../src/features/teaching/marking/index.ts";
+} from "../../../../../src/features/teaching/marking/node/index.ts";
 import { remarksWithReports } from "../../../../../src/features/teaching/marking/results/summary.ts";
 import {
   fieldHtml,

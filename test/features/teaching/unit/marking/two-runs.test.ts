@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findRootCauses, LabFolder } from "../../../../../src/sources/node-files/index.ts";
-import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { folderWith } from "../../support/class-fixtures.ts";
 
 /** A log for each value, from port 8000 on. Its only entry sets that value. */

@@ -3,11 +3,11 @@ import { mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import {
-  defaultTask,
   markSubmission,
   readSubmissionFile,
-} from "../../../../../src/features/teaching/marking/index.ts";
+} from "../../../../../src/features/teaching/marking/node/index.ts";
 import {
   submissionLimits,
   SubmissionReadBudget,

@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { makeRunFolder } from "../../../../../src/platform/node/index.ts";
 import { embeddedRunName, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
-import { defaultTask, markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
-import { writeReport } from "../../../../../src/features/teaching/report/index.ts";
+import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
+import { writeReport } from "../../../../../src/features/teaching/report/node/index.ts";
 import { savedOwnRun } from "../../support/saved-own-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

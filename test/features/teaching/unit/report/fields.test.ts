@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { typedIn } from "../../../../../src/features/teaching/report/index.ts";
 import {
   sanitizeReportBody,
   sanitizeReportPage,
-  typedIn,
-} from "../../../../../src/features/teaching/report/index.ts";
+} from "../../../../../src/features/teaching/report/node/index.ts";
 import { hostileReport, releasedReport as released } from "../../support/sample-reports.ts";
 
 /** The report with this HTML in the field of its first answer. */

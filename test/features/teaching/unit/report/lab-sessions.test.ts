@@ -28,7 +28,7 @@ import {
   checkLabProgress,
   reportScorer,
 } from "../../../../../src/features/teaching/checklist/node/index.ts";
-import { markSubmission } from "../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import {
   continuesOldReport,
   embedAttachments,

@@ -1,10 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  extractReportSummary,
-  typedIn,
-  withoutAppendix,
-} from "../../../../../src/features/teaching/report/index.ts";
+import { typedIn, withoutAppendix } from "../../../../../src/features/teaching/report/index.ts";
+import { extractReportSummary } from "../../../../../src/features/teaching/report/node/index.ts";
 import { linesFromLaterCrashes } from "../../../../../src/features/teaching/report/node-output.ts";
 import { withFieldText } from "../../../../../src/features/teaching/report/page/edit-field.ts";
 import { fieldsIn } from "../../../../../src/features/teaching/report/page/fields.ts";

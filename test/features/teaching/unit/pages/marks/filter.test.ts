@@ -3,8 +3,8 @@ import { test } from "node:test";
 import {
   defaultTask,
   hasAllPoints,
-  markSubmission,
 } from "../../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../../src/features/teaching/marking/node/index.ts";
 import { matchesMarksFilter } from "../../../../../../src/features/teaching/pages/marks/filter.ts";
 import { folderWith, fullMarks } from "../../../support/class-fixtures.ts";
 

@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test, type TestContext } from "node:test";
-import { printPdf } from "../../../../../../src/features/teaching/report/index.ts";
+import { printPdf } from "../../../../../../src/features/teaching/report/node/index.ts";
 import { browserSearchPaths } from "../../../../../../src/features/teaching/report/node/find-browser.ts";
 import { inEnglish as t } from "../../../../../../src/views/wording/sentences/index.ts";
 import { replaceSpawn } from "../../../support/replace-spawn.ts";

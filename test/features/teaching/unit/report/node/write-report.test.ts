@@ -6,14 +6,16 @@ import { after, test } from "node:test";
 import { embeddedFiles, openRun, saveRun } from "../../../../../../src/sources/saved/index.ts";
 import {
   fieldsIn,
-  ReportFile,
   typedIn,
+  labQuestions,
+} from "../../../../../../src/features/teaching/report/index.ts";
+import {
+  ReportFile,
   writeReport,
   isDraftReport,
-  labQuestions,
   saveAnswers,
   type ReportRequest,
-} from "../../../../../../src/features/teaching/report/index.ts";
+} from "../../../../../../src/features/teaching/report/node/index.ts";
 import { embedAttachments } from "../../../../../../src/features/teaching/report/node/embed-attachments.ts";
 import { inEnglish } from "../../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../../support/sample-reports.ts";

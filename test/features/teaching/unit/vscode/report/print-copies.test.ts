@@ -3,11 +3,9 @@ import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { PrintCopies } from "../../../../../../src/features/teaching/vscode/report/node/print-copies.ts";
-import {
-  defaultTask,
-  markSubmission,
-} from "../../../../../../src/features/teaching/marking/index.ts";
-import { sanitizeReportPage } from "../../../../../../src/features/teaching/report/index.ts";
+import { defaultTask } from "../../../../../../src/features/teaching/marking/index.ts";
+import { markSubmission } from "../../../../../../src/features/teaching/marking/node/index.ts";
+import { sanitizeReportPage } from "../../../../../../src/features/teaching/report/node/index.ts";
 import { folderWith, fullMarks, reportWith } from "../../../support/class-fixtures.ts";
 import { until } from "../../../../../support/until.ts";
 

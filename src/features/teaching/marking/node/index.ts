@@ -1,0 +1,11 @@
+export { markSubmissionsJob } from "./mark-in-worker.ts";
+export { markClass, markSubmission } from "./mark-class.ts";
+export { listSubmissionPaths, pathOnDisk, readSubmissionFile } from "../reading/browse.ts";
+export type { StoredSubmission } from "../reading/listing.ts";
+export { UnreadableSubmission } from "../reading/submission-file.ts";
+export { markReport } from "../mark-one-submission.ts";
+export { checkPracticeAnswers } from "../mark-practice.ts";
+export { findTask, isTaskFile } from "./find-task.ts";
+export { peopleInZip } from "./people-in-zip.ts";
+export { openTask } from "./open-task.ts";
+export { writeResults } from "./write-results.ts";

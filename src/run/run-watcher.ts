@@ -1,4 +1,9 @@
-import { Checker, checks, type RecordedEventKinds } from "../rules/checks/index.ts";
+import {
+  Checker,
+  checks,
+  type RecordedEventKinds,
+  type RuleVerdict,
+} from "../rules/checks/index.ts";
 import type { LogIndex, NodeId } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import {
@@ -42,6 +47,11 @@ export class RunWatcher {
 
   get findings(): readonly Finding[] {
     return this.#checker?.findings ?? [];
+  }
+
+  /** The result of each check so far, by the id of the check. */
+  get verdicts(): ReadonlyMap<string, RuleVerdict> {
+    return this.#checker?.verdicts ?? new Map();
   }
 
   get eventCount(): number {

@@ -1,17 +1,18 @@
 import { basename, join } from "node:path";
 import type { Preset } from "../../src/cluster/index.ts";
 import { runningCluster, type RunningCluster } from "../../src/commands/index.ts";
-import { currentClusterStatus } from "../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import {
+  currentClusterStatus,
+  runInMemory,
+} from "../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import { Refresher } from "../../src/features/teaching/vscode/checklist/refresher.ts";
 import { firstDifference, lastIndex } from "../../src/raft/index.ts";
 import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { openLiveSource, type LiveCluster } from "../../src/sources/live/index.ts";
 import { ClusterHistoryStorage } from "../../src/sources/saved/index.ts";
 import { createChecklist, needsRecheck } from "../../src/features/teaching/checklist/index.ts";
-import {
-  checkLabProgress,
-  type LabWorkPaths,
-} from "../../src/features/teaching/checklist/node/index.ts";
+import type { LabWorkPaths } from "../../src/features/teaching/checklist/node/index.ts";
+import { followLab } from "../features/teaching/support/check-lab-progress.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
@@ -57,6 +58,7 @@ export class StudentLab {
   cutOff: readonly string[] = [];
   haveLogsEverDiffered = false;
   readonly #refresher = new Refresher(() => this.#refreshList());
+  readonly #progress = followLab();
   #started: Started | undefined;
   #isBusy = false;
 
@@ -108,6 +110,7 @@ export class StudentLab {
     running.start({
       onEvent: (event) => {
         this.view = running.history.view;
+        this.#progress.takeEvent();
         this.#take(event);
         if (event.node === null) return;
         this.#countOutput(
@@ -180,7 +183,10 @@ export class StudentLab {
       : "none";
     try {
       await Promise.all([this.cluster?.settled(), this.#started?.storage.save()]);
-      const progress = await checkLabProgress(this.paths);
+      const progress = await this.#progress.update(
+        this.paths,
+        runInMemory(this.running, this.#started?.storage.newestPart),
+      );
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsRecheck(progress, false)) return;
       const { items } = createChecklist(

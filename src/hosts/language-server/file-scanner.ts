@@ -3,6 +3,7 @@ import { walStemsOf } from "../../sources/node-files/index.ts";
 import {
   entryLogsOfNodeFolders,
   FileVersions,
+  timeResolutionMillis,
   isLabFileName,
   maxLabFiles,
   type FileVersion,
@@ -10,9 +11,6 @@ import {
 import { EntryLogSearch } from "./entry-log-search.ts";
 import type { LabTiming } from "./lab-timing.ts";
 import { neighbourLogsOf } from "./neighbour-logs.ts";
-
-/** FAT, the coarsest file system in use, stores times in steps of two seconds. */
-const timeResolutionMillis = 2_000;
 
 /** What `FileScanner` must know about the lab. */
 export interface FileScannerHost {

@@ -44,8 +44,8 @@ export class OutageFinder {
   }
 
   /** The election of a history's first leader may not have been kept. */
-  begin(history: History): void {
-    this.#noteLeader({ history, seq: history.start.seq });
+  begin(history: History, seq = history.start.seq): void {
+    this.#noteLeader({ history, seq });
   }
 
   /** Takes the events in order. The history must have them already. */

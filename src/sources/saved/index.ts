@@ -44,15 +44,18 @@ export {
 } from "./writing/index.ts";
 export {
   openClusterHistory,
+  readClusterHistory,
   type OpenedClusterHistory,
   type OpenedHistoryPart,
 } from "./cluster-history/open-cluster-history.ts";
 export {
+  clusterHistoryLimits,
   milestonesIn,
   parseClusterId,
   parsePartFileName,
   partsToDrop,
   selectClusterHistoryFiles,
   type ClusterHistoryFile,
+  type HistoryPartId,
   type StoredFile,
 } from "./cluster-history/history-files.ts";

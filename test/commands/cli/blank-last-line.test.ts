@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkLabProgress } from "../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../features/teaching/support/check-lab-progress.ts";
 import { runCommandOnFiles } from "../../support/vault-logs.ts";
 import { log, one, three, two } from "../../unit/sources/node-files/lab.ts";
 

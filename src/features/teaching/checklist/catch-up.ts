@@ -1,7 +1,7 @@
 import { isSubmitted } from "../../../cluster/index.ts";
 import { termAt, type Log, type LogIndex, type NodeId } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import type { ClusterHistoryFile, OpenedRun } from "../../../sources/saved/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
 import type { RequirementId, Task } from "../marking/index.ts";
 
 /**
@@ -9,18 +9,6 @@ import type { RequirementId, Task } from "../marking/index.ts";
  * is down, and that node getting it. This decides the tick, and no points.
  */
 export type CatchUp = "noneMissed" | "missed" | "caughtUp";
-
-/** What a check has found in the kept runs of a cluster. */
-export interface KnownCatchUp {
-  readonly catchUp: CatchUp | undefined;
-  readonly files: readonly Pick<ClusterHistoryFile, "name" | "bytes" | "cluster">[];
-}
-
-/** A catch-up is never taken back. Any other result holds until a file of the runs changes, and those only grow. */
-export function isStillTrue(known: KnownCatchUp, files: KnownCatchUp["files"]): boolean {
-  if (files.length === 0 || known.files[0]?.cluster !== files[0]?.cluster) return false;
-  return known.catchUp === "caughtUp" || JSON.stringify(known.files) === JSON.stringify(files);
-}
 
 /** A teacher's questions replace ours, and fewer than three nodes commit nothing while one is down. */
 export function asksAboutCatchUp({ questions, nodes, requirements }: Task): boolean {
@@ -32,49 +20,41 @@ export function lacksCatchUp(id: RequirementId, catchUp: CatchUp | undefined): b
   return id === "entries" && catchUp !== undefined && catchUp !== "caughtUp";
 }
 
-/** Undefined if the runs have a gap. What the student did in a gap is not known, and must not cost them a tick. */
-export function catchUpInRuns(
-  parts: readonly { readonly opened: OpenedRun | null; readonly isAfterGap: boolean }[],
-): CatchUp | undefined {
-  const histories = parts.flatMap(({ opened }) => (opened?.kind === "run" ? opened.history : []));
-  const isWhole = histories[0]?.start.seq === 0 && parts.every(({ isAfterGap }) => !isAfterGap);
-  return isWhole ? catchUpIn(histories) : undefined;
-}
-
-const eventsAtOnce = 4096;
-
-/** `histories` are the parts of a cluster's runs, oldest first, without gaps. */
-function catchUpIn(histories: readonly History[]): CatchUp {
+/** Finds the catch-up in the runs of one cluster. It takes their events one by one, each with constant work. */
+export class CatchUpFinder {
   /** The log of each node that is down. */
-  const down = new Map<NodeId, Log>();
+  readonly #down = new Map<NodeId, Log>();
   /** The first submitted entry that each node has missed. */
-  const missed = new Map<NodeId, LogIndex>();
-  for (const history of histories) {
-    for (let from = history.start.seq; from < history.count; from += eventsAtOnce) {
-      for (const event of history.events(from, Math.min(from + eventsAtOnce, history.count))) {
-        if (event.kind === "nodeRemoved") {
-          down.delete(event.member);
-          missed.delete(event.member);
-        }
-        const { node } = event;
-        if (node === null) continue;
-        if (event.kind === "started") down.delete(node);
-        if (event.kind === "crashed" || event.kind === "failed") {
-          const log = history.moment(event.seq).view.nodes.get(node)?.log;
-          if (log !== undefined) down.set(node, log);
-        }
-        const goal = missed.get(node) ?? Infinity;
-        if (event.kind === "restored" && event.index >= goal) return "caughtUp";
-        if (event.kind !== "applied") continue;
-        if (event.first + event.entries.length > goal) return "caughtUp";
-        const at = event.entries.findLastIndex(isSubmitted);
-        const index = event.first + at;
-        for (const [other, log] of at === -1 ? [] : down) {
-          const isLacking = index > log.start && termAt(log, index) !== event.entries[at]?.term;
-          if (isLacking && !missed.has(other)) missed.set(other, index);
-        }
-      }
+  readonly #missed = new Map<NodeId, LogIndex>();
+  #hasCaughtUp = false;
+
+  get found(): CatchUp {
+    if (this.#hasCaughtUp) return "caughtUp";
+    return this.#missed.size === 0 ? "noneMissed" : "missed";
+  }
+
+  /** Takes the events in order. The history must have them already. */
+  take(history: History, event: TraceEvent): void {
+    if (event.kind === "nodeRemoved") {
+      this.#down.delete(event.member);
+      this.#missed.delete(event.member);
+    }
+    const { node } = event;
+    if (node === null || this.#hasCaughtUp) return;
+    if (event.kind === "started") this.#down.delete(node);
+    if (event.kind === "crashed" || event.kind === "failed") {
+      const log = history.moment(event.seq).view.nodes.get(node)?.log;
+      if (log !== undefined) this.#down.set(node, log);
+    }
+    const goal = this.#missed.get(node) ?? Infinity;
+    if (event.kind === "restored") this.#hasCaughtUp = event.index >= goal;
+    if (event.kind !== "applied") return;
+    this.#hasCaughtUp = event.first + event.entries.length > goal;
+    const at = event.entries.findLastIndex(isSubmitted);
+    const index = event.first + at;
+    for (const [other, log] of at === -1 ? [] : this.#down) {
+      const isLacking = index > log.start && termAt(log, index) !== event.entries[at]?.term;
+      if (isLacking && !this.#missed.has(other)) this.#missed.set(other, index);
     }
   }
-  return missed.size === 0 ? "noneMissed" : "missed";
 }

@@ -10,5 +10,5 @@ export type {
   LiveClusterStatus,
   ProjectKind,
 } from "./progress.ts";
-export { progressAfterStartOver } from "./start-over.ts";
+export { labProgressOf, type LabWork } from "./lab-work.ts";
 export { isCheckBehind, needsRecheck } from "./progress.ts";

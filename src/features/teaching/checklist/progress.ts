@@ -5,7 +5,7 @@ import {
   type RequirementId,
   type Task,
 } from "../marking/index.ts";
-import type { CatchUp, KnownCatchUp } from "./catch-up.ts";
+import type { CatchUp } from "./catch-up.ts";
 
 /** How far a student has come, according to the checker of `raft-lab mark`. */
 export interface LabProgress {
@@ -27,8 +27,6 @@ export interface LabProgress {
   readonly lags: readonly LogLag[] | undefined;
   /** Undefined if no question asks about it, or if the runs cannot show it. */
   readonly catchUp: CatchUp | undefined;
-  /** Spares the next check the search for a catch-up. */
-  readonly knownCatchUp?: KnownCatchUp | undefined;
   /** The first error in the nodes' files, as they are saved. */
   readonly fileError: FileError | undefined;
   /** True if the library has broken a rule in a run of the student's scripts. */

@@ -17,9 +17,9 @@ import {
   type RequirementEvidence,
 } from "./evidence/requirement-evidence.ts";
 import { checkLeaderElected, checkLeaderFailover } from "./evidence/leaders.ts";
-import { checkRequirementsInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts";
+import { isRunOfOwnNodes, RunEvidence, type RunInFile } from "./evidence/run.ts";
 import type { MarkedRequirement, MarkedSubmission } from "./marked-submission.ts";
-import type { ClusterRequirementId, Task } from "./task.ts";
+import { requirementIds, type ClusterRequirementId, type Task } from "./task.ts";
 
 /** The contents of a submission, ready to be checked. */
 export interface SubmissionEvidence {
@@ -38,33 +38,63 @@ export interface SubmissionEvidence {
 
 export type CheckedSubmission = Pick<MarkedSubmission, "requirements" | "uncounted">;
 
+/** What the files and the single runs of a submission show about one requirement. */
+interface FoundEvidence {
+  readonly ofFiles: RequirementEvidence | undefined;
+  readonly ofRun: RequirementEvidence | undefined;
+}
+
+/** All evidence but that of a cluster's history. It is plain data, so a thread can send it. */
+export interface CollectedEvidence {
+  readonly found: ReadonlyMap<ClusterRequirementId, FoundEvidence>;
+  /** True if a student's own nodes wrote the files in the run. */
+  readonly isOfOwnFiles: boolean;
+  readonly uncounted: readonly string[];
+}
+
 /** Compares a submission with what the task asks of a cluster. */
-export function checkSubmission(
-  { lab, folder, run, clusterHistory = [], earlierTasks = [], edited = [] }: SubmissionEvidence,
+export function checkSubmission(submission: SubmissionEvidence, task: Task): CheckedSubmission {
+  const collected = collectEvidence(submission, task);
+  const history = RunEvidence.of(submission.clusterHistory ?? []);
+  return { requirements: markEvidence(collected, history, task), uncounted: collected.uncounted };
+}
+
+export function collectEvidence(
+  { lab, folder, run, earlierTasks = [], edited = [] }: Omit<SubmissionEvidence, "clusterHistory">,
   task: Task,
-): CheckedSubmission {
-  const ofFiles = lab === null ? undefined : checkRequirementsInFiles(lab, task, edited);
+): CollectedEvidence {
+  const inFiles = lab === null ? undefined : checkRequirementsInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
-  const [ofClusterHistory, ofRun] = [
-    checkRequirementsInRuns(clusterHistory, task),
-    checkRequirementsInRuns(saved, task),
-  ];
-  const ofTasks = earlierTasks.flatMap((each) => checkRequirementsInRuns([each], task) ?? []);
+  const inRun = RunEvidence.of(saved);
+  const inTasks = earlierTasks.map((each) => RunEvidence.of([each]));
+  const found = requirementIds.map((id) => {
+    const ofRun = inTasks.reduce(
+      (later, each) => withEarlierTask(id, later, each.about(id, task)),
+      inRun.about(id, task),
+    );
+    return [id, { ofFiles: placed(inFiles?.found[id], folder), ofRun }] as const;
+  });
   const isOfOwnFiles =
     saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !lab.view().isOfRaftLab;
-  const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
+  return { found: new Map(found), isOfOwnFiles, uncounted: inFiles?.uncounted ?? [] };
+}
+
+/** Gives each requirement its points. `history` has the runs of the cluster that wrote the files. */
+export function markEvidence(
+  { found, isOfOwnFiles }: CollectedEvidence,
+  history: RunEvidence | undefined,
+  task: Task,
+): readonly MarkedRequirement[] {
+  return task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
     if (id === "practice") return [];
-    const file = placed(ofFiles?.found[id], folder);
-    const ofCluster =
-      file === undefined ? ofClusterHistory?.[id] : together(id, file, ofClusterHistory?.[id]);
-    const ofSaved = ofTasks.reduce(
-      (later, each) => withEarlierTask(id, later, each[id]),
-      ofRun?.[id],
-    );
+    const { ofFiles, ofRun } = found.get(id) ?? {};
+    // Counting the entries of a run takes as long as its logs are, and adds nothing to files that have enough.
+    const ofHistory = ofFiles?.share === 1 ? undefined : history?.about(id, task);
+    const ofCluster = ofFiles === undefined ? ofHistory : together(id, ofFiles, ofHistory);
     const { share, reason, place, shortfall } =
-      isOfOwnFiles && ofSaved !== undefined && outweighsFiles(id, ofSaved, ofCluster)
-        ? ofSaved
-        : together(id, ofCluster, ofSaved);
+      isOfOwnFiles && ofRun !== undefined && outweighsFiles(id, ofRun, ofCluster)
+        ? ofRun
+        : together(id, ofCluster, ofRun);
     return {
       id,
       verdict: share === null ? "notJudged" : share >= 1 ? "met" : "missed",
@@ -76,7 +106,6 @@ export function checkSubmission(
       ...(shortfall && { shortfall }),
     };
   });
-  return { requirements, uncounted: ofFiles?.uncounted ?? [] };
 }
 
 /**
@@ -99,10 +128,10 @@ function together(
 function withEarlierTask(
   id: ClusterRequirementId,
   later: RequirementEvidence | undefined,
-  earlier: RequirementEvidence,
+  earlier: RequirementEvidence | undefined,
 ): RequirementEvidence | undefined {
   const decidingShare = id === "agree" || id === "rules" ? 0 : 1;
-  return earlier.share === decidingShare ? earlier : later;
+  return earlier?.share === decidingShare ? earlier : later;
 }
 
 /** The files of own nodes cannot excuse their messages. In a tie, only the run knows which nodes are down. */

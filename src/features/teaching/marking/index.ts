@@ -6,7 +6,14 @@ export {
   type MarkedSubmission,
 } from "./marked-submission.ts";
 export { lineOfPuzzle, readTask, type TaskProblem } from "./read-task.ts";
-export { checkSubmission } from "./check-submission.ts";
+export {
+  checkSubmission,
+  collectEvidence,
+  markEvidence,
+  type CollectedEvidence,
+  type SubmissionEvidence,
+} from "./check-submission.ts";
+export { RunEvidence, type RunInFile } from "./evidence/run.ts";
 export { defaultTask, exampleTask, isPracticeOnly, type RequirementId, type Task } from "./task.ts";
 export { classroom50Text, gradescopeText, missingForClassroom50 } from "./results/autograders.ts";
 export { answerSheetOf } from "./results/answer-sheet.ts";

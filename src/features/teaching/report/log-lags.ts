@@ -38,7 +38,7 @@ export function withNamesOfRun(view: FolderView, members: readonly Member[]): Fo
 }
 
 /** The name of the node whose files begin with `stem`, or else its address. */
-export function nameOfNode(stem: string, { names }: FolderView): string {
+export function nameOfNode(stem: string, { names }: Pick<FolderView, "names">): string {
   const address = stem.replace(/_(?=\d{1,5}$)/, ":");
   return names.get(address) ?? address;
 }

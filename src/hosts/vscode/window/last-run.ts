@@ -1,6 +1,10 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import { readClusterId, type ClusterHistoryStorage } from "../../../sources/saved/index.ts";
+import {
+  readClusterId,
+  type ClusterHistoryStorage,
+  type HistoryPartId,
+} from "../../../sources/saved/index.ts";
 import {
   autosaveClusterHistory,
   autosaveRun,
@@ -42,6 +46,11 @@ export class LastRunSaver implements Disposable {
     this.#clusterHistory = undefined;
     if (saved !== undefined)
       this.#closing = Promise.all([saved.close(), clusterHistory?.close()]).then(() => {});
+  }
+
+  /** Where the running cluster's run is in the history of its folder; undefined if it is not saved there. */
+  get newestPart(): HistoryPartId | undefined {
+    return this.#clusterHistory?.newestPart;
   }
 
   /**

@@ -1,6 +1,9 @@
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 
+/** FAT, the coarsest file system in use, stores times in steps of two seconds. */
+export const timeResolutionMillis = 2_000;
+
 /** A file on disk, as far as `lstat` shows it. */
 export interface FileVersion {
   /** Changes whenever the file is written or replaced. */

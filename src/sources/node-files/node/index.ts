@@ -26,7 +26,7 @@ export {
 } from "./unread-logs.ts";
 export { examineFile } from "./examine-file.ts";
 export { readFilesConsistently } from "./consistent-read.ts";
-export { FileVersions, type FileVersion } from "./file-versions.ts";
+export { FileVersions, timeResolutionMillis, type FileVersion } from "./file-versions.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { tarMembers } from "./tar-members.ts";
 export { LineBudget } from "./line-budget.ts";

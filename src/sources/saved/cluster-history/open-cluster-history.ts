@@ -32,21 +32,12 @@ const maxBytes = 4 * clusterHistoryLimits.bytes;
 /** Reads the parts of a history, and finds its gaps. Rejects only if `signal` aborts. */
 export async function openClusterHistory<File extends StoredFile>(
   files: readonly ClusterHistoryFile<File>[],
-  { signal, progress }: Omit<OpenRunOptions, "name"> = {},
+  options: Omit<OpenRunOptions, "name"> = {},
 ): Promise<OpenedClusterHistory<File>> {
   const parts: OpenedHistoryPart<File>[] = [];
   const problems: string[] = [];
-  let left = files.reduce((sum, { bytes }) => sum + bytes, 0);
-  for (const [at, file] of files.entries()) {
-    const isTooMuch = left > maxBytes || files.length - at > 2 * clusterHistoryLimits.parts;
-    left -= file.bytes;
-    if (isTooMuch) continue;
-    const read = await openPart(file, signal);
-    const problem = typeof read === "string" ? read : read.opened.problem?.text;
-    if (problem !== undefined) problems.push(`${file.name}: ${problem}`);
-    if (typeof read !== "string") parts.push({ ...read, isAfterGap: !follows(read, parts.at(-1)) });
-    progress?.((at + 1) / files.length);
-  }
+  const onProblem = (text: string) => void problems.push(text);
+  for await (const part of readClusterHistory(files, { ...options, onProblem })) parts.push(part);
   const last = parts.at(-1);
   const lacksEnd =
     last === undefined ||
@@ -54,6 +45,32 @@ export async function openClusterHistory<File extends StoredFile>(
     last.opened.problem !== null ||
     hasNote(last.content, "goesOn");
   return { parts, lacksEnd, problems };
+}
+
+/** Reads one part after the other, for a caller that need not keep them all. It leaves out those that it cannot read. */
+export async function* readClusterHistory<File extends StoredFile>(
+  files: readonly ClusterHistoryFile<File>[],
+  {
+    signal,
+    progress,
+    onProblem,
+  }: Omit<OpenRunOptions, "name"> & { readonly onProblem?: (text: string) => void } = {},
+): AsyncGenerator<OpenedHistoryPart<File>> {
+  let before: ReadPart | undefined;
+  let left = files.reduce((sum, { bytes }) => sum + bytes, 0);
+  for (const [at, file] of files.entries()) {
+    const isTooMuch = left > maxBytes || files.length - at > 2 * clusterHistoryLimits.parts;
+    left -= file.bytes;
+    if (isTooMuch) continue;
+    const read = await openPart(file, signal);
+    const problem = typeof read === "string" ? read : read.opened.problem?.text;
+    if (problem !== undefined) onProblem?.(`${file.name}: ${problem}`);
+    if (typeof read !== "string") {
+      yield { ...read, isAfterGap: !follows(read, before) };
+      before = read;
+    }
+    progress?.((at + 1) / files.length);
+  }
 }
 
 type ReadPart<File extends StoredFile = StoredFile> = Omit<OpenedHistoryPart<File>, "isAfterGap">;

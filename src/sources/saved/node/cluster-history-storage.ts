@@ -119,6 +119,11 @@ export class ClusterHistoryStorage {
     this.#keepSoon();
   }
 
+  /** The newest part. Undefined before the first one is written, and once the run is no longer saved. */
+  get newestPart(): HistoryPartId | undefined {
+    return this.#isEnded ? undefined : this.#name;
+  }
+
   /** Writes the work so far. Under load, it writes only the milestones. */
   save(): Promise<void> {
     return this.#inTurn(() => this.#write(false));

@@ -8,7 +8,7 @@ import {
 } from "../../../../src/sources/node-files/node/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/file-text/index.ts";
-import { checkLabProgress } from "../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../features/teaching/support/check-lab-progress.ts";
 import { RestartableCluster } from "../../../support/restartable-cluster.ts";
 import { folderFor } from "../live/folders.ts";
 

@@ -15,7 +15,8 @@ import type { MarkedRequirement, Task } from "../../marking/index.ts";
 import { markSubmission } from "../../marking/node/index.ts";
 import { fieldsIn, normalizeQuestion } from "../../report/index.ts";
 import { clusterIdInReport, isDraftReport } from "../../report/node/index.ts";
-import { asksAboutCatchUp, catchUpInRuns, lacksCatchUp, type CatchUp } from "../catch-up.ts";
+import { asksAboutCatchUp, lacksCatchUp, type CatchUp } from "../catch-up.ts";
+import { ClusterRuns } from "../cluster-runs.ts";
 import { isOfOtherCluster, type LabProgress } from "../progress.ts";
 
 /** Reads the lab's report or its draft. `cluster` is the one in the folder of the nodes. */
@@ -56,8 +57,12 @@ export async function readReportProgress(
   return { report, answers };
 }
 
+export function pdfOfReport(path: string): string {
+  return path.replace(/\.html?$/i, ".pdf");
+}
+
 async function hasOlderPdf(path: string): Promise<boolean> {
-  const pdf = path.replace(/\.html?$/i, ".pdf");
+  const pdf = pdfOfReport(path);
   const [ofReport, ofPdf] = await Promise.all([toFileResult(stat(path)), toFileResult(stat(pdf))]);
   if (ofReport.kind !== "found" || ofPdf.kind !== "found") return false;
   return ofPdf.value.mtimeMs < ofReport.value.mtimeMs;
@@ -76,12 +81,13 @@ export async function catchUpInReport(
       return { name: posix.basename(name), bytes, read: unpack };
     });
     const { parts } = await openClusterHistory(selectClusterHistoryFiles(files, undefined));
-    if (parts.length > 0) return catchUpInRuns(parts);
+    if (parts.length > 0)
+      return ClusterRuns.of(parts.map((part) => ({ ...part, file: part.file.name }))).catchUp;
     const run = files.find(({ name }) => name === embeddedRunName);
     const opened = run === undefined ? null : await openRunFromBytes(await run.read());
     // The list does not ask a student's own nodes to catch up.
     if (opened?.kind !== "run" || opened.history.isObserved) return undefined;
-    return catchUpInRuns([{ opened, isAfterGap: false }]);
+    return ClusterRuns.of([{ file: embeddedRunName, opened }]).catchUp;
   } catch (error) {
     if (error instanceof CannotUnpack) return undefined;
     throw error;

@@ -1,77 +1,135 @@
 import { firstSentence } from "../../../../platform/index.ts";
 import { isSubmitted } from "../../../../cluster/index.ts";
-import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../../raft/index.ts";
+import {
+  emptyLog,
+  entryAt,
+  invariant,
+  lastIndex,
+  unreachable,
+  type NodeId,
+} from "../../../../raft/index.ts";
 import { hasRaftosViolation } from "../../../../rules/index.ts";
-import { findFirstOutage } from "../../../../run/history/index.ts";
+import { OutageFinder, type History } from "../../../../run/history/index.ts";
 import type { OpenedRun } from "../../../../sources/saved/index.ts";
-import { scriptEndAction, type NodeView } from "../../../../trace/index.ts";
+import type { NodeView, TraceEvent } from "../../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
 import { checkEntryCount, type LackingNodes } from "./entry-count.ts";
 import type { RequiredCounts } from "./entries.ts";
+import { checkFailoverInRuns, FailoverFinder, type RunLeaders } from "./failover.ts";
 import { isAboutLogs } from "./is-about-logs.ts";
 import {
   requirementMet,
   requirementMissed,
-  requirementPartlyMet,
   requirementUnchecked,
   type RequirementEvidence,
 } from "./requirement-evidence.ts";
 import { checkMajorityOutage } from "./majority.ts";
-import { checkPartitionHealed } from "./partition.ts";
+import { PartitionFinder } from "./partition.ts";
 
-type Run = Extract<OpenedRun, { readonly kind: "run" }>;
+type SavedRun = Extract<OpenedRun, { readonly kind: "run" }>;
 
-/** A saved run, or a part of a cluster's history, and the path of its file. */
+/** As much of a run as the marking reads. A run that is still going on has all this, too. */
+type Run = Pick<SavedRun, "about" | "members" | "history" | "verdicts"> &
+  Partial<Pick<SavedRun, "run">>;
+
+/** A run, or a part of a cluster's history, and the path of its file. */
 export interface RunInFile {
   readonly file: string;
   readonly opened: Run;
 }
 
-/** Checks each requirement by the runs of one cluster, oldest first. Undefined if there are none. */
-export function checkRequirementsInRuns(
-  runs: readonly RunInFile[],
-  wanted: RequiredCounts,
-): Readonly<Record<ClusterRequirementId, RequirementEvidence>> | undefined {
-  const last = runs.at(-1);
-  if (last === undefined) return undefined;
-  const run = last.opened;
-  const locationOf = ({ file }: RunInFile = last) => ({ file, line: null });
-  const named = (node: NodeId): string => {
-    return run.members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
-  };
-  const leaders = leadersOf(runs);
-  const broken = runs.flatMap((each) => {
-    return brokenIn(each.opened).map((found) => ({ ...found, place: locationOf(each) }));
-  });
-  const histories = runs.map(({ opened }) => opened.history);
-  const parted = runs.find(({ opened }) => checkPartitionHealed([opened.history]).share !== 0);
-  const outage = findFirstOutage(histories);
-  const withOutage = runs.find(({ opened }) => opened.history === outage?.lastAttempt.history);
-  const rule = (
-    isAbout: (id: string) => boolean,
-    otherwise: RequirementEvidence,
-  ): RequirementEvidence => {
-    const found = broken.find(({ id }) => isAbout(id));
-    // A saved run has only the whole text of a finding, which is too long for a table.
-    return found === undefined
-      ? { ...otherwise, place: locationOf() }
-      : requirementMissed(firstSentence(found.text), found.place);
-  };
-  return {
-    leader:
-      leaders.first === null
-        ? requirementMissed(noLeaderText(run), locationOf())
-        : requirementMet(
-            `${named(leaders.first)} was leader in the run.`,
-            locationOf(leaders.ledIn),
-          ),
-    crash: crashEvidence(leaders, named, locationOf(leaders.crashedIn)),
-    majority: { ...checkMajorityOutage(outage, named), place: locationOf(withOutage) },
-    partition: { ...checkPartitionHealed(histories), place: locationOf(parted) },
-    entries: entriesEvidence(run, wanted, named, locationOf()),
-    agree: rule((id) => isAboutLogs(id), unbrokenAgreement(run)),
-    rules: rule((id) => !isAboutLogs(id), unbrokenRules(run, leaders)),
-  };
+interface BrokenRule {
+  readonly id: string;
+  readonly text: string;
+  readonly file: string;
+}
+
+/**
+ * What the runs of one cluster show about each requirement. It takes their events one by one, each with constant
+ * work, so it serves saved runs and a run that is still going on.
+ */
+export class RunEvidence {
+  readonly #failover = new FailoverFinder();
+  readonly #outages = new OutageFinder();
+  readonly #partitions = new PartitionFinder();
+  readonly #files = new WeakMap<History, string>();
+  readonly #brokenEarlier: BrokenRule[] = [];
+  #newest: RunInFile | undefined;
+
+  /** Takes whole runs, oldest first. */
+  static of(runs: readonly RunInFile[]): RunEvidence {
+    const evidence = new RunEvidence();
+    for (const run of runs) {
+      const { history } = run.opened;
+      evidence.begin(run, history.start.seq);
+      for (const event of history.events(history.start.seq, history.count)) evidence.take(event);
+    }
+    return evidence;
+  }
+
+  /** The events that follow are those of `run`, from the moment `seq` on. */
+  begin(run: RunInFile, seq: number): void {
+    if (this.#newest !== undefined) this.#brokenEarlier.push(...brokenIn(this.#newest));
+    this.#newest = run;
+    const { history } = run.opened;
+    const { view } = history.moment(seq);
+    this.#files.set(history, run.file);
+    this.#failover.begin(run.file, view);
+    this.#outages.begin(history, seq);
+    this.#partitions.begin(run.file, view, seq === 0);
+  }
+
+  /** Takes the events in order. The run's history must have them already. */
+  take(event: TraceEvent): void {
+    invariant(this.#newest !== undefined, "a run begins before its events");
+    this.#failover.take(event);
+    this.#outages.take(this.#newest.opened.history, event);
+    this.#partitions.take(event);
+  }
+
+  /** Undefined if no run has begun. */
+  about(id: ClusterRequirementId, wanted: RequiredCounts): RequirementEvidence | undefined {
+    const newest = this.#newest;
+    if (newest === undefined) return undefined;
+    const run = newest.opened;
+    const locationOf = (file = newest.file) => ({ file, line: null });
+    const named = (node: NodeId): string =>
+      run.members.find((each) => each.id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
+    const leaders = this.#failover.found;
+    const outage = this.#outages.found;
+    switch (id) {
+      case "leader":
+        return leaders.first === null
+          ? requirementMissed(noLeaderText(run), locationOf())
+          : requirementMet(
+              `${named(leaders.first)} was leader in the run.`,
+              locationOf(leaders.ledIn),
+            );
+      case "crash":
+        return checkFailoverInRuns(leaders, named, locationOf(leaders.crashedIn));
+      case "majority": {
+        const file = outage && this.#files.get(outage.lastAttempt.history);
+        return { ...checkMajorityOutage(outage, named), place: locationOf(file) };
+      }
+      case "partition":
+        return { ...this.#partitions.evidence, place: locationOf(this.#partitions.splitIn) };
+      case "entries":
+        return entriesEvidence(run, wanted, named, locationOf());
+      case "agree":
+      case "rules": {
+        const broken = [...this.#brokenEarlier, ...brokenIn(newest)].find(
+          (rule) => isAboutLogs(rule.id) === (id === "agree"),
+        );
+        // A saved run has only the whole text of a finding, which is too long for a table.
+        if (broken !== undefined)
+          return requirementMissed(firstSentence(broken.text), locationOf(broken.file));
+        const unbroken = id === "agree" ? unbrokenAgreement(run) : unbrokenRules(run, leaders);
+        return { ...unbroken, place: locationOf() };
+      }
+      default:
+        return unreachable(id);
+    }
+  }
 }
 
 /** Of a student's own nodes we know only what their messages show. */
@@ -81,7 +139,7 @@ export function isRunOfOwnNodes({ about }: Run): boolean {
 
 /** If no node has begun a term, the first thing that the run could not check says why. */
 function noLeaderText(run: Run): string {
-  const [why] = run.run.description.missing ?? [];
+  const [why] = run.run?.description.missing ?? [];
   const isSilent =
     isRunOfOwnNodes(run) && nodesAtEnd(run).every(({ currentTerm }) => currentTerm === 0);
   const text = "No leader was elected in the run";
@@ -92,16 +150,16 @@ function isExcused({ about, history }: Run): boolean {
   return hasRaftosViolation(about?.run, history.findings);
 }
 
-function brokenIn(run: Run): readonly { readonly id: string; readonly text: string }[] {
+function brokenIn({ file, opened: run }: RunInFile): readonly BrokenRule[] {
   const proved = run.history.findings
     .filter(({ certainty }) => certainty === "proved")
-    .map(({ rule, code, text }) => ({ id: rule ?? code, text }));
+    .map(({ rule, code, text }) => ({ id: rule ?? code, text, file }));
   // Logs that disagree still count, as they do in the files of raftos.
   const counts = (id: string) => id === "node-keeps-running" || isAboutLogs(id);
   if (isExcused(run)) return proved.filter(({ id }) => counts(id));
   if (isRunOfOwnNodes(run)) return proved;
   const broken = [...run.verdicts].flatMap(([id, verdict]) =>
-    verdict.kind === "broken" ? [{ id, text: verdict.finding.text }] : [],
+    verdict.kind === "broken" ? [{ id, text: verdict.finding.text, file }] : [],
   );
   // The recorder of a Go test saw more than the trace holds, such as what each node has saved.
   return run.about?.run?.kind === "recording" ? [...broken, ...proved] : broken;
@@ -114,7 +172,7 @@ function unbrokenAgreement(run: Run): RequirementEvidence {
     : requirementMet("The logs agree, as far as the messages of the run show them.");
 }
 
-function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
+function unbrokenRules(run: Run, { first }: RunLeaders): RequirementEvidence {
   if (!isRunOfOwnNodes(run)) return requirementMet("The run breaks no rule.");
   if (isExcused(run)) return requirementMet("raftos itself broke a rule, which costs no points.");
   return first === null
@@ -123,80 +181,7 @@ function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
 }
 
 function nodesAtEnd({ history }: Run): readonly NodeView[] {
-  return [...history.moment(history.count).view.nodes.values()];
-}
-
-/** The leaders of a run. A field is null if there was no such leader. */
-interface Leaders {
-  readonly first: NodeId | null;
-  /** Another node that became leader later. */
-  readonly other: NodeId | null;
-  /** The leader that crashed, and the next leader after it. */
-  readonly crashed: NodeId | null;
-  readonly next: NodeId | null;
-  /** The raftos lab takes its leader down by ending the script, so that earns the points of a crash. */
-  readonly isScriptEnd?: boolean;
-  /** The runs that show the first leader, and the crash. */
-  readonly ledIn?: RunInFile;
-  readonly crashedIn?: RunInFile;
-}
-
-const noLeaders: Leaders = { first: null, other: null, crashed: null, next: null };
-
-function leadersOf(runs: readonly RunInFile[]): Leaders {
-  let found = noLeaders;
-  for (const run of runs) {
-    const { history } = run.opened;
-    const leading = new Set<NodeId>();
-    const lead = (node: NodeId): void => {
-      leading.add(node);
-      if (found.first === null) found = { ...found, first: node, ledIn: run };
-    };
-    for (const { id, role, life } of history.moment(history.start.seq).view.nodes.values()) {
-      if (role === "leader" && life.kind === "running") lead(id);
-    }
-    for (const event of history.events(history.start.seq, history.count)) {
-      if (event.kind === "testBegan") {
-        // Each test has a new cluster.
-        leading.clear();
-        found = noLeaders;
-      } else if (event.kind === "roleChanged" && event.role === "leader") {
-        const { node } = event;
-        lead(node);
-        if (node !== found.first) found = { ...found, other: node };
-        if (found.crashed !== null && node !== found.crashed) return { ...found, next: node };
-      } else if (event.kind === "roleChanged") leading.delete(event.node);
-      else if (event.kind === "crashed" || event.kind === "failed") {
-        const isScriptEnd = event.action === scriptEndAction;
-        if (leading.delete(event.node))
-          found = { ...found, crashed: event.node, isScriptEnd, crashedIn: run };
-      }
-    }
-  }
-  return found;
-}
-
-function crashEvidence(
-  { first, other, crashed, next, isScriptEnd }: Leaders,
-  named: (node: NodeId) => string,
-  place: { readonly file: string; readonly line: null },
-): RequirementEvidence {
-  if (crashed !== null) {
-    const how = isScriptEnd === true ? "finished its script" : "crashed";
-    const begins = `${named(crashed)} ${how} as leader in the run`;
-    if (next !== null)
-      return requirementMet(`${begins}, and ${named(next)} was elected next.`, place);
-    return requirementPartlyMet(
-      1 / 2,
-      `${begins}, but no other node became leader after it.`,
-      place,
-    );
-  }
-  if (first === null || other === null) {
-    return requirementMissed("No leader crashed in the run.", place);
-  }
-  const change = `${named(other)} became leader after ${named(first)} in the run`;
-  return requirementPartlyMet(1 / 2, `${change}, but no node crashed while it was leader.`, place);
+  return [...history.view.nodes.values()];
 }
 
 function entriesEvidence(
@@ -215,12 +200,13 @@ function entriesEvidence(
   }
   const [log = emptyLog, ...others] = nodes.map((node) => node.log);
   let count = 0;
-  for (let index = 1; index <= lastIndex(log); index++) {
+  const end = Math.min(lastIndex(log), ...others.map(lastIndex));
+  for (let index = 1; index <= end; index++) {
     const entry = entryAt(log, index);
     const isEverywhere = others.every((other) => {
       // If an entry is no longer in the log of a node, the node has it in a snapshot.
       const theirs = entryAt(other, index);
-      return index <= lastIndex(other) && (!entry || !theirs || theirs.term === entry.term);
+      return !entry || !theirs || theirs.term === entry.term;
     });
     if (isEverywhere && (entry === undefined || isSubmitted(entry))) count++;
   }

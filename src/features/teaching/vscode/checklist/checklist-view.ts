@@ -9,21 +9,18 @@ import {
   workspace,
   type WebviewView,
 } from "vscode";
-import { runInThread } from "../../../../platform/node/index.ts";
-import { readClusterId } from "../../../../sources/saved/index.ts";
 import { setupName } from "../../../own-nodes/index.ts";
 import {
   areLogsWorthSeeing,
   createChecklist,
   isCheckBehind,
   needsRecheck,
-  progressAfterStartOver,
   type LabChecklist,
   type LabProgress,
   type LabWindowState,
   type ProjectKind,
 } from "../../checklist/index.ts";
-import type { LabWorkPaths } from "../../checklist/node/index.ts";
+import { LabProgressFollower, type LabWorkPaths } from "../../checklist/node/index.ts";
 import type { TraceEvent } from "../../../../trace/index.ts";
 import {
   decodeChecklistRequest,
@@ -52,9 +49,10 @@ import {
   type WorkspaceContexts,
 } from "../../../../hosts/vscode/window/workspace-contexts.ts";
 import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
-import { clusterSituation } from "./cluster-status.ts";
+import { clusterSituation, runInMemory } from "./cluster-status.ts";
 import { findFirstEditorError } from "./editor-error.ts";
 import { runChecklistAction } from "./run-checklist-action.ts";
+import { LabWorkThread } from "./lab-work-thread.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { PressedButtons } from "./pressed-buttons.ts";
 import { Refresher } from "./refresher.ts";
@@ -114,8 +112,10 @@ export class ChecklistView implements Disposable {
   readonly #reports: Reports;
   readonly #answers: AnswerSaver;
   readonly #viewedLogs: ViewedLogs;
-  readonly #submitting: Disposable;
+  readonly #events: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
+  readonly #thread: LabWorkThread;
+  readonly #progress = new LabProgressFollower((paths) => this.#thread.read(paths));
   readonly #pressed = new PressedButtons();
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
@@ -137,13 +137,15 @@ export class ChecklistView implements Disposable {
     this.#inWorkspace = inWorkspace;
     this.#walkthrough = walkthrough;
     this.#reports = reports;
+    this.#thread = new LabWorkThread(threadFor("checklist", context.extension));
     this.#answers = new AnswerSaver(
       () => labReportUri(context.extension),
       (file, write) => reports.replace(file, write),
     );
     this.#viewedLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
-    this.#submitting = context.lab.onDidHappen(({ running, what }) => {
+    this.#events = context.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
+      this.#progress.takeEvent();
       if (what.seq === 0) this.#hasSubmitted = false;
       if (what.kind === "requested") this.#hasSubmitted = true;
     });
@@ -203,8 +205,9 @@ export class ChecklistView implements Disposable {
     clearTimeout(this.#following);
     void this.#answers.save();
     this.#refresher.dispose();
+    this.#thread.dispose();
     this.#viewedLogs.dispose();
-    this.#submitting.dispose();
+    this.#events.dispose();
     this.#listening?.dispose();
   }
 
@@ -233,7 +236,6 @@ export class ChecklistView implements Disposable {
       window.onDidChangeWindowState(({ focused }) => focused && refreshNow()),
       lab.onDidChange(() => {
         this.#followCluster();
-        void this.#followStartOver();
         refreshNow();
       }),
       lab.onDidFind(({ running }) => running.isOwnProgram && refresh()),
@@ -263,19 +265,6 @@ export class ChecklistView implements Disposable {
       this.#show(shown);
       this.refresh(true);
     }, 0);
-  }
-
-  /** Clears the ticks of the earlier cluster without waiting for the check, which takes seconds on a busy computer. */
-  async #followStartOver(): Promise<void> {
-    const { progress, paths } = this.#shown ?? {};
-    if (progress?.cluster === undefined || paths === undefined) return;
-    // The check reports a folder that cannot be read.
-    const cluster = await readClusterId(paths.folder).catch(() => undefined);
-    const shown = this.#shown;
-    if (shown?.progress !== progress || cluster === undefined || cluster === progress.cluster)
-      return;
-    const situation = { ...shown.situation, cluster: "busy" } as const;
-    this.#show({ ...shown, progress: progressAfterStartOver(progress, cluster), situation });
   }
 
   async #do(request: ChecklistRequest): Promise<void> {
@@ -337,10 +326,9 @@ export class ChecklistView implements Disposable {
         return { question, answer: answer.trim() };
       });
       const editCount = this.#editCount;
-      const progress = await runInThread<never, LabProgress>(
-        threadFor("checklist", extension),
-        { ...paths, knownCatchUp: this.#shown?.progress.knownCatchUp },
-        { signal },
+      const progress = await this.#progress.update(
+        paths,
+        runInMemory(lab.latestStarted, lastRun.newestPart),
       );
       // Such a check may have read parts of two clusters. A new check follows when the start has ended.
       const overlapsStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;

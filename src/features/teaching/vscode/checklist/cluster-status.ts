@@ -1,5 +1,7 @@
-import { runNotice, type Lab } from "../../../../commands/index.ts";
+import { runNotice, type Lab, type RunningCluster } from "../../../../commands/index.ts";
 import { isQuorum, majorityOf, type Configuration, type NodeId } from "../../../../raft/index.ts";
+import type { HistoryPartId } from "../../../../sources/saved/index.ts";
+import type { RunInMemory } from "../../checklist/node/index.ts";
 import type { LabWindowState, LiveClusterStatus } from "../../checklist/index.ts";
 import { leaderIn, type ClusterView } from "../../../../trace/index.ts";
 
@@ -49,4 +51,22 @@ export function clusterSituation(lab: Lab): Pick<LabWindowState, "cluster" | "si
   const notice = runNotice(running?.run, lab, format.t);
   if (notice !== undefined) return { cluster: "hidden", simulation: notice.name };
   return { cluster: currentClusterStatus(watch.view, format.nameOf) };
+}
+
+/** `id` is where the run of the started cluster is being saved. */
+export function runInMemory(
+  running: RunningCluster | undefined,
+  id: HistoryPartId | undefined,
+): RunInMemory | undefined {
+  if (running === undefined || id === undefined) return undefined;
+  const { run, history, watch } = running;
+  const opened = {
+    about: null,
+    members: run.members,
+    history,
+    get verdicts() {
+      return watch.verdicts;
+    },
+  };
+  return { id, opened, hasEnded: () => watch.isEnded };
 }

@@ -5,7 +5,7 @@ import {
   createChecklist,
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress, followLab, withoutPartNumbers } from "../check-lab-progress.ts";
 import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
 import {
   readReportSource,
@@ -47,6 +47,7 @@ export class RandomStudent {
   report: { readonly cluster: StudentCluster; readonly done: readonly string[] } | undefined;
   readonly #random: RandomGenerator;
   readonly #paths;
+  readonly #followed = followLab();
   #seed: number;
   #typed = 0;
 
@@ -113,7 +114,12 @@ export class RandomStudent {
   async list() {
     const { cluster, program } = this;
     await cluster.save();
-    const progress = await checkLabProgress(this.#paths);
+    const progress = await this.#followed.update(this.#paths, cluster.inMemory);
+    assert.deepEqual(
+      withoutPartNumbers(progress),
+      withoutPartNumbers(await checkLabProgress(this.#paths)),
+      "the list that has followed the events differs from one that is computed afresh",
+    );
     const now: LabWindowState = {
       isTourTaken: this.#seed % 20 < 10,
       isOwnProgram: program !== "ours",
@@ -160,7 +166,13 @@ export class RandomStudent {
 
   #newCluster(): StudentCluster {
     const size = this.#random.happens(0.25) ? 5 : 3;
-    return new StudentCluster({ ...this.#paths, program: this.program, size, seed: ++this.#seed });
+    return new StudentCluster({
+      ...this.#paths,
+      program: this.program,
+      size,
+      seed: ++this.#seed,
+      onEvent: () => this.#followed.takeEvent(),
+    });
   }
 
   /** The steps of the lab, of which some are skipped, with detours between them. */

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Action } from "../../../../../src/cluster/index.ts";
+import type { RunInMemory } from "../../../../../src/features/teaching/checklist/node/index.ts";
 import type { Persistent } from "../../../../../src/raft/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
 import { ClusterHistoryStorage, saveRun } from "../../../../../src/sources/saved/index.ts";
@@ -39,6 +40,8 @@ interface ClusterOptions {
   readonly folder: string;
   /** The saved run of another program. */
   readonly run: string;
+  /** Is called when the history has taken an event. */
+  readonly onEvent: () => void;
 }
 
 /** A simulated cluster that leaves on the disk what a real one would, and keeps the truth about itself. */
@@ -66,6 +69,18 @@ export class StudentCluster {
 
   get isRunning(): boolean {
     return this.#isRunning;
+  }
+
+  /** As the extension gives it to the list. */
+  get inMemory(): RunInMemory | undefined {
+    const [id, { history }] = [this.#storage?.newestPart, this];
+    const opened = {
+      about: null,
+      members: this.#simulator?.members ?? [],
+      history,
+      verdicts: new Map(),
+    };
+    return id && { id, opened, hasEnded: () => history !== this.history || !this.#isRunning };
   }
 
   /** With `keepsDown`, as Continue does it. Otherwise as Start Every Node. */
@@ -206,6 +221,7 @@ export class StudentCluster {
     this.#written.take({ ...event, time: this.#day + event.time });
     const seen = this.#options.program === "ours" ? event : observed(event);
     if (seen !== undefined) this.history.take({ ...seen, seq: this.history.count });
+    this.#options.onEvent();
   }
 
   async #writeFiles(): Promise<void> {

@@ -9,7 +9,7 @@ import {
   type LabProgress,
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { folderOf, Lab } from "../../../../unit/sources/live/lab.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createChecklist } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
 import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";

@@ -11,7 +11,7 @@ import {
   type LabProgress,
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import { writeReport } from "../../../../../src/features/teaching/report/node/index.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { appendFile, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { checkOutWithCrlf } from "../../../../support/crlf.ts";
 import { RestartableCluster } from "../../../../support/restartable-cluster.ts";
 import { folderOf, Lab } from "../../../../unit/sources/live/lab.ts";

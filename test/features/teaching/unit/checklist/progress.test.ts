@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { RunStorage } from "../../../../../src/sources/saved/index.ts";
 import { needsRecheck } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { elect, memoryNodes } from "../../../own-nodes/unit/router/memory-nodes.ts";
 
 test("a finding about own nodes reaches the list while they run, without a second look", async (context) => {

@@ -8,7 +8,7 @@ import {
   createChecklist,
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../support/saved-own-run.ts";
 import { labStudent, withOneCrash } from "./lab-student.ts";

@@ -1,22 +1,18 @@
 import assert from "node:assert/strict";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { storyFolderName } from "../../../../../src/cluster/index.ts";
 import {
   createChecklist,
   isCheckBehind,
-  progressAfterStartOver,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
 import { findScoreRegression } from "../../../../../src/features/teaching/report/score-regression.ts";
 import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { ReportedRun } from "../report/reported-run.ts";
-import {
-  checkLabProgress,
-  reportScorer,
-} from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { reportScorer } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { labStudent } from "./lab-student.ts";
 
@@ -289,24 +285,6 @@ test("until the files are checked, the list speaks only of the live cluster, and
   assert(!isCheckBehind(checked, { ...checked, isPaused: true }));
 });
 
-test("the kept runs are searched again only if they have changed, and show no catch-up so far", async () => {
-  const one = await labStudent();
-  await one.does();
-  const folder = join(one.paths.folder, storyFolderName);
-  await mkdir(folder);
-  await writeFile(join(one.paths.folder, "cluster.json"), '{ "cluster": "aaaaaaaa" }');
-  const file = { name: "run1-part1-aaaaaaaa.rafttrace", bytes: 1, cluster: "aaaaaaaa" };
-  await writeFile(join(folder, file.name), "\n");
-  const foundAfter = async (catchUp: "missed" | "caughtUp", before: Partial<typeof file>) => {
-    const knownCatchUp = { catchUp, files: [{ ...file, ...before }] };
-    return (await checkLabProgress({ ...one.paths, knownCatchUp })).catchUp;
-  };
-  assert.equal(await foundAfter("missed", {}), "missed");
-  assert.equal(await foundAfter("missed", { bytes: 0 }), "noneMissed");
-  assert.equal(await foundAfter("caughtUp", { bytes: 0 }), "caughtUp");
-  assert.equal(await foundAfter("caughtUp", { cluster: "bbbbbbbb" }), "noneMissed");
-});
-
 test("after Start Over, the report loses its tick, and is said to be about an earlier cluster", async () => {
   const one = await labStudent();
   const nameCluster = (cluster: string) =>
@@ -332,30 +310,6 @@ test("after Start Over, the report loses its tick, and is said to be about an ea
   await nameCluster("bbbbbbbb");
   assert.equal(await reportStep(), `${earlier} [Open the Report]`);
 });
-
-for (const [name, files] of Object.entries({
-  "the default lab": {},
-  "a task file": { "lab.jsonc": readyMadeTask },
-  practice: { "lab.jsonc": '{ "entries": 1, "practice": { "questions": { "election": 3 } } }' },
-})) {
-  test(`with ${name}, the list right after Start Over is the one that the next check gives`, async () => {
-    const one = await labStudent(files);
-    const nameCluster = (cluster: string) =>
-      writeFile(join(one.paths.folder, "cluster.json"), JSON.stringify({ cluster }));
-    const now = { isTourTaken: true, cluster: "busy", seenLogs: logs } as const;
-    await one.does(...wholeLab);
-    await nameCluster("aaaaaaaa");
-    await one.writesReport();
-    const before = await checkLabProgress(one.paths);
-    await rm(one.paths.folder, { recursive: true });
-    await mkdir(one.paths.folder);
-    await nameCluster("bbbbbbbb");
-    const checked = await checkLabProgress({ ...one.paths, isRunOfOtherCluster: true });
-    const early = createChecklist(progressAfterStartOver(before, "bbbbbbbb"), now, inEnglish);
-    assert.deepEqual(early, createChecklist({ ...checked, hasBegun: true }, now, inEnglish));
-    assert.notEqual(early.summary, createChecklist(before, now, inEnglish).summary);
-  });
-}
 
 test("a step that loses its tick opens, unless the student is typing", async () => {
   const one = await labStudent();

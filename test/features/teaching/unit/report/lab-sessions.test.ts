@@ -24,10 +24,8 @@ import { citeRule } from "../../../../../src/rules/index.ts";
 import { maxCommitIndex, type History } from "../../../../../src/run/history/index.ts";
 import { archiveCluster } from "../../../../../src/sources/live/archive-cluster.ts";
 import { listClusterHistoryFiles } from "../../../../../src/sources/saved/index.ts";
-import {
-  checkLabProgress,
-  reportScorer,
-} from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { reportScorer } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import {
   continuesOldReport,

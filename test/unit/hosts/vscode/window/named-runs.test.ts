@@ -7,7 +7,7 @@ import {
   runNotice,
 } from "../../../../../src/commands/index.ts";
 import { createChecklist } from "../../../../../src/features/teaching/checklist/index.ts";
-import { checkLabProgress } from "../../../../../src/features/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../features/teaching/support/check-lab-progress.ts";
 import { clusterSituation } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import type { Run } from "../../../../../src/run/index.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";

@@ -39,8 +39,8 @@ const maxWaitMillis = 100;
  */
 const maxElapsedMillis = 500;
 
-/** After a move of a plan, the time stands still for this many real milliseconds, so that the user can read it. */
-const moveMillis = 1200;
+/** After a move of a plan, the time stands still for this many real milliseconds, so that the user can read its dozen words. */
+const moveMillis = 3000;
 
 export interface PlanOptions {
   /** The plan is played at this speed, unless the cluster is slower. */
@@ -284,11 +284,12 @@ export class SimulatedCluster implements Cluster {
     if (plan === undefined || !this.#isAtNextStop || this.#pendingActions.length > 0) return;
     const simulator = this.#simulator;
     const move = plan.moves[plan.made];
+    if (this.#isResting) return;
     if (move === undefined) {
       if (!simulator.isPaused) this.#setClock({ kind: "pause" });
       return this.#endPlan("reached");
     }
-    if (simulator.isPaused || this.#isResting || this.#isTimeFrozen) return;
+    if (simulator.isPaused || this.#isTimeFrozen) return;
     const moments: number[] = [];
     const unsubscribe = simulator.subscribe((event) => {
       if (isPlanMove(event)) moments.push(event.seq + 1);
@@ -303,8 +304,6 @@ export class SimulatedCluster implements Cluster {
       moments.at(-1),
     );
     plan.restsUntil = this.#realTime.now() + moveMillis;
-    // The last move may make the future come true at once.
-    this.#followPlan();
   }
 
   #endPlan(kind: "reached" | "abandoned"): void {

@@ -19,6 +19,7 @@ test("Submit needs no typing, takes a typed entry, and keeps a text that cannot 
   const { page, sent } = await open(context, "fresh");
   const box = page.getByRole("textbox", { name: "Entry to submit" });
   await page.locator("[data-command=submitEntry]").dblclick();
+  await page.locator("[data-command=submitEntry]").click();
   for (const [typed, proposed] of [
     ["y=7", "y=8"],
     ['{"a":', '{"a":'],
@@ -28,7 +29,7 @@ test("Submit needs no typing, takes a typed entry, and keeps a text that cannot 
     assert.equal(await box.inputValue(), proposed);
   }
   const texts = (await sent()).flatMap((request) => (request?.kind === "run" ? request.text : []));
-  assert.deepEqual(texts, ["x=1", "x=2", "y=7", '{"a":']);
+  assert.deepEqual(texts, ["x=1", "x=2", "y=7"]);
 });
 
 test("an arrow key moves along the toolbar, but with a modifier it is left to VS Code", async (context) => {
@@ -200,6 +201,31 @@ test("the box gets its text back if the user cancels a question about it", async
   await post({ kind: "withdrawn", text: "set y 5" });
   await waitUntilDrawn(page);
   assert.equal(await box.inputValue(), "set y 5");
+});
+
+test("the box says below itself what is wrong with its text, until the user changes it", async (context) => {
+  const { page, requests } = await open(context, "fresh");
+  const box = page.getByRole("textbox", { name: "Entry to submit" });
+  await box.fill("{x: 1}");
+  await page.locator("[data-command=submitEntry]").click();
+  const error = page.locator(".submit-text:focus[aria-invalid=true] ~ [role=alert]");
+  assert.match(await error.innerText(), /Write it like \{"data_id": 2\}, with double quotes\./);
+  assert.doesNotMatch(JSON.stringify(await requests()), /submitEntry/);
+  await box.press("Backspace");
+  assert.equal(await page.locator(".submit-error").textContent(), "");
+  assert.equal(await box.getAttribute("aria-invalid"), null);
+});
+
+test("Space presses Submit if the keyboard has led there, and pauses after a click on it", async (context) => {
+  const { page, requests } = await open(context, "fresh");
+  await page.locator("[data-command=submitEntry]").dblclick();
+  for (const key of ["Space", "Enter", "Shift+Tab", "Tab", "Space"]) await page.keyboard.press(key);
+  assert.deepEqual(JSON.stringify(await requests()).match(/(?<="command":")\w+/g), [
+    "submitEntry",
+    "playOrPause",
+    "submitEntry",
+    "submitEntry",
+  ]);
 });
 
 test("an entry flies from the box to the leader that has taken it, unless motion is reduced", async (context) => {

@@ -108,7 +108,7 @@ test("over a scenario stand its title and what it shows; from there one goes to 
 test("the chip of a branch says where it comes from and what was changed, leads to both, and closes it", async () => {
   await withPage("branch", async (preview) => {
     const { page } = preview;
-    const chip = page.locator(".run-chip.is-simulated");
+    const chip = page.locator(".run-chip.is-marked");
     assert.equal(await chip.innerText(), "Branch 1");
     assert.equal(await page.locator(".present").innerText(), "paused");
     assert.equal(await page.locator(".timeline-picture .timeline-mark.is-branch").count(), 1);
@@ -326,12 +326,14 @@ test("in the past the player leads back, and live it says so, at any width", asy
   }
 });
 
-test("the player of a branch says simulated and leads back, at any width, and its past leads to its end", async () => {
+test("a branch says simulated and leads back, at any width, and its past leads to its end", async () => {
   await withPage("branch", async (preview) => {
     const [{ page }, sample] = [preview, openSample("branch", null)];
     await showSample(preview, sample);
     const boxOf = async (selector: string) => {
-      const part = page.locator(`.player ${selector}`);
+      // Notifications cover the end of the player, so a wide panel has the way back in its headline.
+      const isAtTop = selector === ".way-back" && (page.viewportSize()?.width ?? 0) >= 620;
+      const part = page.locator(`${isAtTop ? ".headline" : ".player"} ${selector}`);
       assert.equal(await part.count(), 1, `${page.viewportSize()?.width}: ${selector}`);
       return (await part.boundingBox()) ?? assert.fail(selector);
     };
@@ -353,7 +355,7 @@ test("the player of a branch says simulated and leads back, at any width, and it
         assert.equal(await page.locator(".way-back").innerText(), "Back to Your Cluster");
       return boxes.slice(0, 2);
     };
-    const widths = [280, 320, 368, 373, 519, 520, 620, 718, 1400];
+    const widths = [280, 320, 368, 373, 519, 520, 619, 620, 718, 1400];
     const present = [];
     for (const width of widths) present.push(await look(width));
     await page.locator(".run-chip").click();
@@ -363,6 +365,31 @@ test("the player of a branch says simulated and leads back, at any width, and it
     await page.locator(".way-back").click();
     assert.deepEqual(await lastOf(preview, "showRun"), { kind: "showRun", id: 1 });
     assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "goLive" });
+  });
+});
+
+test("Cancel stays in sight beside the waiting entries, at any width", async () => {
+  await withPage("branch", async ({ page, post, requests }) => {
+    const update = openSample("branch", null).opened;
+    assert(update.kind === "opened");
+    const { source, nodes } = update.picture;
+    const picture = {
+      ...update.picture,
+      source: { ...source, waitingEntries: { first: "balance=100", count: 3 } },
+      nodes: nodes.map((node) => ({ ...node, role: "follower" as const })),
+    };
+    await post({ ...update, picture });
+    const cancel = page.getByRole("button", { name: "Cancel" });
+    for (const width of [240, 299, 300, 373, 620, 718]) {
+      await page.setViewportSize({ width, height: 676 });
+      await waitUntilDrawn(page);
+      const overflow = await page
+        .locator(".say-title")
+        .evaluate((title) => title.scrollWidth - title.clientWidth);
+      assert.equal(overflow, 0, `${width}`);
+    }
+    await cancel.click();
+    assert.match(JSON.stringify(await requests()), /cancelEntries/);
   });
 });
 

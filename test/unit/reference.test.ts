@@ -72,6 +72,7 @@ test("the fields of arguments in docs/reference.md are those that the commands r
     "id",
     "isTreeItem",
     "path",
+    "plays",
     "scheme",
     "webviewSection",
   ];

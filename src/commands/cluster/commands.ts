@@ -171,12 +171,16 @@ export function resolveSelectionArgument(raw: unknown, { panel }: CommandContext
 }
 
 /**
- * Stops the cluster, also if the panel shows something else: nothing is lost by that. The panel then
- * returns to the cluster, so that the user sees it end.
+ * Stops the user's own cluster, also if the panel shows something else: nothing is lost by that. The panel then
+ * returns to the cluster, so that the user sees it end. The panel's own menu and a program stop the simulation in
+ * front of it.
  */
 function stopCluster(_raw: unknown, _running: RunningCluster, context: CallContext): Promise<void> {
-  if (contentSeenBy(context) !== "live") returnToLive(context.panel);
-  return context.lab.stop();
+  const { lab, panel, caller } = context;
+  const meansOwnCluster = caller !== "panel" && caller !== "program";
+  if (meansOwnCluster && lab.started.kind === "running") lab.bringToFront(undefined);
+  if (contentSeenBy(context) !== "live") returnToLive(panel);
+  return lab.stop();
 }
 
 /**

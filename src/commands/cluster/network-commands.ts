@@ -84,8 +84,9 @@ function isolationActions(nodes: readonly NodeId[], { cluster, watch }: RunningC
 }
 
 /** Heals all cut links, and ends all delay and loss. */
-export function healEverything(_raw: unknown, { running, host, isByUser }: ClusterCall): Result {
-  if (isByUser()) dropMessagesOnCutLinks(() => true, running);
+export function healEverything(_raw: unknown, { running, host, caller }: ClusterCall): Result {
+  // Heal asks nothing, so no answer would show that the palette's caller is a user.
+  if (caller !== "program") dropMessagesOnCutLinks(() => true, running);
   return changeNetwork([{ kind: "healAll" }], running, host);
 }
 

@@ -1,15 +1,11 @@
-import {
-  commandOf,
-  commandOfObject,
-  valueText,
-  pythonToJson,
-  type ObjectCommand,
-} from "../../cluster/index.ts";
+import { commandOf, commandOfObject, valueText, type ObjectCommand } from "../../cluster/index.ts";
 import { sleep } from "../../platform/index.ts";
 import { lastIndex, slice, unreachable, type NodeId } from "../../raft/index.ts";
 import {
   clientResponseText,
   commandText,
+  entryProblemText,
+  objectEntryExample,
   overwrittenCommandsText,
   refusalText,
 } from "../../views/wording/sentences/index.ts";
@@ -40,8 +36,6 @@ const refusalMillis = 200;
 
 /** The suggested entry follows from this many entries of each log. */
 const maxScannedEntries = 20;
-
-const objectExample = '{"data_id": 2}';
 
 /** Submits an entry to the given node, or else to the leader. A node that the user has chosen is tried once. */
 export async function submitEntry(
@@ -75,7 +69,7 @@ async function submitTyped(
   if (typed === undefined) return undefined;
 
   const parsed = parseCommand(typed);
-  if (parsed.kind !== "command") return host.refuse(problemText(parsed, typed.text, host));
+  if (parsed.kind !== "command") return host.refuse(entryProblemText(parsed, typed.text, host.t));
   const since = running.history.count;
   // The panel cannot be sure what became of an entry in a student's own nodes.
   const isWatched = () => !running.isOwnProgram && showsPresentOf(running, panel);
@@ -283,7 +277,7 @@ async function askEntry(
   for (;;) {
     const given = await host.askText({
       title: titleOf(to, running, host),
-      prompt: host.t("An entry sets a key to a value: x=1, city=Bern or {0}.", objectExample),
+      prompt: host.t("An entry sets a key to a value: x=1, city=Bern or {0}.", objectEntryExample),
       placeholder,
       value,
       validate: (text) => validate(text, host),
@@ -326,7 +320,7 @@ function validate(text: string, host: Host): TextValidation {
       return { isAcceptable: true, message: undefined };
     case "malformed": {
       // Every object is malformed until its last brace is typed, so this is an error only after Enter.
-      const message = problemText(parsed, text, host);
+      const message = entryProblemText(parsed, text, host.t);
       return {
         isAcceptable: false,
         message: { message, severity: "information" },
@@ -336,38 +330,11 @@ function validate(text: string, host: Host): TextValidation {
     case "emptyObject":
     case "tooLong":
     case "tooDeep": {
-      const message = problemText(parsed, text, host);
+      const message = entryProblemText(parsed, text, host.t);
       return { isAcceptable: false, message: { message, severity: "error" } };
     }
     default:
       return unreachable(parsed);
-  }
-}
-
-type ParseFailure = Exclude<ObjectCommand, { readonly kind: "command" }>;
-
-function problemText(problem: ParseFailure, text: string, { t }: Host): string {
-  switch (problem.kind) {
-    case "empty":
-      return t("An entry cannot be empty. Type something like x=1.");
-    case "tooLong":
-      return t("The entry is too long. The limit is {0} characters.", problem.limit);
-    case "tooDeep":
-      return t("The value is nested too deeply.");
-    case "malformed": {
-      // The conversion may change a string, so the user sees its result, and we do not just store it.
-      const json = commandOfObject(pythonToJson(text));
-      return json.kind === "command"
-        ? t("An entry is JSON, not Python. Type {0}.", valueText(json.command, 200))
-        : t(
-            "This is not a valid JSON object yet. Write it like {0}, with double quotes.",
-            objectExample,
-          );
-    }
-    case "emptyObject":
-      return t("Only a new leader appends an empty entry. Set a key, as in {0}.", objectExample);
-    default:
-      return unreachable(problem);
   }
 }
 
@@ -467,9 +434,7 @@ function reportSubmitResult(
       );
     case "stoppedUnsent":
       // The text names no entry, so that several entries get one notification. The story names each.
-      return host.refuse(
-        host.t("Your entry was not stored: the cluster was stopped before a leader accepted it."),
-      );
+      return host.refuse(host.t("Your entry was not stored: the cluster has stopped."));
     case "noLeaderWhilePaused":
     case "noLeader":
       return refuseWithoutLeader(

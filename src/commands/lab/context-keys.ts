@@ -8,7 +8,7 @@ import { selectedNode } from "./selected.ts";
 /** The values that the `when` clauses of package.json read. `panel` is undefined until it is loaded. */
 export function currentContextKeys(lab: Lab, panel: Panel | undefined, hadRun: boolean) {
   const session = panel?.session;
-  const { view } = lab;
+  const { view, latestStarted: own } = lab;
   const selected = selectedNode(session);
   const node =
     selected === null
@@ -23,6 +23,7 @@ export function currentContextKeys(lab: Lab, panel: Panel | undefined, hadRun: b
     hadRun,
     hasBookmarks: (session?.bookmarks.items.length ?? 0) > 0,
     hasBeats: panel?.hasBeats ?? false,
+    hidesCluster: panel !== undefined && own !== undefined && panel.run !== own.run,
     isPast: session?.isPast ?? false,
     isNodeDown: node !== undefined && node.life.kind !== "running",
     otherRun: panel === undefined ? null : kindOfOtherRun(panel),
@@ -40,6 +41,8 @@ interface PanelContexts {
   readonly hadRun: boolean;
   readonly hasBookmarks: boolean;
   readonly hasBeats: boolean;
+  /** True if the panel shows another run in place of the user's own cluster. */
+  readonly hidesCluster?: boolean;
   readonly isPast: boolean;
   readonly isNodeDown: boolean;
   /** The kind of run that the panel shows in place of the lab's cluster; null if it shows the cluster. */
@@ -84,6 +87,7 @@ export function computeContextKeys(
     "raftLab.panel.hadRun": panel.hadRun,
     "raftLab.panel.hasBookmarks": panel.hasBookmarks,
     "raftLab.panel.hasBeats": panel.hasBeats,
+    "raftLab.panel.hidesCluster": panel.hidesCluster === true,
     "raftLab.panel.past": panel.isPast,
     "raftLab.panel.nodeIsDown": panel.isNodeDown,
     "raftLab.tour": panel.otherRun === "tour",

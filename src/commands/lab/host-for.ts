@@ -9,7 +9,7 @@ import type { RunningCluster } from "./running-cluster.ts";
  * The host for a command that acts on this cluster. A simulation stands still while it is not in front, so its
  * notices would stay for ever, and the user would take them for those of the run that they see. They are hidden
  * for that time. The command goes on waiting, and returns its result as usual. If the user has a cluster of their
- * own, each notice begins with the name of the simulation, and a refusal offers the way back.
+ * own, each notice and each box begins with the name of the simulation, and a refusal offers the way back.
  */
 export function hostFor(
   running: RunningCluster,
@@ -32,6 +32,7 @@ export function hostFor(
       if (isInFront()) host.refuse(text, ...offers, ...back);
       return { refused };
     },
+    askText: (options) => host.askText({ ...options, title: named(options.title).text }),
     showDoneStatus: (text) => {
       if (isInFront()) host.showDoneStatus(named(text).text);
     },

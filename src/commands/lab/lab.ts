@@ -144,13 +144,17 @@ export class Lab {
   }
 
   /**
-   * Forgets the last run. If branches began in it, it stays in the list of runs, so that the user can
+   * Forgets the last run. If branches began in it, it stays in the list as an earlier run, so that the user can
    * return to it.
    */
   #forgetLatest(): void {
-    const shown = this.runs.of(this.#latest?.run);
-    if (shown !== undefined && !this.runs.hasBranches(shown)) this.runs.remove(shown);
+    const latest = this.#latest;
+    const shown = this.runs.of(latest?.run);
     this.#latest = undefined;
+    if (latest === undefined || shown === undefined) return;
+    if (!this.runs.hasBranches(shown)) return this.runs.remove(shown);
+    const { t } = latest.format;
+    shown.name = this.runs.unusedName((number) => t("Earlier Run {0}", number));
   }
 
   /** Stops the cluster that the user started, also while a simulated one is in front. */

@@ -4,6 +4,8 @@ import type { RunningCluster } from "./running-cluster.ts";
 
 /** A run that the panel can show. */
 export interface ShownRun extends OpenRun {
+  /** The run of a cluster gets another name when the next cluster starts. */
+  name: string;
   readonly run: Run;
   /** The cluster that the run belongs to; null if there is none any more, as for a saved run. */
   readonly running: RunningCluster | null;
@@ -33,6 +35,13 @@ export class OpenRuns {
 
   byId(id: number): ShownRun | undefined {
     return this.#runs.find((run) => run.id === id);
+  }
+
+  /** The name with the lowest number that no open run has. */
+  unusedName(numbered: (number: number) => string): string {
+    let number = 1;
+    while (this.#runs.some(({ name }) => name === numbered(number))) number++;
+    return numbered(number);
   }
 
   remove(run: ShownRun | undefined): void {

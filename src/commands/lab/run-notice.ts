@@ -31,12 +31,17 @@ export function runNotice(
   t: Translate,
   kind: OtherRunKind | null = null,
 ): RunNotice | undefined {
+  const [shown, own] = [lab.runs.of(run), ownRun(lab)];
+  const isEarlier = shown?.running?.isSimulated === false && shown !== own;
+  if (isEarlier && own !== undefined) return inPlaceOf(own, shown.name, t);
   if (kind !== null) return otherRunNotice(kind, t);
   if (run?.control === undefined || run.description.about?.kind !== "simulation") return undefined;
-  const [shown, own] = [lab.runs.of(run), ownRun(lab)];
   const name = t("{0} (simulated)", shown?.name ?? t("Simulation"));
-  if (own === undefined)
-    return { name, text: t("This is {0}.", name), wayBack: shown && wayToOriginal(shown, lab, t) };
+  if (own !== undefined) return inPlaceOf(own, name, t);
+  return { name, text: t("This is {0}.", name), wayBack: shown && wayToOriginal(shown, lab, t) };
+}
+
+function inPlaceOf(own: ShownRun, name: string, t: Translate): RunNotice {
   const wayBack = {
     label: t("Back to Your Cluster"),
     command: "raftLab.showRun",

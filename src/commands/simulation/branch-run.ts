@@ -193,8 +193,5 @@ export function addOriginalRun(run: Run, { host: { t }, lab, panel }: CommandCon
 }
 
 export function nextBranchName(runs: OpenRuns, { t }: Host): string {
-  const taken = new Set(runs.all.map(({ name }) => name));
-  let number = 1;
-  while (taken.has(t("Branch {0}", number))) number++;
-  return t("Branch {0}", number);
+  return runs.unusedName((number) => t("Branch {0}", number));
 }

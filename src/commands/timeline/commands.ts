@@ -23,6 +23,7 @@ import { showOtherRun } from "./show-other-run.ts";
 /** The commands about the moment that the panel shows, in whichever run. */
 export const timelineCommands = {
   "raftLab.showRun": showOtherRun,
+  "raftLab.backToCluster": (_raw, context) => showOtherRun({ isOwnCluster: true }, context),
   "raftLab.showPanel": showPanel,
   "raftLab.playOrPause": playOrPause,
   "raftLab.stepForward": stepForward,

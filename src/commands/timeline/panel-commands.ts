@@ -1,4 +1,5 @@
 import type { PanelSession } from "../../views/presenter/index.ts";
+import { argumentFields } from "../host/arguments.ts";
 import { callerProperties } from "../host/caller.ts";
 import type { CommandContext, CommandHandler } from "../lab/command.ts";
 import { stepCluster } from "./run-until.ts";
@@ -9,13 +10,14 @@ export function showPanel(_raw: unknown, { panel }: CommandContext): void {
 
 /**
  * Plays or pauses what the panel shows. If that is the live cluster, the cluster itself goes on or is
- * paused.
+ * paused. With `{ plays }`, it does nothing if that is so already.
  */
 export async function playOrPause(
-  _raw: unknown,
+  raw: unknown,
   { host, panel, lab }: CommandContext,
 ): Promise<void> {
   const { session } = panel;
+  if (session !== undefined && argumentFields(raw)["plays"] === session.runs) return;
   const hasLeftRun = session?.isPlaying === false && panel.guide?.leaveRun() === true;
   if (hasLeftRun || session?.playOrPause() === true) return panel.refresh();
   // The clocks of a student's own nodes cannot be stopped.

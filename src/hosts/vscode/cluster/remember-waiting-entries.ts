@@ -48,11 +48,11 @@ function notifyEnded([first, ...others]: readonly string[]): void {
   const text =
     others.length === 0
       ? l10n.t(
-          "{0} was waiting for a leader when the cluster stopped. It is not sent again.",
+          "{0} is not sent again. It was waiting for a leader when the cluster stopped.",
           first,
         )
       : l10n.t(
-          "{0} and {1} more were waiting for a leader when the cluster stopped. They are not sent again.",
+          "{0} and {1} more are not sent again. They were waiting for a leader when the cluster stopped.",
           first,
           others.length,
         );

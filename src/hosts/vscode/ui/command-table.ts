@@ -45,6 +45,11 @@ export const commandTable = {
   },
   "raftLab.goOnFromHere": { title: "Branch From Here", icon: "git-branch", enablement: hasRun },
   "raftLab.showRun": { title: "Show Another Run…", icon: "list-selection", enablement: hasRun },
+  "raftLab.backToCluster": {
+    title: "Back to Your Cluster",
+    icon: "discard",
+    enablement: "raftLab.panel.hidesCluster",
+  },
   "raftLab.crashNode": { title: "Crash Node", icon: "zap" },
   "raftLab.restartNode": { title: "Restart Node", icon: "debug-restart" },
   "raftLab.transferLeadership": {
@@ -294,7 +299,7 @@ export const paletteTable: Palette = {
       ["raftLab.setSpeed", inMoreKey],
       ["raftLab.readValue", inMoreKey, running],
       ["raftLab.partition", running],
-      ["raftLab.healEverything", inMoreKey],
+      ["raftLab.healEverything", `raftLab.hasFaults || ${inMoreKey}`],
       ["raftLab.timeOutNode", inMoreKey],
       ["raftLab.addNode", inMoreKey, running, builtInNodes],
       ["raftLab.removeNode", inMoreKey, running, builtInNodes],

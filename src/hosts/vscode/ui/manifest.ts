@@ -61,6 +61,7 @@ export const contextKeys = [
   "raftLab.panel.hadRun",
   "raftLab.panel.hasBookmarks",
   "raftLab.panel.hasBeats",
+  "raftLab.panel.hidesCluster",
   "raftLab.panel.past",
   "raftLab.panel.nodeIsDown",
   "raftLab.tour",

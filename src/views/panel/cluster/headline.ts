@@ -11,6 +11,7 @@ import {
 } from "./node-status.ts";
 import { partitionSides, tolerableFailures } from "./partition.ts";
 import {
+  hidesOwnCluster,
   isLogPlayback,
   isScriptDriven,
   type NodePicture,
@@ -101,8 +102,11 @@ function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
   if (state === "ended") {
     const last = shown.entryTally?.last;
     const unstored = last?.claim === "notStored" ? [last.text] : [];
+    const name = hidesOwnCluster(source)
+      ? shown.runs.find(({ isShown }) => isShown)?.name
+      : undefined;
     return {
-      title: t("The cluster has stopped."),
+      title: name === undefined ? t("The cluster has stopped.") : t("{0} has ended.", name),
       notes: [...unstored, t("You can still explore its timeline.")],
     };
   }

@@ -142,6 +142,8 @@ export interface CommandTarget {
   readonly isAgain?: boolean;
   /** Starts the lesson in the paper's words, and not the tour. */
   readonly inPapersWords?: boolean;
+  /** With `playOrPause`: what the button says. The run may have paused or resumed since the button was drawn. */
+  readonly plays?: boolean;
   /** With `goOnFromHere`: plays the future with this key. */
   readonly future?: string;
 }

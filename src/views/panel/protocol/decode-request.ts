@@ -51,6 +51,7 @@ const request = v.variant("kind", [
     isOneWay: v.exactOptional(v.boolean()),
     isAgain: v.exactOptional(v.boolean()),
     inPapersWords: v.exactOptional(v.boolean()),
+    plays: v.exactOptional(v.boolean()),
     future: v.exactOptional(future),
   }),
   // Cancels the user's entries that wait for a leader.

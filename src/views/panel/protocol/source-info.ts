@@ -30,7 +30,7 @@ export interface SourceInfo extends HostLimits {
   readonly lesson?: LessonPicture;
   /** The user's own cluster, if it still runs behind this lesson or the tour. `id` is that of its run. */
   readonly hiddenCluster?: { readonly id: number; readonly isPaused: boolean };
-  /** The run to which a simulation leads back: the user's own cluster, or else the one from which it has branched. */
+  /** The run to which a simulation or an earlier run leads back: the user's own cluster, or else the one from which it has branched. */
   readonly wayBack?: {
     readonly id: number;
     readonly label: string;
@@ -125,6 +125,11 @@ export const stoppedSource: SourceInfo = {
 /** Whether the user can act on the nodes now. */
 export function isLive(source: SourceInfo): boolean {
   return source.hasControl && isRunInProgress(source);
+}
+
+/** Whether the run is shown in place of the user's own cluster, and has the way back to it. */
+export function hidesOwnCluster({ wayBack }: SourceInfo): boolean {
+  return wayBack?.isOwnCluster === true;
 }
 
 /** Whether the user plays the run like a film. The guided tour has its own way through its run. */

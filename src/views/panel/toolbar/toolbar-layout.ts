@@ -73,9 +73,14 @@ export const branchBreakpoints = { tight: 520, stepIcons: 368, backIcon: 320 };
 /** Enough for "simulated" with the way to the end. */
 const branchStateWidth = 72;
 
-/** Whether the user could take the run for another one: it is a branch, or a simulation in front of their cluster. */
+/** Whether the user could take the run for another one: it is a branch, or is shown in place of their cluster. */
 export function isBranchShown({ runs, source }: PanelPicture): boolean {
   return source.wayBack !== undefined || runs.some(({ isShown, from }) => isShown && from !== null);
+}
+
+/** VS Code's notifications cover the end of the player, so the way back stands at the top wherever it has room. */
+export function hasWayBackInPlayer(width: number): boolean {
+  return width < breakpoints.oneRow;
 }
 
 export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout {

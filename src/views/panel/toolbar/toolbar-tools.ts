@@ -4,6 +4,7 @@ import { filterAvailableButtons, startClusterCommand } from "../cluster/availabl
 import {
   canBeDebugged,
   hasDiagnosis,
+  hidesOwnCluster,
   isLive,
   isLogPlayback,
   isOfOwnNodes,
@@ -62,6 +63,7 @@ export function toolsOf(
   const hasCluster = !isWatchOnly(source);
   const hasFault =
     cutLinks.length > 0 || disturbances.some(({ delay, loss }) => delay.max > 0 || loss > 0);
+  const stop = hidesOwnCluster(source) ? t("Stop the Simulation") : t("Stop the Cluster");
   return {
     selection: (selected?.actions ?? []).map(({ text, key = "", ...action }) => ({
       ...action,
@@ -77,7 +79,7 @@ export function toolsOf(
     bookmarks: filterAvailableButtons(source, bookmarkTools(picture, t)),
     files: filterAvailableButtons(source, [
       ...(canBeDebugged(source) ? [debug(picture, t)] : []),
-      ...(hasNodeFiles(source) ? fileTools(node, t) : []),
+      ...(hasNodeFiles(source) && !hidesOwnCluster(source) ? fileTools(node, t) : []),
       ...(isLogPlayback(source) ? [] : [nodeOutput(t)]),
       report(picture, t),
     ]),
@@ -91,7 +93,7 @@ export function toolsOf(
       ...(hasNodeFiles(source) && isLive(source)
         ? [tool("startCluster", "discard", t("Start Over…"), { target: { isAgain: true } })]
         : []),
-      tool("stopCluster", "debug-stop", t("Stop the Cluster"), { isEnabled: isLive(source) }),
+      tool("stopCluster", "debug-stop", stop, { isEnabled: isLive(source) }),
     ]),
   };
 }
@@ -101,7 +103,7 @@ function timeTools({ clock, source }: PanelPicture, t: Translate): readonly Tool
   const isPlayed = isWatchOnly(source);
   const isPaused = isLive(source) && (source.state === "paused" || source.isStepping === true);
   const hasPast = clock.seq > 0;
-  const { icon, title, label } = playing({ clock, source }, t);
+  const { icon, title, label, target } = playing({ clock, source }, t);
   // The clocks of another program cannot be stopped or slowed down. Only its past is played.
   const hasClock = isPlayed || (source.isObserved ? isPast : isLive(source));
   return [
@@ -131,7 +133,12 @@ function timeTools({ clock, source }: PanelPicture, t: Translate): readonly Tool
       isEnabled: !source.isObserved,
       ...(!source.isObserved && { label: t("Branch") }),
     }),
-    tool("playOrPause", icon, title, { key: "Space", isEnabled: isPast || hasClock, label }),
+    tool("playOrPause", icon, title, {
+      key: "Space",
+      isEnabled: isPast || hasClock,
+      label,
+      target,
+    }),
     tool("setSpeed", "dashboard", t("Set Speed…"), {
       key: "S",
       isEnabled: hasClock,
@@ -151,8 +158,13 @@ function timeTools({ clock, source }: PanelPicture, t: Translate): readonly Tool
 }
 
 function playing({ clock, source }: Pick<PanelPicture, "clock" | "source">, t: Translate) {
-  const play = { icon: "play", label: t("Play"), title: t("Play") };
-  const pause = { icon: "debug-pause", label: t("Pause"), title: t("Pause") };
+  const play = { icon: "play", label: t("Play"), title: t("Play"), target: { plays: true } };
+  const pause = {
+    icon: "debug-pause",
+    label: t("Pause"),
+    title: t("Pause"),
+    target: { plays: false },
+  };
   if (clock.position === "past" || isWatchOnly(source)) return clock.runs ? pause : play;
   if (source.isObserved) return play;
   return source.state === "paused"
@@ -190,7 +202,7 @@ function clusterTools(
     label: t("Submit"),
   });
   return [
-    canAct ? submit : start(source, t),
+    ...(canAct ? [submit] : hidesOwnCluster(source) ? [] : [start(source, t)]),
     tool("crashNode", "zap", t("Crash Node"), {
       key: "X",
       isEnabled: hasUp,

@@ -85,7 +85,7 @@ export class RunList {
   }
 }
 
-/** The name of a run, with a number if others have the same name, as after Start Over. */
+/** The name of a run, with a number if others have the same name. */
 export function runLabel(run: OpenRun, all: readonly OpenRun[], t: Translate): string {
   const alike = all.filter(({ name }) => name === run.name);
   return alike.length > 1 ? t("{0} ({1})", run.name, alike.indexOf(run) + 1) : run.name;

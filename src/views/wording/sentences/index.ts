@@ -1,5 +1,6 @@
 export { clientResponseText, membershipText, transferText } from "./response-text.ts";
 export { commandText, configurationText, entryText, shortEntryText } from "./entry-text.ts";
+export { entryProblemText, objectEntryExample } from "./entry-problem-text.ts";
 export { eventLevelOf, eventText, isSuccessResponse, type EventLevel } from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { dropText, messageFields, messageLabel } from "./message-text.ts";

@@ -84,7 +84,7 @@ test("a user's Heal loses an entry that has left over a cut link, and a program'
     more: 0,
     sideBar: 0,
     notification: 0,
-    palette: 2,
+    palette: 0,
     program: 2,
   });
 });

@@ -177,7 +177,7 @@ test("a message that has left over a cut link is lost, unless a program heals th
       1,
     ],
     [({ press, follower }) => press("partition", { nodes: [follower.node] }), 1],
-    [({ run }) => run("raftLab.healEverything"), 0],
+    [({ run }) => run("raftLab.healEverything", {}), 0],
   ];
   for (const [heal, dropped] of heals) {
     const parts = await threeNodes(context);

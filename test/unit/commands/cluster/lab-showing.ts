@@ -111,6 +111,7 @@ export function labShowing(shows: PanelContent, isVisible = true) {
     view,
     stop: does("stop"),
     closeFront: nothing,
+    bringToFront: nothing,
     runs: new OpenRuns(),
   };
   const isLive = () => panel.otherRun === undefined && !session.isPast;

@@ -55,6 +55,7 @@ const meanings: Readonly<Record<CommandId, Meaning>> = {
   "raftLab.closeSimulation": apart,
   "raftLab.goOnFromHere": apart,
   "raftLab.showRun": apart,
+  "raftLab.backToCluster": apart,
   "raftLab.stopCluster": does("stop"),
   "raftLab.crashNode": again("crash"),
   "raftLab.restartNode": again("restart", "n1"),

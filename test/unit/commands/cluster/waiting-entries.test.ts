@@ -116,7 +116,7 @@ test("Stop says what has become of each waiting entry", () =>
     await user.wait(100);
     assert.deepEqual(user.messages(), [
       "The cluster was stopped before the entry was confirmed. It may or may not be committed when you start the cluster again.",
-      "Your entry was not stored: the cluster was stopped before a leader accepted it.",
+      "Your entry was not stored: the cluster has stopped.",
     ]);
     assert.equal(user.headline().notes[0], "No leader has accepted x=2, so it is not stored.");
   }));

@@ -9,6 +9,7 @@ import { openLiveSource } from "../../../../src/sources/live/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { until } from "../../../support/until.ts";
+import { clickLink, passUntil, press, withManualLab, type ManualLab } from "../manual-lab.ts";
 import { scriptedContext } from "../scripted-host.ts";
 import { lessonRun } from "../../../support/lesson-run.ts";
 import { runInTimeSlices } from "../../../../src/platform/index.ts";
@@ -80,24 +81,64 @@ longTest(
   },
 );
 
-longTest(
-  "a future goes on at the end of a simulation, and branches in its past",
-  async (context) => {
-    const commands = await simulation(context);
-    const { lab, panel, running, follower, other } = commands;
+/** A paused simulation whose timers follow the test. */
+async function pausedOnManualTime(lab: ManualLab) {
+  await press(lab, "startSimulation", { size: 3, seed: 7, speed: 20 });
+  const running = lab.lab.running ?? assert.fail();
+  const nodes = () => [...running.watch.view.nodes.values()];
+  await passUntil(lab, () => nodes().filter(({ commitIndex }) => commitIndex > 0).length === 3);
+  await press(lab, "pauseCluster");
+  const [follower = "", other = ""] = nodes().flatMap(({ id, role }) =>
+    role === "leader" ? [] : [id],
+  );
+  return { running, follower, other };
+}
+
+test("a future goes on at the end of a simulation, and branches in its past", () =>
+  withManualLab(1, async (commands) => {
+    const { lab, panel } = commands;
+    const { running, follower, other } = await pausedOnManualTime(commands);
     const before = running.history.count;
-    await click(commands, election(follower));
+    await press(commands, "goOnFromHere", { future: election(follower) });
     assert.deepEqual(
       [lab.running, leaderIn(running.watch.view)?.id, running.watch.view.speed],
       [running, follower, 20],
     );
     const { count } = running.history;
     panel.session?.seek(before);
-    await click(commands, election(other));
+    await press(commands, "goOnFromHere", { future: election(other) });
     assert.equal(leaderIn(lab.view ?? assert.fail())?.id, other);
     assert.deepEqual([lab.runs.all.length, running.history.count], [2, count]);
-  },
-);
+  }));
+
+test("a future stands still for three seconds after a move, so that the user can read it", () =>
+  withManualLab(1, async (lab) => {
+    const { running, follower } = await pausedOnManualTime(lab);
+    const { history } = running;
+    await clickLink(lab, { kind: "election", nodes: [follower] });
+    await passUntil(lab, () => history.planNotes.at(-1)?.kind === "moved");
+    const [moved, { count }] = [lab.time.now(), history];
+    await passUntil(lab, () => history.count > count);
+    assert.equal(Math.floor((lab.time.now() - moved) / 500), 6);
+  }));
+
+test("a late click on Pause or Resume does not do the opposite", () =>
+  withManualLab(1, async (lab) => {
+    const { running } = await pausedOnManualTime(lab);
+    const paused = [];
+    for (const plays of [false, true, true, false]) {
+      await press(lab, "playOrPause", { plays });
+      paused.push(running.watch.view.paused);
+    }
+    assert.deepEqual(paused, [true, false, false, true]);
+    lab.panel.session?.seek(1);
+    const playing = [];
+    for (const plays of [false, true, true, false]) {
+      await press(lab, "playOrPause", { plays });
+      playing.push(lab.panel.session?.isPlaying);
+    }
+    assert.deepEqual(playing, [false, true, true, false]);
+  }));
 
 test("only the futures in sight that have a plan are offered, until the logs change; a late click is refused", async (context) => {
   const commands = await simulation(context);

@@ -129,6 +129,7 @@ const states: Readonly<Record<string, ContextValues>> = {
   stopped,
   nextDay: on("hasStoredCluster", "hasLastRun"),
   simulation: { ...onPanel, ...on("running", "hasRunning", "hasFiles", "simulation") },
+  branch: { ...running, ...on("simulation", "panel.hidesCluster", "hasFaults") },
   tour: { ...onPanel, ...on("tour", "panel.hasBeats") },
   scenario: { ...onPanel, ...on("scenario") },
   savedRun: { ...onPanel, ...on("savedRun", "panel.hasBookmarks") },
@@ -191,7 +192,8 @@ test("above the panel of a cluster, the commands of the main path are in sight",
   const main = ["stopCluster", "crashNode", "restartNode", "openReplicatedLog"];
   for (const state of ["running", "troubled", "allDown"]) {
     const all = rows({ ...states[state], activeWebviewPanelId: "raftLab.panel" });
-    const inSight = all.slice(0, rowsInSight);
+    // Heal adds a row while the network has a fault.
+    const inSight = all.filter((title) => title !== "Heal").slice(0, rowsInSight);
     for (const id of [...main, "startCluster", "partition", "submitEntry"])
       assert(inSight.includes(titleOf(id)), `${state}: ${id}`);
   }
@@ -205,6 +207,14 @@ test("the palette never has more than 13 of our commands, and only one command p
     offered(running).filter((id) => /pause|resume/i.test(id)),
     ["playOrPause"],
   );
+});
+
+test("the palette has Heal and Back to Your Cluster only while they apply", () => {
+  const extra = (...names: readonly string[]) =>
+    shown({ ...running, ...on(...names) }).filter((id) => !shown(running).includes(id));
+  assert.deepEqual(extra("hasFaults"), ["healEverything"]);
+  assert.deepEqual(extra("simulation", "panel.hidesCluster"), ["backToCluster"]);
+  assert.deepEqual(extra("panel.past", "simulation"), []);
 });
 
 test("the palette pauses our own cluster, and opens the logs of raftos", () => {

@@ -8,8 +8,8 @@ import type { PanelPicture, RunPicture } from "../../protocol/protocol.ts";
 export interface RunChip {
   readonly name: string;
   readonly icon: string;
-  /** The user acts on nodes that are only simulated. */
-  readonly isSimulated: boolean;
+  /** The run could be taken for the user's own cluster: it is simulated, or an earlier one. */
+  readonly isMarked: boolean;
   /** The run is the user's own cluster. The panel usually shows that one, so it can do without its name. */
   readonly isOwn: boolean;
   /** What kind of run this is, the other runs, and the way out. */
@@ -43,11 +43,12 @@ export function runChip(
           ),
         ];
   const isSimulated = isBranch || seed !== null;
+  const isEarlier = !isSimulated && source.wayBack !== undefined;
   return {
     name: shown?.name ?? t("Simulation"),
-    icon: isBranch ? "git-branch" : seed === null ? "pulse" : "beaker",
-    isSimulated,
-    isOwn: !isSimulated && source.hasControl,
+    icon: isBranch ? "git-branch" : isSimulated ? "beaker" : isEarlier ? "history" : "pulse",
+    isMarked: isSimulated || isEarlier,
+    isOwn: !isSimulated && !isEarlier && source.hasControl,
     groups: [
       about,
       listed.length < 2 ? [] : listed.map((run) => runItem(run, t, send)),

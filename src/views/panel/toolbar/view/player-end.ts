@@ -3,9 +3,10 @@ import type { Translate } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import { isRunInProgress, type PanelPicture } from "../../protocol/protocol.ts";
 import { breakpoints } from "../../drawing/sizes.ts";
-import { branchBreakpoints, isBranchShown } from "../toolbar-layout.ts";
+import { branchBreakpoints, hasWayBackInPlayer, isBranchShown } from "../toolbar-layout.ts";
 import type { Tool } from "../toolbar-tools.ts";
 import { toolButton, toolIcon } from "./tool-button.ts";
+import { wayBackButton } from "./way-back-button.ts";
 
 interface PlayerEndOptions {
   /** Only in the past. */
@@ -21,8 +22,9 @@ export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): Tem
   const { source } = picture;
   const { goLive, width, run, send, t } = options;
   const isBranch = isBranchShown(picture);
-  const isSimulated = isBranch || source.about?.kind === "simulation";
-  const word = source.state === "paused" ? t("paused") : isSimulated ? undefined : t("live");
+  const isSimulated = source.about?.kind === "simulation";
+  const isLive = !isSimulated && isRunInProgress(source);
+  const word = source.state === "paused" ? t("paused") : isLive ? t("live") : undefined;
   const state = html`<span class="run-state">
     ${isSimulated ? html`<span class="simulated">${t("simulated")}</span>` : nothing}
     ${word === undefined || goLive ? nothing : html`<span class="present">${word}</span>`}
@@ -38,21 +40,15 @@ export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): Tem
   const title = t("Go to the End");
   const toEnd = goLive && toolButton({ ...goLive, icon: "arrow-right", title, label: "" }, run);
   const { wayBack } = source;
-  const goBack = () => {
-    if (wayBack === undefined) return;
-    send({ kind: "showRun", id: wayBack.id });
-    if (wayBack.isOwnCluster) send({ kind: "run", command: "goLive" });
-  };
   const back =
-    wayBack &&
-    html`<button
-      class="tool is-button is-primary way-back"
-      aria-label=${wayBack.label}
-      title=${t("{0}. This simulation stays open.", wayBack.label)}
-      @click=${goBack}
-    >
-      ${width < branchBreakpoints.backIcon ? toolIcon("discard") : wayBack.label}
-    </button>`;
+    wayBack === undefined || !hasWayBackInPlayer(width)
+      ? nothing
+      : wayBackButton(
+          wayBack,
+          width < branchBreakpoints.backIcon ? toolIcon("discard") : wayBack.label,
+          send,
+          t,
+        );
   const look = width < branchBreakpoints.tight ? "is-tight" : "";
   return html`<span class="player-end of-branch ${look}">${state}${toEnd}${back}</span>`;
 }

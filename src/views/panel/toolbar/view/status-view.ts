@@ -274,7 +274,7 @@ function titleLine(
   t: Translate,
 ): TemplateResult {
   if (waiting !== undefined) {
-    return template`<div class="say-title has-waiting">${title}
+    return template`<div class="say-title has-waiting"><span class="waiting-cause">${title}</span>
       <span class="waiting-entries" id="waiting-entries" title=${waiting}>${waiting}</span>
       <button class="tool is-button" aria-describedby="waiting-entries" @click=${cancel}>${t("Cancel")}</button></div>`;
   }

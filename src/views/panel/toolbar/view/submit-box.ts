@@ -2,8 +2,9 @@ import { commandOf, commandOfObject } from "../../../../cluster/index.ts";
 import type { NodeId } from "../../../../raft/index.ts";
 import { isolateTextBoxKeys } from "../../../frame/view/index.ts";
 import type { Translate } from "../../../wording/index.ts";
+import { entryProblemText, inEnglish } from "../../../wording/sentences/index.ts";
 import { html } from "../../drawing/view/html.ts";
-import { setAttributes } from "../../drawing/view/svg.ts";
+import { setAttributes, setText } from "../../drawing/view/svg.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import { shownLeaderIn } from "../../cluster/voting.ts";
 import type { PanelModel } from "../../model.ts";
@@ -14,7 +15,10 @@ import { sendOff } from "./send-off.ts";
 /** The text box beside Submit. It proposes the next entry until the user types another. */
 export class SubmitBox {
   readonly element = html("input", "submit-text mono");
+  /** Says why the text cannot be submitted, until the user changes it or leaves the box. */
+  readonly error = html("div", "submit-error");
   readonly #send: Send;
+  #t: Translate = inEnglish;
   #commands: readonly string[] = [];
   /** The user can submit again before this entry is in a log. The up arrow brings it back. */
   #submitted = "";
@@ -34,8 +38,14 @@ export class SubmitBox {
       spellcheck: "false",
       autocapitalize: "off",
       autocomplete: "off",
+      "aria-describedby": "submit-error",
     });
-    this.element.addEventListener("input", () => (this.#isEdited = true));
+    setAttributes(this.error, { id: "submit-error", role: "alert" });
+    this.element.addEventListener("input", () => {
+      this.#isEdited = true;
+      this.#showError("");
+    });
+    this.element.addEventListener("blur", () => this.#showError(""));
     this.element.addEventListener("keydown", (event) => {
       isolateTextBoxKeys(event);
       if (event.isComposing) return;
@@ -48,6 +58,7 @@ export class SubmitBox {
   draw({ withdrawn }: PanelModel, picture: PanelPicture, t: Translate): void {
     const { logTable, clock, unstored, entryTally } = picture;
     const { first, last, commands } = logTable;
+    this.#t = t;
     if (unstored?.id !== this.#unstoredId && unstored?.command === this.#submittedCommand)
       this.#bringBack();
     this.#unstoredId = unstored?.id;
@@ -65,6 +76,11 @@ export class SubmitBox {
   submit(node?: NodeId): void {
     const text = this.element.value.trim() || this.element.placeholder;
     const isObject = text.startsWith("{");
+    const parsed = isObject ? commandOfObject(text) : commandOf(text);
+    if (parsed.kind !== "command") {
+      this.element.focus();
+      return this.#showError(entryProblemText(parsed, text, this.#t));
+    }
     this.#send({
       kind: "run",
       command: "submitEntry",
@@ -72,15 +88,17 @@ export class SubmitBox {
       isObject,
       ...(node !== undefined && { node }),
     });
-    // The host says what is wrong with such a text. It stays in the box, where the user can correct it.
-    const parsed = isObject ? commandOfObject(text) : commandOf(text);
-    if (parsed.kind !== "command") return;
     this.#submittedCommand = parsed.command;
     this.#submitted = text;
     this.#receiver = node;
     this.#lastAtSubmit = this.#receiverIn(this.#picture)?.lastLogIndex ?? 0;
     this.#isEdited = false;
     this.#propose();
+  }
+
+  #showError(text: string): void {
+    setText(this.error, text);
+    setAttributes(this.element, { "aria-invalid": text === "" ? null : "true" });
   }
 
   /** The entry leaves the box only when the log of the leader shows it. */

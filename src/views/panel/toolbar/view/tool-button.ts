@@ -5,19 +5,25 @@ import type { Tool } from "../toolbar-tools.ts";
 /** The buttons of the player have their icons beside their words. */
 const withIcon: ReadonlySet<Tool["command"]> = new Set(["playOrPause"]);
 
+const submitting: ReadonlySet<Tool["command"]> = new Set(["submitEntry", "submitEntryToNode"]);
+
 /** With the attribute `disabled`, Restart would lose the focus as soon as it has been pressed. */
 export function toolButton(button: ToolButton, run: (tool: Tool) => void): TemplateResult {
   const { command, icon, label, key, isEnabled } = button;
   const title = key === "" ? button.title : `${button.title} (${key})`;
   const isMain = isPrimaryTool(button) || command === "healEverything" || command === "goLive";
   const sign = label === "" || withIcon.has(command) ? toolIcon(icon) : nothing;
+  // The box has proposed the next entry by the second click of a double click.
+  const click = ({ detail }: MouseEvent) => {
+    if (isEnabled && !(detail === 2 && submitting.has(command))) run(button);
+  };
   return html`<button
     class=${isMain ? "tool is-button is-primary" : "tool is-button"}
     data-command=${command}
     title=${title}
     aria-label=${title.includes(label) ? title : `${label}, ${title}`}
     aria-disabled=${String(!isEnabled)}
-    @click=${() => isEnabled && run(button)}
+    @click=${click}
   >
     ${sign}${label}
   </button>`;

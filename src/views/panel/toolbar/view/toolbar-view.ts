@@ -5,17 +5,18 @@ import { nodeMenuContext } from "../../cluster/node-status.ts";
 import { breakpoints, maxRunChipWidth, maxTargetNameWidth } from "../../drawing/sizes.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { html } from "../../drawing/view/html.ts";
-import { hasModifier } from "../../drawing/view/roving-tabindex.ts";
+import { consumeEvent, hasModifier } from "../../drawing/view/roving-tabindex.ts";
 import { setText } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { runChip, type RunChip } from "../../headers/view/run-chip.ts";
 import type { PanelModel } from "../../model.ts";
-import type { NodePicture, PanelPicture } from "../../protocol/protocol.ts";
+import type { NodePicture, PanelPicture, SourceInfo } from "../../protocol/protocol.ts";
 import { backAction, type BackAction } from "../back-action.ts";
 import { selectionTools, type SelectionTools } from "../selection-tools.ts";
 import {
   buttonWidth,
+  hasWayBackInPlayer,
   isBranchShown,
   toolbarLayout,
   type ToolbarLayout,
@@ -26,6 +27,7 @@ import { playerEnd } from "./player-end.ts";
 import { chipContent } from "./status-chip.ts";
 import { SubmitBox } from "./submit-box.ts";
 import { menuItem, toolButton, toolIcon } from "./tool-button.ts";
+import { wayBackButton } from "./way-back-button.ts";
 
 /** In a narrower panel, the name of a run takes the place of Details, which moves into the menu. */
 const minWidthForNameAndDetails = 480;
@@ -53,6 +55,8 @@ export class ToolbarView implements View {
   readonly #runs = new DropDown("chip run-chip");
   readonly #now = html("b");
   readonly #position = html("span");
+  /** The button that has the focus only because the user has clicked it. */
+  #clicked: Element | null = null;
   #width = 0;
   #model: PanelModel | null = null;
   #drawn = "";
@@ -65,6 +69,12 @@ export class ToolbarView implements View {
       bar.role = "toolbar";
       bar.addEventListener("keydown", (event) => this.#key(event, bar));
     }
+    this.element.addEventListener("pointerdown", ({ target }) => {
+      this.#clicked = target instanceof Element ? target.closest(".tool[data-command]") : null;
+    });
+    this.element.addEventListener("keyup", ({ key }) => {
+      if (/^(?:Tab|Arrow.*|Home|End)$/.test(key)) this.#clicked = null;
+    });
   }
 
   resize(width: number): void {
@@ -116,6 +126,8 @@ export class ToolbarView implements View {
     // needs that room for Crash or Restart.
     const hasRoomForHeal =
       tools.cluster.length > 0 && (this.#width >= breakpoints.tiny || tools.heal !== undefined);
+    const { wayBack } = source;
+    const switchedBack = hasWayBackInPlayer(this.#width) ? undefined : wayBack;
     const widths = [
       selected === undefined
         ? 0
@@ -123,12 +135,13 @@ export class ToolbarView implements View {
       hasRoomForHeal ? buttonWidth(t("Heal"), measure) : 0,
       back === undefined ? 0 : buttonWidth(back.longestText, measure) + 16,
       isInHeadline ? 0 : menuButtonWidth + (chip === undefined ? 0 : maxRunChipWidth),
+      isInHeadline || switchedBack === undefined ? 0 : buttonWidth(switchedBack.label, measure),
       isInHeadline || !hasDetailsButton ? 0 : buttonWidth(t("Details"), measure),
     ];
     const takenWidth = widths.reduce((sum, width) => sum + width);
     const hasActionsBand = tools.cluster.length > 0 || !isInHeadline;
     this.element.hidden = !hasActionsBand;
-    const branch = isBranchShown(picture) ? { wayBack: source.wayBack?.label } : undefined;
+    const branch = isBranchShown(picture) ? { wayBack: wayBack?.label } : undefined;
     const layout = toolbarLayout(tools, {
       ...measure,
       takenWidth,
@@ -136,7 +149,7 @@ export class ToolbarView implements View {
       showsDetails,
       branch,
     });
-    this.#drawSwitches(layout, chip, hasDetailsButton, t);
+    this.#drawSwitches(layout, { chip, wayBack: switchedBack, hasDetailsButton }, t);
     this.#drawActions(layout, tools, { selected, back, isInHeadline }, t);
     this.#drawPlayer(layout, tools, t);
     // Heal and Return to Live leave when they have done their job.
@@ -163,6 +176,7 @@ export class ToolbarView implements View {
     render(
       template`<div class="client" ?hidden=${client.length === 0}>
           ${hasBox ? this.#submitBox.element : nothing}${client.map((tool) => toolButton(tool, this.#run))}
+          ${hasBox ? this.#submitBox.error : nothing}
         </div>
         <div class="targets">
           ${this.#options.groupBar}
@@ -202,10 +216,14 @@ export class ToolbarView implements View {
 
   #drawSwitches(
     { menu }: ToolbarLayout,
-    chip: RunChip | undefined,
-    hasDetailsButton: boolean,
+    parts: {
+      readonly chip: RunChip | undefined;
+      readonly wayBack: SourceInfo["wayBack"];
+      readonly hasDetailsButton: boolean;
+    },
     t: Translate,
   ): void {
+    const { chip, wayBack, hasDetailsButton } = parts;
     const { showsDetails = false, selection } = this.#model ?? {};
     const { toggleDetails } = this.#options;
     const hasRules = selection?.kind === "rules";
@@ -229,7 +247,7 @@ export class ToolbarView implements View {
       [...groups, switches].filter(({ length }) => length > 0),
     );
     if (chip !== undefined) {
-      this.#runs.button.classList.toggle("is-simulated", chip.isSimulated);
+      this.#runs.button.classList.toggle("is-marked", chip.isMarked);
       this.#runs.button.classList.toggle("is-icon", isTight);
       const label = template`${chipContent(chip.icon, chip.name)}${toolIcon("chevron-down")}`;
       this.#runs.draw(t("Runs"), label, chip.groups);
@@ -238,8 +256,9 @@ export class ToolbarView implements View {
     this.switches.ariaLabel = t("View");
     const details = template`<button class="tool details" aria-pressed=${String(showsDetails)}
       title=${t("Show messages, timers and indexes")} @click=${toggleDetails}>${t("Details")}</button>`;
+    const back = wayBack && wayBackButton(wayBack, wayBack.label, this.#context.send, t);
     render(
-      template`${chip === undefined ? nothing : this.#runs.element}${hasDetailsButton ? details : nothing}${this.#menu.element}`,
+      template`${back}${chip === undefined ? nothing : this.#runs.element}${hasDetailsButton ? details : nothing}${this.#menu.element}`,
       this.switches,
     );
   }
@@ -286,9 +305,16 @@ export class ToolbarView implements View {
     return [...all].filter((tool) => tool.getClientRects().length > 0);
   }
 
-  /** The space bar and the Enter key press a button. VS Code must not use them too. */
+  /**
+   * The space bar and the Enter key press a button. VS Code must not use them too. After a click on an action, the
+   * space bar still pauses, as it does after a click on a node.
+   */
   #key(event: KeyboardEvent, bar: HTMLElement): void {
     if (event.target === this.#submitBox.element || hasModifier(event)) return;
+    if (event.key === " " && event.target === this.#clicked) {
+      consumeEvent(event);
+      return this.#context.send({ kind: "run", command: "playOrPause" });
+    }
     if (event.key === " " || event.key === "Enter") return event.stopPropagation();
     moveFocus(event, this.#toolsIn(bar), ["ArrowLeft", "ArrowRight"]);
   }

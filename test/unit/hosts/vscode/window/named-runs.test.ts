@@ -197,6 +197,58 @@ longTest(
   },
 );
 
+test("a user's Stop Raft Cluster stops their cluster behind a branch, and the panel's menu or a program the branch", async () => {
+  const calls = {
+    palette: [],
+    sideBar: [undefined, undefined],
+    notification: [undefined, calledBy("notification")],
+    panel: [{}, calledBy("panel")],
+    program: [{}],
+  };
+  const stopped: Record<string, string> = {};
+  for (const [caller, given] of Object.entries(calls)) {
+    await withManualLab(1, async (lab) => {
+      const { own } = await startReplayedCluster(lab.lab, sample.simulator.members, events);
+      await press(lab, "goOnFromHere");
+      await lab.run("raftLab.stopCluster", ...given);
+      assert.equal(lab.panel.run, own.run);
+      const ended = lab.lab.runs.all.filter(({ run }) => !run.isGoingOn);
+      stopped[caller] = ended.map(({ name }) => name).join();
+    });
+  }
+  const [own, branch] = ["Your Cluster", "Branch 1"];
+  assert.deepEqual(stopped, {
+    palette: own,
+    sideBar: own,
+    notification: own,
+    panel: branch,
+    program: branch,
+  });
+});
+
+test("earlier runs are numbered, and a refusal there names the run and leads back", () =>
+  withManualLab(1, async (lab) => {
+    const start = () => startReplayedCluster(lab.lab, sample.simulator.members, events);
+    for (let count = 0; count < 2; count++) {
+      await start();
+      await press(lab, "goOnFromHere");
+      await lab.lab.stopStarted();
+    }
+    const { own } = await start();
+    assert.deepEqual(
+      lab.lab.runs.all.map(({ name }) => name),
+      ["Earlier Run 1", "Branch 1", "Earlier Run 2", "Branch 2", "Your Cluster"],
+    );
+    await lab.run("raftLab.showRun", "Earlier Run 2");
+    const { text, choices } = await refusalOf(lab, () => press(lab, "checkCluster"));
+    assert.deepEqual(
+      [text, choices],
+      ["This is Earlier Run 2, not your cluster.", ["Back to Your Cluster"]],
+    );
+    await lab.run("raftLab.backToCluster");
+    assert.equal(lab.panel.run, own.run);
+  }));
+
 test("a branch leads back to its original only while that is open", () =>
   withManualLab(1, async (lab) => {
     showOpened(lab, "a.rafttrace", others.saved);

@@ -1,0 +1,25 @@
+import { html, type TemplateResult } from "lit";
+import type { Translate } from "../../../wording/index.ts";
+import type { Send } from "../../drawing/view/view.ts";
+import type { SourceInfo } from "../../protocol/protocol.ts";
+
+/** Back to Your Cluster, or Back to the Original. */
+export function wayBackButton(
+  { id, label, isOwnCluster }: NonNullable<SourceInfo["wayBack"]>,
+  content: TemplateResult | string,
+  send: Send,
+  t: Translate,
+): TemplateResult {
+  const goBack = () => {
+    send({ kind: "showRun", id });
+    if (isOwnCluster) send({ kind: "run", command: "goLive" });
+  };
+  return html`<button
+    class="tool is-button is-primary way-back"
+    aria-label=${label}
+    title=${t("{0}. This run stays open.", label)}
+    @click=${goBack}
+  >
+    ${content}
+  </button>`;
+}

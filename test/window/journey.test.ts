@@ -241,14 +241,34 @@ suite(`the next day in VS Code ${version}`, () => {
 
   test("a cluster has one panel, though the panel of the last session is still behind a file", async () => {
     await workbench.startCluster(3);
-    await switchDetails(await workbench.panel(), true);
-    await shownLeader(await workbench.panel());
+    const panel = await workbench.panel();
+    await switchDetails(panel, true);
+    const leader = await shownLeader(panel);
+    for (const [hasText, command] of [
+      [leader === "node1" ? "node2" : "node1", "isolateNode"],
+      [leader, "crashNode"],
+    ] as const) {
+      await panel.locator(".ring [data-node]", { hasText }).press("Enter");
+      await panel.locator(".target-name", { hasText }).waitFor();
+      await pressTool(panel, command);
+    }
+    await untilStatus(panel, /^No leader\./);
+    await submitInBox(panel, "late=1");
+    await untilStatus(panel, /late=1 is waiting\./);
     await workbench.openFile("raft-lab/node3.log");
     await workbench.reload();
     await workbench.startCluster(3);
     await shownLeader(await workbench.panel());
     const tabs = workbench.page.locator(".tab", { hasText: "Raft Cluster" });
     await until("one tab", async () => ((await tabs.count()) === 1 ? true : undefined));
+  });
+
+  test("a notification names the entry whose wait the reload has ended", async () => {
+    await workbench.palette("Notifications: Show Notifications");
+    const list = workbench.page.locator(".notifications-center");
+    await list.getByText("late=1 is not sent again").waitFor();
+    await workbench.palette("Notifications: Clear All Notifications");
+    await list.waitFor({ state: "hidden" });
   });
 
   test("Details is still on", async () => {

@@ -205,7 +205,7 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
         .locator(".statusbar-item", { hasText: "Branch 1 (simulated)" })
         .waitFor({ timeout });
       await page
-        .locator(".sidebar .message", { hasText: "Branch 1 (simulated)" })
+        .locator(".sidebar .pane-header .description", { hasText: "Branch 1 (simulated)" })
         .waitFor({ timeout });
       await (await workbench.checklist()).getByText("Branch 1 (simulated)").waitFor({ timeout });
       await untilDecorated(page, /^node\d · in your cluster · /, 3);

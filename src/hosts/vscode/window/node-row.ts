@@ -68,7 +68,7 @@ export function changedNodes(
 
 /** Tells whether the cluster is paused, or its speed. No row tells this, because it is true of all nodes. */
 export function clusterSpeedText(view: ClusterView): string {
-  if (view.paused) return l10n.t("The cluster is paused: timers and messages are frozen.");
+  if (view.paused) return l10n.t("paused");
   return view.speed === 1 ? "" : l10n.t("Speed: {0} ×", view.speed);
 }
 

@@ -53,8 +53,11 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     this.#view = window.createTreeView(nodesViewId, { treeDataProvider: this });
     this.#view.onDidChangeVisibility(() => this.#throttle.schedule());
     lab.onDidChange(() => {
-      const starting = lab.state.kind === "starting" ? l10n.t("Starting…") : "";
-      this.#showMessage(lab.running === undefined ? starting : this.#messageOf(lab.running));
+      const isStarting = lab.running === undefined && lab.state.kind === "starting";
+      const message = isStarting ? l10n.t("Starting…") : "";
+      // VS Code sends even an unchanged text to the window.
+      if (this.#view.message !== message) this.#view.message = message;
+      this.#describe(lab.running);
       this.#showFindings();
       if (this.#pending !== "list") this.#fireChange(undefined);
       this.#throttle.schedule();
@@ -114,7 +117,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   #refresh(): void {
     const { running } = this.#lab;
     if (!this.#view.visible) return;
-    if (running !== undefined) this.#showMessage(this.#messageOf(running));
+    this.#describe(running);
     if (this.#pending !== undefined) return;
     const members = running?.cluster.members ?? this.#members;
     if (this.#listedCluster !== running || this.#members !== members)
@@ -138,16 +141,14 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     this.#throttle.schedule();
   }
 
-  #messageOf({ run, watch: { view }, format }: RunningCluster): string {
-    const notice = runNotice(run, this.#lab, format.t);
-    if (notice === undefined) return clusterSpeedText(view);
-    // A longer text would push the nodes out of sight.
-    return `${notice.text} ${view.paused ? l10n.t("It is paused.") : clusterSpeedText(view)}`.trim();
-  }
-
-  /** VS Code sends even an unchanged message to the window. */
-  #showMessage(message: string): void {
-    if (this.#view.message !== message) this.#view.message = message;
+  /** Names a branch and a pause beside the title. Above the rows, that would push nodes out of sight. */
+  #describe(running: RunningCluster | undefined): void {
+    const parts = running && [
+      runNotice(running.run, this.#lab, running.format.t)?.name,
+      clusterSpeedText(running.watch.view),
+    ];
+    const description = parts?.filter(Boolean).join(" · ") ?? "";
+    if (this.#view.description !== description) this.#view.description = description;
   }
 
   #showFindings(): void {

@@ -89,7 +89,7 @@ const moves: readonly ((lab: ManualLab, random: RandomGenerator) => unknown)[] =
 
 function openWindow({ lab }: ManualLab) {
   const item = { text: "", show: nothing, hide: nothing, dispose: nothing };
-  const view = { message: "", visible: true, onDidChangeVisibility: nothing, dispose: nothing };
+  const view = { description: "", visible: true, onDidChangeVisibility: nothing, dispose: nothing };
   Object.assign(vscode.window, { createStatusBarItem: () => item, createTreeView: () => view });
   return { item, view, parts: [new StatusBar(lab, "Raft Lab"), new NodesView(lab)] };
 }
@@ -119,7 +119,7 @@ async function checkWindow(lab: ManualLab, { item, view }: ReturnType<typeof ope
   if (lab.lab.latest?.isSimulated === true) refusals.push(await refusalOf(lab, open));
   const texts = {
     statusBar: item.text,
-    nodes: view.message,
+    nodes: view.description,
     checklist: note?.text ?? "",
     ...Object.fromEntries(refusals.map(({ text }, at) => [`refusal ${at}`, text])),
   };

@@ -26,6 +26,7 @@ function busyWindow(context: TestContext) {
     running: { cluster: { members }, watch, format, history: { findings: [] } } as
       | object
       | undefined,
+    runs: { of: () => undefined },
     onDidChange: changed.event,
     onDidHappen: happened.event,
     onDidFind: nothing,

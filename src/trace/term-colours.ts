@@ -29,11 +29,39 @@ export function termColoursOf(logs: readonly (readonly Term[])[]): TermColours {
   return colours;
 }
 
-/** The colours for the logs of all nodes. If the views disagree about a term, the first one decides. */
-export function termColoursIn(...views: readonly ClusterView[]): TermColours {
-  return termColoursOf(
-    views.flatMap(({ nodes }) => [...nodes.values()].map(({ log }) => termsIn(log))),
+/** The colours for all nodes of the view that is shown. The logs of other views count, too, unless they disagree. */
+export function termColoursIn(shown: ClusterView, ...others: readonly ClusterView[]): TermColours {
+  const logs = [shown, ...others].flatMap(({ nodes }) =>
+    [...nodes.values()].map(({ log }) => termsIn(log)),
   );
+  const leading = [...shown.nodes.values()]
+    .filter(({ role, life }) => role === "leader" && life.kind === "running")
+    .map(({ currentTerm }) => currentTerm);
+  return withLeadersApart(termColoursOf(logs), [...new Set(leading)], logs);
+}
+
+/**
+ * A stale leader's term takes a free colour while it would look like a newer leader's. The newer term keeps its colour,
+ * because that is the colour of the entries that come next, also in the editor, which knows no leaders.
+ */
+function withLeadersApart(
+  ofLogs: TermColours,
+  leading: readonly Term[],
+  logs: readonly (readonly Term[])[],
+): TermColours {
+  const colours = { ...ofLogs };
+  const colourOf = (term: Term) => termColourNumber(term, colours);
+  const all = Array.from({ length: termColourCount }, (_, at) => at + 1);
+  for (const term of leading.toSorted((one, other) => other - one)) {
+    if (!leading.some((other) => other > term && colourOf(other) === colourOf(term))) continue;
+    const neighbours = logs.flatMap((terms) =>
+      terms.filter((_, at) => terms[at - 1] === term || terms[at + 1] === term),
+    );
+    const freeOf = (terms: readonly Term[]) =>
+      all.find((colour) => terms.every((other) => colourOf(other) !== colour));
+    colours[term] = freeOf([...leading, ...neighbours]) ?? freeOf(leading) ?? colourOf(term);
+  }
+  return colours;
 }
 
 /** The number of a term's colour, from 1 to 6. Term 0 has no colour, and gets 0. */

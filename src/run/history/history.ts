@@ -457,7 +457,10 @@ export class History {
     this.#planNotes = [...this.#planNotes.slice(1 - maxPlanNotes), note];
   }
 
-  /** A term has the same colour in the past as now. In a recording, each test has terms of its own. */
+  /**
+   * A term has the same colour in the past as now, unless two leaders would share it. In a recording, each test has
+   * terms of its own.
+   */
   termColoursAt({ view }: Moment): TermColours {
     return this.isObserved ? termColoursIn(view) : termColoursIn(view, this.view);
   }

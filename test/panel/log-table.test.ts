@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { decodePanelRequest } from "../../src/views/panel/index.ts";
 import { openSample, SampleCluster } from "../support/sample-pictures.ts";
+import { elected, timeOut } from "../support/sample-stories.ts";
 import { actAndRespond, showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -202,4 +203,47 @@ test("no entry moves when the next one or a new leader's no-op arrives", async (
   assert.equal(await placeOfFirstEntry(), place);
   cluster.submit(1, 2000);
   assert.equal(await placeOfFirstEntry(), place);
+});
+
+test("the state machines show the same keys, although a note takes room in one row", async (context) => {
+  const { page, post } = await open(context, 1010);
+  const cluster = elected();
+  const keys = ["alpha", "beta", "gamma"];
+  for (const key of [...keys, "lost"]) {
+    if (key === "lost") cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
+    cluster.act({ kind: "submit", node: "n1", command: `{"${key}": 1}` });
+    cluster.run(500);
+  }
+  timeOut(cluster, "n2");
+  await post(cluster.pause().update());
+  const counts = new Set<number>();
+  for (const width of [480, 560, 640, 720]) {
+    await page.setViewportSize({ width, height: 900 });
+    await waitUntilDrawn(page);
+    const [first = "", ...others] = await page.locator(".row-values").allTextContents();
+    assert.deepEqual(others, [first, first], `${width} pixels`);
+    counts.add(first.split(",").length);
+  }
+  assert(counts.size > 1, "no width has left out a key");
+});
+
+test("in a narrow table, four long commands are in sight and can be told apart", async (context) => {
+  const { page, post } = await open(context, 390);
+  const cluster = elected();
+  for (const number of [1, 2, 3, 4]) {
+    const command = `{"user${number}": "Student number ${number}"}`;
+    cluster.act({ kind: "submit", node: null, command });
+    cluster.run(1000);
+  }
+  await post(cluster.pause().update());
+  for (const width of [390, 500]) {
+    await page.setViewportSize({ width, height: 700 });
+    await waitUntilDrawn(page);
+    const commands = await page.locator(".is-leading .cell-command").allTextContents();
+    assert.deepEqual(
+      commands.map((text) => text.slice(0, 5)),
+      ["user1", "user2", "user3", "user4"],
+    );
+    assert.equal(await page.locator(".row-values:not(:empty)").count(), width === 390 ? 0 : 3);
+  }
 });

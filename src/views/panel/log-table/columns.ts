@@ -53,6 +53,7 @@ const commandMargin = 7;
 const maxShortCommandWidth = 110;
 /** Longer commands are cut to a few letters only if fewer columns than this would fit otherwise. */
 export const wantedColumns = 8;
+const minColumnsBesideNewest = 3;
 
 interface Saving {
   readonly namesNoOps: boolean;
@@ -84,6 +85,7 @@ export function layOutColumns(model: LogTableModel, options: ColumnOptions): Log
     const isTight = saving.maxCommandWidth <= maxShortCommandWidth;
     if (count === model.last || (isTight && count >= Math.min(wanted.length, wantedColumns))) break;
   }
+  wanted = withNewestWidened(wanted, model, room, options);
   // No room stays empty after the last entry while earlier entries are out of sight.
   const lastPage = lastPageStart(wanted, room);
   const from = first === null ? lastPage : Math.max(0, Math.min(lastPage, first - model.first));
@@ -112,6 +114,37 @@ export function layOutColumns(model: LogTableModel, options: ColumnOptions): Log
   };
 }
 
+/**
+ * The newest entry is the one that the user looks for, so it is cut less than the others. It takes the room of older
+ * columns only if the logs scroll anyway, and `minColumnsBesideNewest` stay in sight.
+ */
+function withNewestWidened(
+  columns: readonly ColumnWidth[],
+  model: LogTableModel,
+  room: number,
+  options: ColumnOptions,
+): readonly ColumnWidth[] {
+  const at = model.last - model.first;
+  const newest = columns[at];
+  if (newest === undefined) return columns;
+  const count = columns.length - lastPageStart(columns, room);
+  const kept = columns.slice(
+    count === model.last ? 0 : -Math.min(count, 1 + minColumnsBesideNewest),
+  );
+  const free = kept.reduce(
+    (rest, { width, asFirst }, k) => rest - (k === 0 ? asFirst : width),
+    room,
+  );
+  const saving = { namesNoOps: false, maxCommandWidth: maxShortCommandWidth };
+  const lacking = columnWidth(model, at, saving, options).width - newest.width;
+  const added = Math.max(0, Math.min(Math.floor(free), lacking));
+  return columns.with(at, {
+    ...newest,
+    width: newest.width + added,
+    asFirst: newest.asFirst + added,
+  });
+}
+
 /** The width that all columns take if nothing is cut or left out. */
 export function fullWidth(model: LogTableModel, measure: ColumnOptions["measure"]): number {
   const widths = model.columns.map((_, at) => columnWidth(model, at, savings[1], { measure }));
@@ -138,13 +171,10 @@ function columnWidth(
 ): ColumnWidth {
   const { measure, termText = shortTermText, isDense = false } = options;
   const cells = model.rows.flatMap((row) => row.cells[at] ?? []);
-  // The newest entry is the one that the user looks for, so it is cut last.
-  const minCommandWidth = model.first + at === model.last ? maxShortCommandWidth : 0;
-  const own = { ...saving, maxCommandWidth: Math.max(saving.maxCommandWidth, minCommandWidth) };
   const widthWith = (prefixOf: (cell: LogTableCell) => string) => {
     const margin = isDense ? 0 : commandMargin;
     const widths = cells.map((cell) =>
-      cellWidth(prefixOf(cell), cell.command, measure, own, margin),
+      cellWidth(prefixOf(cell), cell.command, measure, saving, margin),
     );
     // The index stands above the column.
     return Math.ceil(Math.max(minCellWidth, String(model.first + at).length * 7 + 5, ...widths));
@@ -193,8 +223,9 @@ export function cellWidth(
   const indent = width + (prefix === "" ? 0 : prefixGap);
   if (command !== noOpCommand) {
     const whole = measure(command, cellFonts.command);
-    const shown = whole <= maxShortCommandWidth ? whole : Math.min(maxCommandWidth, whole);
-    return indent + shown + margin;
+    const isCut = whole > Math.max(maxShortCommandWidth, maxCommandWidth);
+    // A cut command fills its margin with one more letter, which may be the one that tells it from the next.
+    return indent + (isCut ? maxCommandWidth + commandMargin : whole + margin);
   }
   return namesNoOps ? indent + measure(command, cellFonts.noOp) + 4 : width + 3;
 }

@@ -15,8 +15,8 @@ type Choice = LogTableColumns & Pick<LogTableContext, "hasValues">;
 type ChoiceOptions = Pick<LogTableContext, "left" | "right" | "room" | "lesson" | "t"> &
   Pick<ColumnOptions, "first">;
 
-/** The values of the state machines are left out if fewer columns fit beside them. */
-const minColumnsBesideValues = 2;
+/** The values of the state machines are left out if fewer columns fit beside them. A cut value is worth less room. */
+const minColumnsBesideValues = { whole: 2, cut: 4 };
 /** The room for the note with which a lesson names a commit index or a snapshot. */
 const lessonNoteWidth = 110;
 /** The room for a note such as "on 1 of 3". */
@@ -91,8 +91,9 @@ function columnsAndValues(model: LogTableModel, options: ChoiceOptions, isDense:
     columns = columnsBefore(tailOf("shortest"));
   if (columns.widths.length < Math.min(model.columns.length, wantedColumns))
     columns = columnsBefore(tailOf("cut"));
-  const isCramped =
-    !model.isLogged && columns.widths.length < Math.min(model.last, minColumnsBesideValues);
+  const isValueCut = tailOf("cut") < tailWidth(model, Infinity, "shortest", t);
+  const minColumns = minColumnsBesideValues[isValueCut ? "cut" : "whole"];
+  const isCramped = !model.isLogged && columns.widths.length < Math.min(model.last, minColumns);
   if (isCramped) columns = columnsBefore(notesWidth(model, room), true);
   const hasValues =
     lesson?.hasValues !== false &&

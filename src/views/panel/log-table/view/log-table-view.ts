@@ -16,7 +16,7 @@ import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
 import { ScreenReaderTable } from "./screen-reader-table.ts";
 import { labelsEnd } from "./row-label.ts";
-import { LogRowView } from "./row.ts";
+import { sharedValuesForm, LogRowView } from "./row.ts";
 import { chooseColumns, scaleThatFits } from "./choose-columns.ts";
 import { gridMargin, type LogTableContext } from "./context.ts";
 import { LogTableScroll } from "./scroll.ts";
@@ -153,8 +153,9 @@ export class LogTableView implements View {
     });
     this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, context));
     const rows = model.rows.map((row, at) => [row.key, { row, at }] as const);
+    const valuesForm = sharedValuesForm(context);
     this.#rows.draw(rows, (mark, { row, at }) => {
-      mark.draw(row, context);
+      mark.draw(row, context, valuesForm);
       move(mark.element, 0, shape.top + at * shape.row);
     });
     const cells = [...this.#rows.items()].flatMap((row) => [...row.cells.items()]);

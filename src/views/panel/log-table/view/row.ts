@@ -15,6 +15,8 @@ import type { LogTableContext } from "./context.ts";
 const gap = 8;
 /** Enough for the word "crashed". */
 const minTailWidth = 50;
+/** In less room, a row shows no values. */
+const minCutValuesWidth = minTailWidth / 2;
 /** The part of the table's width that long values may take from the entries. */
 const maxValuesShare = 0.24;
 /** A short name and the start of its value fit into this width. */
@@ -50,13 +52,14 @@ export class LogRowView {
     this.#details.append(this.#match, this.#next);
   }
 
-  draw(row: LogTableRow, context: LogTableContext): void {
+  /** `valuesForm` is the result of `sharedValuesForm`. */
+  draw(row: LogTableRow, context: LogTableContext, valuesForm: number): void {
     const leading = row.node.id === context.model.leader?.id ? " is-leading" : "";
     const down = row.node.life === "running" ? "" : " is-down";
     setAttributes(this.element, { class: `log-table-row${leading}${down}` });
     this.label.draw(row, context);
     this.#drawCells(row, context);
-    this.#drawTail(row, context);
+    this.#drawTail(row, context, valuesForm);
     this.#drawCommit(row, context);
     if (context.room.showsDetails !== true) return this.#details.remove();
     if (!this.#details.isConnected) this.element.append(this.#details);
@@ -91,37 +94,17 @@ export class LogRowView {
     });
   }
 
-  /** The note follows the last entry, and the values get the room that it leaves. */
-  #drawTail(row: LogTableRow, context: LogTableContext): void {
-    const { shape, lefts, right, hasValues, t } = context;
-    const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
-    const [x, y] = [(lefts[held] ?? 0) + 6, shape.cell / 2 + 4];
-    const texts = row.values === null || !hasValues ? [] : stateMachineValueTexts(row.values, t);
-    const deletion = deletionNotes(row, context);
-    const notes =
-      lessonNotes(row, context) ??
-      deletion ??
-      rowNotes(row, t, { namesDown: context.room.hasRing !== true });
-    const isDoomed = row.cells.some((cell) => cell.isDoomed) || deletion !== undefined;
-    const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", fonts.monoLabel);
-    const note =
-      firstThatFits(
-        notes.length > 0 ? notes : minorNotes(row, context),
-        besideValues,
-        fonts.caption,
-      ) ??
-      // The red cell says the same as its note, so the values keep their room.
-      (isDoomed ? undefined : firstThatFits(notes, right - x, fonts.caption)) ??
-      "";
+  #drawTail(row: LogTableRow, context: LogTableContext, form: number): void {
+    const { x, note, isDoomed, texts, room } = tailOf(row, context);
+    const y = context.shape.cell / 2 + 4;
     setText(this.#note, note);
     setAttributes(this.#note, { x, y, class: isDoomed ? "row-note is-doomed" : "row-note" });
-    const noteEnd = note === "" ? 0 : x + textWidth(note, fonts.caption);
-    const room = right - Math.max(noteEnd, lefts.at(-1) ?? 0) - gap;
-    const cut = room < minTailWidth / 2 ? "" : cutToFit(texts.at(-1) ?? "", room, fonts.monoLabel);
-    setText(this.#values, firstThatFits(texts, room, fonts.monoLabel) ?? cut);
+    const text = texts[form] ?? texts.at(-1) ?? "";
+    const cut = room < minCutValuesWidth ? "" : cutToFit(text, room, fonts.monoLabel);
+    setText(this.#values, firstThatFits([text], room, fonts.monoLabel) ?? cut);
     const isEmpty = row.values?.texts.length === 0;
     setAttributes(this.#values, {
-      x: right,
+      x: context.right,
       y,
       class: isEmpty ? "row-values is-empty" : "row-values mono",
     });
@@ -231,6 +214,46 @@ function snapshotNotes(
 ): readonly string[] | undefined {
   if (node.replacedUpTo === undefined) return undefined;
   return [t("snapshot up to {0}", node.replacedUpTo), t("snapshot")];
+}
+
+/** The note follows the last entry, and the values get the `room` that it leaves. `texts` are their forms. */
+function tailOf(row: LogTableRow, context: LogTableContext) {
+  const { lefts, right, hasValues, t } = context;
+  const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
+  const x = (lefts[held] ?? 0) + 6;
+  const texts = row.values === null || !hasValues ? [] : stateMachineValueTexts(row.values, t);
+  const deletion = deletionNotes(row, context);
+  const notes =
+    lessonNotes(row, context) ??
+    deletion ??
+    rowNotes(row, t, { namesDown: context.room.hasRing !== true });
+  const isDoomed = row.cells.some((cell) => cell.isDoomed) || deletion !== undefined;
+  const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", fonts.monoLabel);
+  const note =
+    firstThatFits(
+      notes.length > 0 ? notes : minorNotes(row, context),
+      besideValues,
+      fonts.caption,
+    ) ??
+    // The red cell says the same as its note, so the values keep their room.
+    (isDoomed ? undefined : firstThatFits(notes, right - x, fonts.caption)) ??
+    "";
+  const noteEnd = note === "" ? 0 : x + textWidth(note, fonts.caption);
+  return { x, note, isDoomed, texts, room: right - Math.max(noteEnd, lefts.at(-1) ?? 0) - gap };
+}
+
+/**
+ * The position of the longest form of the values that fits into every row. With different keys, the rows could not be
+ * compared, and equal state machines would look different.
+ */
+export function sharedValuesForm(context: LogTableContext): number {
+  const forms = context.model.rows.map((row) => {
+    const { texts, room } = tailOf(row, context);
+    if (room < minCutValuesWidth) return 0;
+    const fitting = texts.findIndex((text) => textWidth(text, fonts.monoLabel) <= room);
+    return fitting === -1 ? texts.length - 1 : fitting;
+  });
+  return Math.max(0, ...forms);
 }
 
 /** The width that stays free after the last column, for the notes and the values. */

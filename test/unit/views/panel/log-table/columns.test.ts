@@ -135,3 +135,11 @@ test("in a narrow table, long commands are cut to a few letters, but not the new
   const { widths } = placed(400, Array(20).fill("x".repeat(30)));
   assert.deepEqual(widths, [80, 80, 80, 145]);
 });
+
+test("the newest command takes no room from the last four columns, nor from a log that is whole", () => {
+  const long = (count: number) => Array(count).fill("x".repeat(30));
+  assert.deepEqual(placed(330, long(20)).widths, [80, 80, 80, 90]);
+  assert.deepEqual(placed(250, long(20)).widths, [80, 80, 90]);
+  assert.deepEqual(placed(420, long(5)).widths, [80, 80, 80, 80, 100]);
+  assert.deepEqual(placed(450, long(4)).widths, [110, 110, 110, 120]);
+});

@@ -50,6 +50,7 @@ export function partitionSides(
 /** A side as the ring names it. Only its running nodes count towards a majority. */
 export interface LabelledSide extends PartitionSide {
   readonly label: string;
+  /** Without the count, because the word is what a partition teaches. */
   readonly shortLabel: string;
 }
 
@@ -61,10 +62,10 @@ export function labelledSides(picture: PanelPicture, t: Translate): readonly Lab
     const up = nodes.filter((id) => !isDown(id));
     const isMajority = isQuorum(configurationOf(picture), (id) => up.includes(id));
     // "2 of 5 up" would seem to count the running nodes of the whole cluster.
-    const shortLabel =
+    const count =
       up.length === nodes.length ? t("{0} of {1}", up.length, all) : t("{0} up", up.length);
-    const label = isMajority ? t("majority: {0}", shortLabel) : t("minority: {0}", shortLabel);
-    return { nodes, isMajority, label, shortLabel };
+    const shortLabel = isMajority ? t("majority") : t("minority");
+    return { nodes, isMajority, label: t("{0}: {1}", shortLabel, count), shortLabel };
   });
 }
 

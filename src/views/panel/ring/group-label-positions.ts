@@ -102,7 +102,7 @@ export function placeGroupLabels(
       for (let top = 2; top + labelLineHeight + 2 <= size.height; top += gridStep) {
         for (let left = 6; left + width + 6 <= size.width; left += gridStep) {
           const box = { left, top, width, height: labelLineHeight + 2 };
-          const cost = costOf(box) + form * 200;
+          const cost = costOf(box) + form * 350;
           if (cost < (best?.cost ?? Infinity)) best = { text, box, cost };
         }
       }

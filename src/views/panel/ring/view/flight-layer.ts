@@ -35,6 +35,8 @@ export interface FlightScene {
   readonly cuts: PartitionLayout["cuts"];
   /** The texts on the ring. */
   readonly texts: readonly Box[];
+  /** Those of the texts that hang below the nodes, where the messages pass. */
+  readonly badges: readonly Box[];
   readonly showsDetails: boolean;
   readonly t: Translate;
 }
@@ -60,7 +62,7 @@ export class FlightLayer {
     scene: FlightScene,
     time: number,
   ): ReadonlyMap<FlightPicture, Box> {
-    const { layout, t } = scene;
+    const { layout, badges, t } = scene;
     const { cutLinks, clock } = picture;
     if (layout !== this.#routed?.layout || cutLinks !== this.#routed.cutLinks) {
       this.#routes = new Map();
@@ -78,7 +80,7 @@ export class FlightLayer {
     const nameOf = this.#nameLookup(flights, picture, scene, time);
     const isStill = isStepped || !clock.runs;
     const taken = [...scene.texts, ...nodeBoxes(layout, 0)];
-    const shared = { isStepped, hasTip: !clock.runs, t, picture, fadeMillis };
+    const shared = { isStepped, hasTip: !clock.runs, badges, t, picture, fadeMillis };
     // Names that are shown get their room first, and dots last. Of two new names, one that can arrive comes first.
     const rankOf = (flight: FlightPicture) =>
       nameOf(flight) === "" ? 2 : !isStill && this.isNamed(flight) ? 0 : 1;

@@ -2,7 +2,7 @@ import type { Millis } from "../../../../raft/index.ts";
 import { isLostFlight, messagePosition, steppedProgress } from "../message-position.ts";
 import { nodeNameLookup } from "../../cluster/node-status.ts";
 import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
-import { pointOnLane, type Box, type LinkLane } from "../ring-layout.ts";
+import { overlapsAny, pointOnLane, type Box, type LinkLane } from "../ring-layout.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { flightShape, messageRadius } from "../../drawing/view/message-shape.ts";
 import { move, setAttributes, setVisible, svg } from "../../drawing/view/svg.ts";
@@ -16,6 +16,8 @@ export interface FlightLook {
   readonly cutAt: number | null;
   /** Empty if the message is only a small shape. */
   readonly name: string;
+  /** A name keeps clear of these boxes. */
+  readonly badges: readonly Box[];
   /** An arrowhead shows the direction of a message that stands still. */
   readonly hasTip: boolean;
   /** The message hops along an arrow that shows its whole way. */
@@ -33,7 +35,7 @@ const tipGap = 4;
 /** Where a message is drawn, `shift` of its way further on; null if it is not visible. */
 export function flightBox(
   flight: FlightPicture,
-  { lane, cutAt, name, isStepped, fadeMillis }: FlightLook,
+  { lane, cutAt, name, badges, isStepped, fadeMillis }: FlightLook,
   time: number,
   shift = 0,
 ): Box | null {
@@ -49,8 +51,22 @@ export function flightBox(
   const inset = name === "" ? 0 : Math.min(0.5, reach);
   const part = (isStepped ? steppedProgress(position.part) : position.part) + shift;
   const along = inset + Math.max(0, Math.min(1, part)) * (1 - 2 * inset);
-  const { x, y } = pointOnLane(lane, Math.min(stop, along));
-  return { left: x - width / 2, top: y - height / 2, width, height };
+  const boxAt = (at: number): Box => {
+    const { x, y } = pointOnLane(lane, Math.min(stop, at));
+    return { left: x - width / 2, top: y - height / 2, width, height };
+  };
+  const box = boxAt(along);
+  if (name === "" || !overlapsAny(box, badges)) return box;
+  // The name waits beside the badge. It tries whole pixels of its way, so that it does not tremble there.
+  const inwards = along < 0.5 ? 1 : -1;
+  for (
+    let pixel = Math.round(along * length);
+    inwards * (length / 2 - pixel) > 0;
+    pixel += inwards
+  ) {
+    if (!overlapsAny(boxAt(pixel / length), badges)) return boxAt(pixel / length);
+  }
+  return box;
 }
 
 function sizeOf(flight: FlightPicture, name: string): readonly [width: number, height: number] {

@@ -46,6 +46,7 @@ export class RingView implements View {
   #labelLayoutKey = "";
   /** The space of all texts that stand still. */
   #texts: readonly Box[] = [];
+  #badges: readonly Box[] = [];
   #group: PanelModel["group"] = [];
   /** The node that had the focus last. The Tab key leads to it. */
   #focused: string | null = null;
@@ -161,10 +162,10 @@ export class RingView implements View {
 
   #placeLabels(nodes: readonly NodePicture[], context: NodeDrawContext): void {
     const { layout, showsDetails } = context;
-    const badges = [...layout.positions].flatMap(
+    this.#badges = [...layout.positions].flatMap(
       ([id, at]) => this.#nodes.get(id)?.badgeBoxAt(at) ?? [],
     );
-    const taken = [...this.#partition.taken, ...badges];
+    const taken = [...this.#partition.taken, ...this.#badges];
     const sizes = nodes.map((node) => measureNodeLabel(node, context));
     const placed = JSON.stringify([sizes, taken, this.#size]);
     if (placed === this.#labelLayoutKey) return;
@@ -192,8 +193,8 @@ export class RingView implements View {
   ): void {
     if (picture === null) return;
     const focused = focusedFlight();
-    const texts = this.#texts;
-    const scene = { layout, cuts: this.#partition.cuts, texts, showsDetails, t };
+    const [texts, badges] = [this.#texts, this.#badges];
+    const scene = { layout, cuts: this.#partition.cuts, texts, badges, showsDetails, t };
     const boxes = this.#flights.draw(picture, selection, scene, time);
     // If a message with the focus has arrived, its receiver gets the focus.
     if (focused?.isConnected === false) {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { futureKey } from "../../src/run/history/index.ts";
+import { overlapsAny } from "../../src/views/panel/ring/ring-layout.ts";
 import { openSample, SampleCluster } from "../support/sample-pictures.ts";
 import { actAndRespond, showSample, waitUntilDrawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
@@ -72,7 +73,10 @@ test("by keys a row opens, leads to a moment and closes; and a paused cluster re
   await actAndRespond(preview, sample, () => page.keyboard.press("Enter"));
   assert.match(await page.locator(".event.is-now:focus").innerText(), /appends x=0/);
   assert.match(await page.locator(".say").innerText(), /x=0 .* needs 1 more copy/);
-  assert.match(await row.innerText(), /x=0 got index 2 from node\d in term 1/);
+  assert.match(
+    await row.innerText(),
+    /^now\s+x=0 is uncommitted at index 2, which it got from node\d in term 1/,
+  );
   await actAndRespond(preview, sample, () => row.click());
   assert.equal(await row.getAttribute("aria-expanded"), "false");
 });
@@ -166,4 +170,54 @@ test("a “could” that the headline has no room for stays watched, so that it 
   );
   assert.deepEqual(watches, [{ kind: "watchFutures", futures }]);
   assert.equal(await page.locator(".say .could").getAttribute("tabindex"), "-1");
+});
+
+test("the names of moving messages keep clear of the votes", async (context) => {
+  const { page, post } = await server.open(size);
+  context.after(() => server.release(page));
+  const cluster = new SampleCluster(3, 4);
+  cluster.run(1);
+  cluster.act({ kind: "timeOut", node: "n1" });
+  cluster.run(60_000, () => cluster.leader !== undefined);
+  cluster.run(1);
+  // The no-ops get their names during the pause, and keep them. The clock then runs, but hardly moves them.
+  const opened = cluster.pause().update();
+  assert(opened.kind === "opened");
+  await post(opened);
+  await waitUntilDrawn(page);
+  await post({
+    kind: "changed",
+    change: { clock: { ...opened.picture.clock, runs: true, speed: 1e-6 } },
+  });
+  await waitUntilDrawn(page);
+  const boxesOf = (selector: string) =>
+    page
+      .locator(selector)
+      .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+  const [names, badges] = [await boxesOf(".flight-chip"), await boxesOf(".node-badge:has(*)")];
+  assert.deepEqual([names.length, badges.length], [2, 3]);
+  assert.deepEqual(
+    names.filter((name) => overlapsAny(name, badges)),
+    [],
+  );
+});
+
+test("the sides of a partition keep their words in a small picture", async (context) => {
+  const { page, post } = await server.open(size);
+  context.after(() => server.release(page));
+  await post(openSample("partition", null).opened);
+  for (const [width, height] of [
+    [390, 664],
+    [718, 560],
+    [900, 500],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await waitUntilDrawn(page);
+    const names = await page.locator(".group-name").allTextContents();
+    assert.deepEqual(
+      names.map((name) => name.replace(/:.*/, "")).toSorted(),
+      ["majority", "minority"],
+      `${width} pixels`,
+    );
+  }
 });

@@ -55,7 +55,7 @@ export function episodesAfterVote(
   event: EventOf<"voted">,
   view: ClusterView,
 ): readonly Episode[] {
-  return withElection(episodes, event.term, event.candidate, (election) => {
+  const changed = withElection(episodes, event.term, event.candidate, (election) => {
     const votes = new Map(election.votes).set(event.node, event.candidate);
     // A late vote says nothing about why the election has failed.
     const isOver = candidatesLeft(election, view).length === 0;
@@ -63,6 +63,11 @@ export function episodesAfterVote(
     const decidedAt = isOver ? election.decidedAt : eventTimeOf(event);
     return { ...withEventAdded(election, event), votes, obstacle, decidedAt };
   });
+  // A vote may follow a restart or a heal. The failures before that must not move behind it.
+  const newest = episodes.findLastIndex(({ kind }) => kind !== "entries");
+  return changed.flatMap((episode, at) =>
+    at < newest ? withNewObstacleApart(episodes[at], episode) : episode,
+  );
 }
 
 export function episodesAfterRefusal(

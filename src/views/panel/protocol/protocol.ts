@@ -428,7 +428,7 @@ export interface EntryTally {
     readonly isNews: boolean;
     /** The `seq` of the entry's row. */
     readonly row?: number;
-    /** Where the entry comes from. Its row says this while the headline has its fate. */
+    /** The entry's state, and where it comes from. Its row says this while the headline has its fate. */
     readonly origin?: string;
     readonly could?: Could;
   };

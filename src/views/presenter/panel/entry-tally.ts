@@ -1,4 +1,4 @@
-import { isSubmitted, submittedCount } from "../../../cluster/index.ts";
+import { isSubmitted, shortened, submittedCount } from "../../../cluster/index.ts";
 import { entryAt } from "../../../raft/index.ts";
 import {
   currentLeaderIn,
@@ -9,8 +9,14 @@ import {
 import { hasEntry, leaderIn, type ClusterView, type NodeView } from "../../../trace/index.ts";
 import type { EntryTally } from "../../panel/index.ts";
 import { namesOrCount } from "../../wording/index.ts";
-import { byMemberOrder, commandText, entryText } from "../../wording/sentences/index.ts";
+import {
+  byMemberOrder,
+  commandText,
+  entryText,
+  shortEntryText,
+} from "../../wording/sentences/index.ts";
 import { entryFateText, type EpisodeContext } from "./episode-rows.ts";
+import type { RowText } from "./row-claim.ts";
 
 const maxCommandLength = 25;
 
@@ -37,33 +43,52 @@ export function entryTally(
 function lastEntry(episodes: readonly Episode[], context: EpisodeContext): EntryTally["last"] {
   const episode = copyToFollow(commandEpisodes(episodes), context.view);
   if (episode === undefined) return undefined;
-  const { t, nameOf } = context.format;
-  const name = context.entryName(episode, maxCommandLength);
+  const { t } = context.format;
   // The headline is about now, and more nodes may have the entry than at its commit.
   const fate = entryFateText({ ...episode, copiesAtCommit: null }, context);
   const committedAt = episode.committedAt?.seq ?? Infinity;
   const isNews = episodes.every((each) => each.seq <= committedAt || isAftermath(each));
   const { first, last } = episode;
   // The row says when the entry was committed, and the headline says where it is.
+  const namesIndex = fate.claims.includes("committed") || (!isNews && first === last);
+  // The index alone tells a committed entry from others with its command.
+  const name = namesIndex
+    ? shortened(shortEntryText(episode.entry, context.format), maxCommandLength)
+    : context.entryName(episode, maxCommandLength);
   const text = fate.claims.includes("burstCommitted")
     ? t("{0}, up to index {1}", fate.text, last)
-    : fate.claims.includes("committed") || (!isNews && first === last)
+    : namesIndex
       ? t("is committed at index {0}", first)
       : fate.text;
-  const creator = context.history.eventBefore(episode.seq)?.node;
-  const { term } = episode.entry;
   return {
     claim: "lastEntry",
     command: entryText(episode.entry, context.format).slice(0, maxCommandLength),
     text: /^\d/.test(name) ? t("The entry {0} {1}.", name, text) : t("{0} {1}.", name, text),
     isNews,
     row: episode.seq,
-    origin:
-      creator == null
-        ? t("got index {0} in term {1}", first, term)
-        : t("got index {0} from {2} in term {1}", first, term, nameOf(creator)),
+    origin: originText(episode, fate, context),
     ...(fate.could && { could: fate.could }),
   };
+}
+
+/** The row stands at the time of the outcome. Without that outcome in its text, a lost entry would seem to come back. */
+function originText(
+  { seq, first, committed, entry: { term } }: EntriesEpisode,
+  { claims }: RowText,
+  { history, format: { t, nameOf } }: EpisodeContext,
+): string {
+  const isGone =
+    claims.includes("lost") || claims.includes("replacedByRetry") || claims.includes("inNoLog");
+  const state =
+    committed > 0
+      ? t("is committed at index {0}", first)
+      : isGone
+        ? t("is gone from index {0}", first)
+        : t("is uncommitted at index {0}", first);
+  const creator = history.eventBefore(seq)?.node;
+  return creator == null
+    ? t("{0}, which it got in term {1}", state, term)
+    : t("{0}, which it got from {2} in term {1}", state, term, nameOf(creator));
 }
 
 /** An overwrite is news until something else happens. The sentence about the last entry, with its `row`, tells its own. */

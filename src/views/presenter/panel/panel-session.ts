@@ -145,7 +145,7 @@ export class PanelSession {
   /** The question whose future the panel was not sent. */
   #lastHorizon: Beat | undefined;
   /** The moment at which the user's last step ended. */
-  #stepEnd: number | undefined;
+  #stepEnd: { readonly seq: number; readonly news: number } | undefined;
   #jumps = 0;
   #findingCount = 0;
 
@@ -377,7 +377,7 @@ export class PanelSession {
   /** Travels to the next or the previous event, of whatever kind. */
   step(direction: 1 | -1): void {
     this.seek(this.seq + direction);
-    this.noteStepEnd();
+    this.#stepEnd = { seq: this.seq, news: this.seq };
   }
 
   /** Travels to the next or the previous moment at which a user's Step ends. */
@@ -389,9 +389,20 @@ export class PanelSession {
     this.noteStepEnd();
   }
 
-  /** A step has led to the moment shown, so the panel names its event, also if that moment is live. */
+  /**
+   * A whole step has led to the moment shown, so the panel names its news, also if that moment is live. Its last event
+   * may be only a heartbeat that was due meanwhile.
+   */
   noteStepEnd(): void {
-    this.#stepEnd = this.seq;
+    const { seq } = this;
+    const { history } = this.#options;
+    // A pause and a resume have lines, too, but are no news.
+    const newest = beforeClockEvents(
+      this.#events.newest(beforeClockEvents(seq, history)) ?? 0,
+      history,
+    );
+    const isOfStep = newest > stepEndBefore(seq, history);
+    this.#stepEnd = { seq, news: isOfStep ? newest : seq };
   }
 
   /** Travels to the next or the previous moment that is marked on the timeline. */
@@ -589,10 +600,11 @@ export class PanelSession {
 
   /** Only for a past that stands still, or after a step. The list lacks routine events, so the panel gets this one apart. */
   #event(): PanelPicture["event"] {
-    if (this.isPast) return this.isPlaying ? null : this.#events.at(this.seq);
+    const news = this.#stepEnd?.seq === this.seq ? this.#stepEnd.news : undefined;
+    if (this.isPast) return this.isPlaying ? null : this.#events.at(news ?? this.seq);
     const { history, source } = this.#options;
-    const hasStepped = this.#stepEnd === this.seq && source().state === "paused";
-    return hasStepped ? this.#events.at(beforeClockEvents(this.seq, history)) : null;
+    const hasStepped = news !== undefined && source().state === "paused";
+    return hasStepped ? this.#events.at(beforeClockEvents(news, history)) : null;
   }
 
   /** Only for a past that stands still, because nobody can read sentences that pass by. Not at a question. */

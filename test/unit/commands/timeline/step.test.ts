@@ -321,7 +321,7 @@ test("a Step says what it did, as Step Back does, and what the leader waits for"
   const holders = () => [...user.view().nodes.values()].filter(({ savedIndex }) => savedIndex > 1);
   while (holders().length < 3) await user.press("stepForward");
   const stepped = picture();
-  assert.match(stepped.event?.text ?? "", /AppendEntriesReply/);
+  assert.match(stepped.event?.text ?? "", /^node\d appends x=1 at index 2$/);
   assert.equal(episodeItems(stepped.episodes ?? [], stepped).at(-1)?.seq, stepped.event?.seq);
   assert.deepEqual(createHeadline(stepped, inEnglish).notes, [
     `x=1 is on 3 nodes, not committed yet: ${leader.replace("n", "node")} waits for a reply.`,

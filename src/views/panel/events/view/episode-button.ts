@@ -27,8 +27,7 @@ export function drawEpisode(
   if (button.ariaExpanded !== expanded) button.ariaExpanded = expanded;
   if (button.title !== title) button.title = title;
   const chevron = opensMessage ? "mail" : isOpen ? "chevron-down" : "chevron-right";
-  // The row's time is that of its outcome, of which `instead` does not speak.
-  const shownTime = instead !== undefined ? "" : isOngoing ? t("now") : minutesText(time);
+  const shownTime = isOngoing ? t("now") : minutesText(time);
   const chip =
     entry === undefined
       ? nothing

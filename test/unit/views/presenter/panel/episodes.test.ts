@@ -98,7 +98,10 @@ test("an entry is red in the story from the commit that excludes it, and not bef
   cluster.run(5000);
   assert.deepEqual(doomed(), ["x=2"]);
   assert.equal(notesOf(cluster)[0], "x=2 is lost: it was never committed.");
-  assert.equal(pictureOf(cluster).entryTally?.last?.origin, "got index 2 from node1 in term 1");
+  assert.equal(
+    pictureOf(cluster).entryTally?.last?.origin,
+    "is gone from index 2, which it got from node1 in term 1",
+  );
   cluster.session.seek(before);
   assert.deepEqual(doomed(), []);
 });
@@ -117,6 +120,7 @@ test("an entry that its client has resent is not called lost", () => {
   cluster.act({ kind: "healAll" });
   cluster.run(5000);
   assert.equal(notesOf(cluster)[1], "x=1 (term 2) is committed on the second try.");
+  assert.match(pictureOf(cluster).entryTally?.last?.origin ?? "", /^is committed at index 3, /);
   assert.equal(
     rowsOf(cluster).at(-2),
     "(x=1 (term 1)) is replaced; a newer leader has another copy",
@@ -132,7 +136,7 @@ test("of two copies of a command, the headline follows the one that the leader h
     cluster.act({ kind: "submit", node, command: '{"x": 1}', session });
     cluster.run(500);
   }
-  assert.match(pictureOf(cluster).entryTally?.last?.text ?? "", /^x=1 \(term 2\) is committed/);
+  assert.equal(pictureOf(cluster).entryTally?.last?.text, "x=1 is committed at index 3.");
 });
 
 test("elections without a majority are one row, and a catch-up has its own row", () => {
@@ -688,4 +692,12 @@ test("only a message that would have arrived is said to be dropped", () => {
     "The messages on cut links are lost",
     "AppendEntries from node1 to node3 is dropped",
   ]);
+});
+
+test("the headline names the index of a repeated command once", () => {
+  const cluster = elected();
+  submit(cluster, "n1", 1);
+  submit(cluster, "n1", 1);
+  assert.equal(notesOf(cluster)[0], "x=1 is committed at index 3.");
+  assert.equal(rowsOf(cluster).at(-1), "[x=1 (term 1, index 3)] is committed");
 });

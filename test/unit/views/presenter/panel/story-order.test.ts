@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
+import { pictureOf, rowsOf } from "../../../../support/sample-stories.ts";
 
 /** Quick submits, with crashes and partitions between them, so that one commit often takes several entries along. */
 function randomRun(seed: number): SampleCluster {
@@ -41,4 +42,55 @@ test("the story lists commits by index, live and in the past", () => {
     }
   }
   assert(together > 0, "no commit took several entries along");
+});
+
+test("elections without a majority keep their reason, and stand before the restart that ends them", () => {
+  let lateVotes = 0;
+  for (let seed = 0; seed < caseCount(120); seed++) {
+    const cluster = new SampleCluster(5, seed);
+    cluster.elect();
+    const down = [cluster.leader ?? assert.fail(), cluster.follower(0), cluster.follower(1)];
+    for (const node of down) cluster.act({ kind: "crash", node });
+    cluster.run(20_000);
+    cluster.act({ kind: "restart", node: down[0] ?? assert.fail() });
+    cluster.elect();
+    const rows = rowsOf(cluster);
+    const restart = rows.findIndex((row) => row.includes("restarts"));
+    const isRight = /^\d+ elections fail: no majority is up$/.test(rows[restart - 1] ?? "");
+    assert(isRight, `seed ${seed}:\n${rows.join("\n")}`);
+    const { list } = cluster.history.episodesAt(cluster.history.count);
+    const at = list.findIndex(({ kind }) => kind === "restart");
+    if (list[at - 1]?.kind === "elections" && list[at - 2]?.kind === "elections") lateVotes++;
+  }
+  assert(lateVotes > 0, "no election that began before the restart failed after it");
+});
+
+test("a step with only routine events is told by the last of them, and not by the resume that began it", () => {
+  const cluster = new SampleCluster(2, 1);
+  const { session, history } = cluster;
+  cluster.elect();
+  cluster.submit(1, 1);
+  cluster.run(1000, () => [...history.view.nodes.values()].every(({ log }) => log.length === 2));
+  cluster.act({ kind: "pause" });
+  cluster.act({ kind: "resume" });
+  cluster.run(1000);
+  const resumed = history.events(0, history.count).find(({ kind }) => kind === "resumed");
+  session.seek(resumed?.seq ?? assert.fail());
+  session.stepWhole(1);
+  assert.match(pictureOf(cluster).event?.text ?? "", /AppendEntriesReply: match 2$/);
+});
+
+test("a step is told by its news, and a single event as it is", () => {
+  const cluster = new SampleCluster(9, 1);
+  cluster.elect();
+  const { session, history } = cluster;
+  const start = history.count;
+  cluster.submit(1, 4000);
+  session.seek(start);
+  session.stepWhole(1);
+  session.stepWhole(1);
+  assert.match(pictureOf(cluster).event?.text ?? "", /^node\d appends x=0 at index 2$/);
+  session.step(-1);
+  session.step(1);
+  assert.match(pictureOf(cluster).event?.text ?? "", /AppendEntries/);
 });

@@ -1,6 +1,6 @@
-import { readdir, readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Workbench } from "../test/support/workbench.ts";
+import { descendantTimes } from "./process-times.ts";
 
 /** Parts of one CPU core, in percent. The names of the levels are those of `IdleTracker`. */
 export type WindowIdleCpuFigures = Readonly<
@@ -17,8 +17,6 @@ const settleMillis = 15_000;
  * without a graphics card. This needs Linux, and the built extension.
  */
 export async function measureWindowIdleCpu(): Promise<WindowIdleCpuFigures> {
-  if (process.platform !== "linux")
-    throw new Error("Only Linux tells the time of other processes.");
   const workbench = await Workbench.open({ version: "newest" });
   try {
     const empty = await shareAfter(settleMillis);
@@ -43,22 +41,6 @@ async function shareAfter(millis: number): Promise<number> {
   return (100 * ((await usedMillis()) - before)) / (performance.now() - start);
 }
 
-/** The CPU time of all processes that this process has started, and of their children. */
 async function usedMillis(): Promise<number> {
-  const ids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
-  const all = await Promise.all(ids.map(readProcess));
-  const below = (id: string): number =>
-    all
-      .filter(({ parent }) => parent === id)
-      .reduce((sum, child) => sum + child.millis + below(child.id), 0);
-  return below(String(process.pid));
-}
-
-async function readProcess(id: string) {
-  // The process may have ended meanwhile.
-  const text = await readFile(`/proc/${id}/stat`, "utf8").catch(() => "");
-  const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
-  // The four times of the process and of its ended children, in hundredths of a second.
-  const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
-  return { id, parent: fields[1], millis: ticks * 10 };
+  return (await descendantTimes()).reduce((sum, { millis }) => sum + millis, 0);
 }

@@ -37,9 +37,13 @@ export const namedPrograms = {
       "the time until a new line has its tick, beside plain text",
       [],
     ),
-    submits: program(
-      "bench/submits.ts",
-      "how long the panel and the logs lag behind quick submits",
+    "submit:cost": program(
+      "bench/submit-cost.ts",
+      "the CPU time of a start, a submit and a crash, by process",
+    ),
+    "submit:lag": program(
+      "bench/submit-lag.ts",
+      "how long the panel and the logs lag behind a commit",
     ),
     "logs:large": program("bench/large-logs.ts", "large logs, beside lnav", ["--command"]),
     recording: program("bench/recording-cost.ts", "what recording a Go test costs", ["--command"]),

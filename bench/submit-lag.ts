@@ -1,69 +1,54 @@
 /**
- * `npm run bench -- submits [CHECKOUT]`: measures in a real VS Code with default settings how long the screen lags
- * behind a commit. The time runs from the first `.state_machine` that holds the value, until the panel and the three
- * logs show the entry as committed. It is measured after single submits, and after the last of 40 quick ones.
+ * `npm run bench -- submit:lag [CHECKOUT] [--no-list] [--still] [--isolated] [--burst]`: measures in a new user's window
+ * how long the screen lags behind a commit. The time runs from the first `.state_machine` that holds the value, until
+ * the panel shows the entry as committed, until the three logs have its text, and until they have its tick.
+ *
+ * The figures are medians of 15 submits, in milliseconds. `--no-list` closes the side bar, `--still` reduces motion,
+ * and `--isolated` runs webviews in a process of their own, as on a desktop. `--burst` measures the last of 40 quick
+ * submits, five times; that keeps the window's renderer fully busy, so its time varies.
  *
  * It installs raft-lab.vsix, so run `npm run package` first. CHECKOUT is another packed checkout to measure instead.
- * Exits with code 1 if the median after 40 submits is more than twice the median after one.
- *
- * The medians are of 15 single submits and of 5 bursts, in a new user's window. A burst keeps the window's renderer
- * fully busy, so its time varies. Use an idle machine.
+ * Use an idle machine.
  */
 import { readdir, readFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { untilDecorated } from "../test/support/editor-decorations.ts";
-import { Workbench } from "../test/support/workbench.ts";
+import { parseArgs } from "node:util";
+import type { Workbench } from "../test/support/workbench.ts";
 import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
+import { closeSideBar, inStudentWindow, openThreeLogs } from "./student-window.ts";
 
-const rounds = 5;
-const singlesPerRound = 3;
-const burstLength = 40;
-const goal = 2;
 /** The window must be at rest before a measurement. */
 const pauseMillis = 3_000;
 const timeoutMillis = 60_000;
 
-const checkout = process.argv[2];
-const workbench = await Workbench.open({
-  version: "newest",
-  isNewUser: true,
-  settings: { "security.workspace.trust.enabled": false },
-  width: 1366,
-  height: 768,
-  ...(checkout !== undefined && { vsix: resolve(checkout, "raft-lab.vsix") }),
+const flag = { type: "boolean" } as const;
+const { values: flags, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { "no-list": flag, still: flag, isolated: flag, burst: flag },
 });
-const folder = join(workbench.workspace, "raft-lab");
+const [rounds, submitsPerRound] = flags.burst ? [5, 40] : [15, 1];
 let lastValue = 1000;
-try {
+await inStudentWindow({ ...flags, checkout: positionals[0] }, async (workbench) => {
   await workbench.startCluster(3);
-  await workbench.palette("Raft Lab: Open Replicated Log");
-  await untilDecorated(workbench.page, /✓ committed$/, 3);
+  await openThreeLogs(workbench);
+  if (flags["no-list"]) await closeSideBar(workbench);
   // The first submit also waits for VS Code to begin watching the folder.
-  await lagAfter(1);
-  const [singles, bursts]: [number[], number[]] = [[], []];
-  for (let round = 0; round < rounds; round++) {
-    for (let each = 0; each < singlesPerRound; each++) singles.push(await lagAfter(1));
-    bursts.push(await lagAfter(burstLength));
-  }
-  const ratio = Number((median(bursts) / median(singles)).toFixed(2));
-  console.log(`milliseconds after one submit: ${singles.join(" ")}`);
-  console.log(`milliseconds after ${burstLength}: ${bursts.join(" ")}`);
-  console.log(figuresLine({ single: median(singles), burst: median(bursts), ratio }));
-  if (ratio > goal) {
-    console.log(`DOES NOT HOLD: ratio, goal ${goal}`);
-    process.exitCode = 1;
-  }
-} catch (error) {
-  await workbench.picture("submits-failed");
-  throw error;
-} finally {
-  await workbench.close();
-}
+  await lagsAfter(workbench, 1);
+  const lags: (readonly number[])[] = [];
+  for (let round = 0; round < rounds; round++)
+    lags.push(await lagsAfter(workbench, submitsPerRound));
+  const columns = ["panel", "text", "ticks"].map((name, at) => {
+    const column = lags.map((row) => row[at] ?? 0);
+    console.log(`${name}: ${column.join(" ")}`);
+    return [name, median(column)];
+  });
+  console.log(figuresLine(Object.fromEntries(columns)));
+});
 
 /** Submits `count` entries as fast as the panel takes them, and returns how long the screen lags behind the last. */
-async function lagAfter(count: number): Promise<number> {
+async function lagsAfter(workbench: Workbench, count: number): Promise<readonly number[]> {
   await sleep(pauseMillis);
   const panel = await workbench.panel();
   const box = panel.locator(".toolbar input");
@@ -71,7 +56,8 @@ async function lagAfter(count: number): Promise<number> {
   const wanted = { value, timeoutMillis };
   const shown = Promise.all([
     panel.evaluate(timeInPanel, wanted),
-    workbench.page.evaluate(timeInLogs, wanted),
+    workbench.page.evaluate(timeInLogs, { ...wanted, needsTick: false }),
+    workbench.page.evaluate(timeInLogs, { ...wanted, needsTick: true }),
   ]);
   const submitAll = async () => {
     for (let each = 0; each < count; each++) {
@@ -79,11 +65,12 @@ async function lagAfter(count: number): Promise<number> {
       await box.press("Enter");
     }
   };
-  const [times, committedAt] = await Promise.all([shown, timeOfCommit(value), submitAll()]);
-  return Math.max(...times) - committedAt;
+  const folder = join(workbench.workspace, "raft-lab");
+  const [times, committedAt] = await Promise.all([shown, timeOfCommit(folder, value), submitAll()]);
+  return times.map((time) => time - committedAt);
 }
 
-async function timeOfCommit(value: string): Promise<number> {
+async function timeOfCommit(folder: string, value: string): Promise<number> {
   for (const end = Date.now() + timeoutMillis; Date.now() < end; await sleep(10)) {
     const names = (await readdir(folder)).filter((name) => name.endsWith(".state_machine"));
     const texts = await Promise.all(names.map((name) => readFile(join(folder, name), "utf8")));
@@ -110,8 +97,12 @@ function timeInPanel({ value, timeoutMillis: timeout }: Wanted): Promise<number>
   });
 }
 
-/** Runs in the window. Resolves when three logs have the value in sight, in an entry with a tick. */
-function timeInLogs({ value, timeoutMillis: timeout }: Wanted): Promise<number> {
+/** Runs in the window. Resolves when three logs have the value in sight, and with `needsTick` its tick, too. */
+function timeInLogs({
+  value,
+  timeoutMillis: timeout,
+  needsTick,
+}: Wanted & { readonly needsTick: boolean }): Promise<number> {
   const isTicked = (line: Element) =>
     [...line.querySelectorAll("span")].some(
       (span) => getComputedStyle(span, "::before").content === '"✓"',
@@ -132,7 +123,7 @@ function timeInLogs({ value, timeoutMillis: timeout }: Wanted): Promise<number> 
     const timer = setInterval(() => {
       const editors = [...document.querySelectorAll('.monaco-editor[data-uri$=".log"]')];
       const withValue = editors.filter(({ textContent }) => textContent.includes(value));
-      if (withValue.length < 3 || !withValue.every(showsValue)) return;
+      if (withValue.length < 3 || (needsTick && !withValue.every(showsValue))) return;
       clearInterval(timer);
       done(Date.now());
     }, 20);

@@ -11,8 +11,6 @@ export interface ProblemListener {
   checked(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
   /** All files were checked. A change in one file can also change the highlighting in the others. */
   checkedAll(): void;
-  /** Files were read. Their highlights are known, but their problems may still be held back. */
-  highlightsChanged(): void;
 }
 
 /** Reports the problems and notices of a folder, file by file. */
@@ -56,7 +54,6 @@ export class ProblemReporter {
     }
     this.#publishedFiles = publishedFiles;
     this.#listener.checkedAll();
-    this.#listener.highlightsChanged();
     this.#closedLogs?.compareWith(open?.file ?? (isChecked ? "" : null));
   }
 }

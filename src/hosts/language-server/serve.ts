@@ -9,6 +9,7 @@ import {
   TextDocuments,
   TextDocumentSyncKind,
   type CancellationToken,
+  type CodeLens,
   type Connection,
   type InitializeParams,
   type InitializeResult,
@@ -50,6 +51,7 @@ import { DiagnosticsPublisher } from "./diagnostics-publisher.ts";
 import { codeActionsOf } from "./code-actions.ts";
 import { hasChangedBelowEdits } from "./open-document.ts";
 import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
+import { ServedLenses } from "./served-lenses.ts";
 import {
   SemanticTokenEncoder,
   semanticTokensLegend,
@@ -70,6 +72,13 @@ interface EditorCapabilities {
   readonly roots: readonly string[];
 }
 
+/** What the editor has asked for, and so may have to ask for again after a check. */
+interface Served {
+  readonly lenses: ServedLenses;
+  /** The documents with semantic tokens. By default, logs of entries have none. */
+  readonly tokens: Set<string>;
+}
+
 /** Responds to an editor's requests about the files of labs. The caller must start the connection. */
 export function serve(
   connection: Connection,
@@ -84,15 +93,26 @@ export function serve(
     roots: [],
   };
   const documents = new TextDocuments(TextDocument);
-  const editor = connectEditor(connection, documents, () => abilities);
+  const served: Served = {
+    lenses: new ServedLenses((uri) => lensesOf(uri, labs, documents)),
+    tokens: new Set(),
+  };
+  const editor = connectEditor(connection, documents, () => abilities, served);
   const labs = new LabRegistry(editor, timing);
+  documents.onDidClose(({ document: { uri } }) => {
+    served.lenses.forget(uri);
+    served.tokens.delete(uri);
+  });
   connection.onInitialize((parameters) => {
     abilities = editorCapabilitiesOf(parameters);
     return initializeResult;
   });
   connection.onShutdown(() => labs.close());
   followDocuments(connection, documents, labs, editor);
-  registerRequestHandlers({ connection, labs, documents, abilities: () => abilities }, features);
+  registerRequestHandlers(
+    { connection, labs, documents, served, abilities: () => abilities },
+    features,
+  );
 }
 
 function followDocuments(
@@ -154,11 +174,12 @@ interface Server {
   readonly connection: Connection;
   readonly labs: LabRegistry;
   readonly documents: TextDocuments<TextDocument>;
+  readonly served: Served;
   readonly abilities: () => EditorCapabilities;
 }
 
 function registerRequestHandlers(
-  { connection, labs, documents, abilities }: Server,
+  { connection, labs, documents, served, abilities }: Server,
   features: ServerFeatures,
 ): void {
   /**
@@ -215,22 +236,7 @@ function registerRequestHandlers(
       asked.intervals,
     );
   });
-  connection.onCodeLens(async ({ textDocument: { uri } }) => {
-    const found = labs.find(uri);
-    if (found === undefined) return null;
-    const { lab, file } = found;
-    await lab.ready();
-    const hasFooter = fileKindByLanguage[documents.get(uri)?.languageId ?? ""] !== undefined;
-    const captions = captionsOf(file, lab.folder.analysis(), hasFooter);
-    // A status is that of the file on disk, and would be read as that of the edited text.
-    const isEdited = hasChangedBelowEdits(lab.freshnessOf(file));
-    const shown = isEdited ? captions.filter(({ isStatus }) => isStatus !== true) : captions;
-    const lenses = shown.map((caption) => toCodeLens(caption, found));
-    const nearby = isLoneLog(file, lab.folder.analysis()) ? await labs.logsNearby(uri) : undefined;
-    if (nearby === undefined) return lenses;
-    const above = { ...found, folder: nearby.folder };
-    return [...lenses, ...captionsOfLogsNearby(nearby.logs).map((each) => toCodeLens(each, above))];
-  });
+  connection.onCodeLens(({ textDocument: { uri } }) => served.lenses.serve(uri));
   connection.languages.inlayHint.on(({ textDocument: { uri }, range }) => {
     const document = documents.get(uri);
     if (document === undefined || fileKindByLanguage[document.languageId] !== "log") return null;
@@ -267,11 +273,13 @@ function registerRequestHandlers(
   );
   const { semanticTokens } = connection.languages;
   semanticTokens.on(async ({ textDocument: { uri } }, token) => {
+    served.tokens.add(uri);
     const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, token, documents);
     return (await withDocument(uri, token, respond)) ?? { data: [] };
   });
   semanticTokens.onRange(async ({ textDocument: { uri }, range }, token) => {
+    served.tokens.add(uri);
     const lines = { from: range.start.line, to: range.end.line + 1 };
     const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, lines, token, documents);
@@ -283,6 +291,27 @@ function registerRequestHandlers(
       ? new ResponseError(LSPErrorCodes.RequestFailed, "no folder was named")
       : labs.check(folder);
   });
+}
+
+async function lensesOf(
+  uri: string,
+  labs: LabRegistry,
+  documents: TextDocuments<TextDocument>,
+): Promise<CodeLens[] | null> {
+  const found = labs.find(uri);
+  if (found === undefined) return null;
+  const { lab, file } = found;
+  await lab.ready();
+  const hasFooter = fileKindByLanguage[documents.get(uri)?.languageId ?? ""] !== undefined;
+  const captions = captionsOf(file, lab.folder.analysis(), hasFooter);
+  // A status is that of the file on disk, and would be read as that of the edited text.
+  const isEdited = hasChangedBelowEdits(lab.freshnessOf(file));
+  const shown = isEdited ? captions.filter(({ isStatus }) => isStatus !== true) : captions;
+  const lenses = shown.map((caption) => toCodeLens(caption, found));
+  const nearby = isLoneLog(file, lab.folder.analysis()) ? await labs.logsNearby(uri) : undefined;
+  if (nearby === undefined) return lenses;
+  const above = { ...found, folder: nearby.folder };
+  return [...lenses, ...captionsOfLogsNearby(nearby.logs).map((each) => toCodeLens(each, above))];
 }
 
 function wholeLine(line: number): Range {
@@ -333,6 +362,7 @@ function connectEditor(
   connection: Connection,
   documents: TextDocuments<TextDocument>,
   abilities: () => EditorCapabilities,
+  served: Served,
 ): ConnectedEditor {
   const publisher = new DiagnosticsPublisher((uri, diagnostics) => {
     void connection.sendDiagnostics({ uri, diagnostics }).catch(ignoreSendError);
@@ -362,10 +392,15 @@ function connectEditor(
       void connection.sendNotification(highlightsChangedNotification).catch(ignoreSendError),
     checkedAll() {
       const { refreshesTokens, refreshesLenses } = abilities();
-      if (refreshesTokens)
+      if (refreshesTokens && served.tokens.size > 0)
         void connection.languages.semanticTokens.refresh().catch(ignoreSendError);
-      if (refreshesLenses)
-        void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreSendError);
+      if (!refreshesLenses) return;
+      served.lenses
+        .takeChange()
+        .then((hasChanged) =>
+          hasChanged ? connection.sendRequest(CodeLensRefreshRequest.type) : undefined,
+        )
+        .catch(ignoreSendError);
     },
     reload(uri) {
       const version = documents.get(uri)?.version;

@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import {
   condenseInSteps,
   walStemsOf,
+  type FolderAnalysis,
   type GivenKind,
   type LabFolder,
   type ProblemsByFile,
@@ -27,6 +28,8 @@ import { withShortTexts } from "./shown-problems.ts";
 export type LinesFileFinder = (path: string) => Promise<FoundLinesFile | null>;
 
 export interface LabListener extends ProblemListener {
+  /** Files were read. Their highlights are known, but their problems may still be held back. */
+  highlightsChanged(): void;
   /** The folder's `raft-lines.json` was read. */
   learned(lines: FoundLinesFile): void;
   /** An open document without unsaved edits lags behind its file, and the editor has missed the change. */
@@ -73,6 +76,9 @@ export class WatchedLab {
   readonly #reporter: ProblemReporter;
   /** Null for unsaved documents. */
   readonly #wals: FolderWals | null;
+  #stemsWithWals = "";
+  /** What the highlights depended on when the listener was last told of them. */
+  #highlighted: { readonly analysis: FolderAnalysis; readonly freshness: string } | undefined;
   readonly #quiet: QuietFiles | null;
   readonly #debouncer: ProblemDebouncer;
   /** True once the editor or the system has reported a change in this folder. */
@@ -135,6 +141,7 @@ export class WatchedLab {
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
   open(file: string, text: string, kind: GivenKind | undefined, isDirty: boolean): void {
     this.#reader.open(file, text, kind, isDirty);
+    this.#highlighted = undefined;
     this.#refreshTask.schedule(0);
   }
 
@@ -319,10 +326,12 @@ export class WatchedLab {
         await this.#reader.read(file);
         if (slicer.isOver) await slicer.rest();
       }
+      const stems = walStemsOf([...this.#reader.closedFiles, ...this.#reader.documents.keys()]);
+      // The scan covers the wals, too. One write is reported several times, so most reads find no change.
+      if (changed.size === 0 && [...stems].join() === this.#stemsWithWals) return;
       // A node writes its wal first. So a wal that is read last is never older than the other files.
-      const wals = await this.#wals?.read(
-        walStemsOf([...this.#reader.closedFiles, ...this.#reader.documents.keys()]),
-      );
+      const wals = await this.#wals?.read(stems);
+      this.#stemsWithWals = [...(wals?.keys() ?? [])].join();
       if (wals !== undefined && this.folder.setWals(wals)) this.#checker.noteChange();
     });
     this.#reading = reading.catch(() => {});
@@ -335,10 +344,18 @@ export class WatchedLab {
     this.#hasFileEvents = true;
     try {
       await this.readNow();
-      if (!this.#isClosed) this.#listener.highlightsChanged();
+      if (!this.#isClosed) this.#announceHighlights(this.folder.analysis());
     } catch (error) {
       this.#listener.failed(error);
     }
+  }
+
+  #announceHighlights(analysis: FolderAnalysis): void {
+    const freshness = Array.from(this.#reader.documents.values(), (each) => each.freshness).join();
+    if (this.#highlighted?.analysis === analysis && this.#highlighted.freshness === freshness)
+      return;
+    this.#highlighted = { analysis, freshness };
+    this.#listener.highlightsChanged();
   }
 
   async #refresh(): Promise<void> {
@@ -415,6 +432,7 @@ export class WatchedLab {
     const isStable = !this.#reader.takeRecentChange() && isSettled;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#reporter.publish(withShortTexts(shown, analysis), analysis, this.#isChecked);
+    this.#announceHighlights(analysis);
     if (isHolding) this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 }

@@ -49,6 +49,8 @@ export class TestEditor {
   readonly watched: string[] = [];
   /** The documents that the server has asked to load again. */
   readonly reloads: string[] = [];
+  /** What the server has told the editor to ask for again. */
+  readonly refreshes: string[] = [];
   readonly #versions = new Map<string, number>();
 
   private constructor(connection: ProtocolConnection) {
@@ -66,7 +68,11 @@ export class TestEditor {
       this.watched.push(JSON.stringify(asked));
     });
     connection.onRequest("client/unregisterCapability", () => {});
-    connection.onRequest("workspace/semanticTokens/refresh", () => {});
+    for (const what of ["semanticTokens", "codeLens"])
+      connection.onRequest(`workspace/${what}/refresh`, () => void this.refreshes.push(what));
+    connection.onNotification("raftLab/highlightsChanged", () => {
+      this.refreshes.push("highlights");
+    });
   }
 
   static async open(
@@ -99,6 +105,7 @@ export class TestEditor {
         workspace: {
           didChangeWatchedFiles: { dynamicRegistration: true, relativePatternSupport: true },
           semanticTokens: { refreshSupport: true },
+          codeLens: { refreshSupport: true },
         },
       },
     });

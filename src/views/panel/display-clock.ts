@@ -7,7 +7,7 @@ import type { ClockPicture } from "./protocol/protocol.ts";
 export const renderDelayMillis = 60;
 
 /**
- * While a cluster rests, the host sends each message at once, but the time alone only every 250 ms. So the
+ * Between two events, the host sends each message at once, but the time alone only every 250 ms. So the
  * clock may then run this far ahead of the last update, in real time.
  */
 export const maxAheadMillis = 400;
@@ -19,7 +19,7 @@ const easing = 0.2;
  * The cluster's time between two updates from the host.
  *
  * Up to thirty times a second, the host sends the time up to which it knows all events. Between two
- * updates, the clock goes on at the same speed. Unless the cluster rests, it does not go beyond the time that
+ * updates, the clock goes on at the same speed. Right after an event, it does not go beyond the time that
  * the host sent, because a node may have crashed there. While it runs, it goes back only if the user travels back.
  */
 export class DisplayClock {
@@ -55,12 +55,12 @@ export class DisplayClock {
   }
 
   /** The cluster's time to draw at real time `now`. */
-  at(now: number, isAtRest = false): number {
+  at(now: number, mayRunAhead = false): number {
     const received = this.#received;
     if (received === null) return 0;
     const isEven = received.runs && received.isStepped !== true;
     const time = isEven ? this.#offset + (now - renderDelayMillis) * received.speed : received.time;
-    const limit = received.time + (isAtRest ? maxAheadMillis * received.speed : 0);
+    const limit = received.time + (mayRunAhead ? maxAheadMillis * received.speed : 0);
     this.#drawn = Math.max(this.#drawn, Math.min(time, limit));
     return this.#drawn;
   }

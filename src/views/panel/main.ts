@@ -225,7 +225,10 @@ class Page {
     const isReduced = runs && isMotionReduced();
     const now = performance.now();
     const isAtRest = this.#idleTracker.isAtRest(now);
-    const time = this.#clock.at(isReduced ? now - (now % hopMillis) : now, isAtRest);
+    const time = this.#clock.at(
+      isReduced ? now - (now % hopMillis) : now,
+      this.#idleTracker.isBetweenEvents(now),
+    );
     const pause = this.#isUnattended ? pauseMillis.unattended : pauseMillis.atRest;
     this.#frames.minPauseMillis = isAtRest ? pause : 0;
     this.#drawParts(now, time, isAtRest);

@@ -4,7 +4,7 @@ import { UpdatePump, type UpdatePumpOptions } from "../update-pump.ts";
 /** Thirty updates a second at most. */
 const defaultIntervalMillis = 33;
 /** If no update has had an event for `quietAfterMillis`, only heartbeats move, and twenty are enough. */
-const [quietIntervalMillis, quietAfterMillis] = [50, 3000];
+const [quietIntervalMillis, quietAfterMillis] = [50, 300];
 /** Between two heartbeats, the page moves its clock on by itself. Each update costs VS Code more than a frame. */
 const clockOnlyMillis = 250;
 /** An unattended page gets ten. With fewer, the eye could no longer follow a heartbeat. */

@@ -11,8 +11,9 @@ function watched() {
   const attention = new IdleTracker();
   let model = loadingPanelModel;
   const pass = (millis: number) => {
-    for (let passed = 0; passed < millis; passed += 500) {
-      cluster.run(500);
+    const step = Math.min(millis, 500);
+    for (let passed = 0; passed < millis; passed += step) {
+      cluster.run(step);
       const update = cluster.session.nextUpdate();
       if (update !== undefined) model = applyPanelUpdate(model, update);
       attention.take(model.picture, cluster.simulator.now);
@@ -24,16 +25,33 @@ function watched() {
   return { cluster, attention, pass };
 }
 
-test("with only heartbeats, a page is calm after seconds and unattended after a minute", () => {
-  const levels = [2000, 3000, 50_000, 10_000].map(watched().pass);
-  assert.deepEqual(levels, ["lively", "calm", "calm", "unattended"]);
+test("with only heartbeats, a page is calm, and unattended after a minute", () => {
+  const levels = [5000, 50_000, 10_000].map(watched().pass);
+  assert.deepEqual(levels, ["calm", "calm", "unattended"]);
 });
 
-test("a command makes an unattended page lively", () => {
+test("a command makes an unattended page lively, but only while its entry is under way", () => {
   const { cluster, pass } = watched();
   assert.equal(pass(65_000), "unattended");
   cluster.submit(1, 0);
+  assert.deepEqual([pass(20), pass(1500)], ["lively", "calm"]);
+});
+
+test("after the crash of the leader, a page is lively for the election timers", () => {
+  const { cluster, pass } = watched();
+  pass(5000);
+  cluster.act({ kind: "crash", node: cluster.leader ?? assert.fail() });
   assert.equal(pass(500), "lively");
+});
+
+test("the page's clock waits for the host only right after an event", () => {
+  const { cluster, attention, pass } = watched();
+  pass(20);
+  const { now } = cluster.simulator;
+  assert.deepEqual(
+    [249, 250].map((millis) => attention.isBetweenEvents(now + millis)),
+    [false, true],
+  );
 });
 
 test("an input makes an unattended page calm", () => {
@@ -63,6 +81,6 @@ test("a cluster that sends only heartbeats is at rest, even while the user point
   attention.wake(cluster.simulator.now);
   assert(attention.isAtRest(cluster.simulator.now));
   cluster.submit(1, 0);
-  pass(500);
+  pass(20);
   assert(!attention.isAtRest(cluster.simulator.now));
 });

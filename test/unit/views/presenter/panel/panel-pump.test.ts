@@ -107,7 +107,7 @@ test("a cluster with only heartbeats gets twenty updates a second, and thirty af
     return state.posted.splice(0).length;
   };
   state.isLive = true;
-  await updatesIn(3100);
+  await updatesIn(400);
   assert.equal(await updatesIn(1000), 20);
   state.hasEvents = true;
   assert((await updatesIn(1000)) >= 28);
@@ -168,15 +168,15 @@ test("a past that is played is sent on and on, by the time that passed", async (
   assert.equal(state.ticks.length, length);
 });
 
-test("while a live cluster runs, the time is sent though nothing happens", async (t) => {
+test("right after an event, the time of a live cluster is sent though nothing happens", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.isLive = true;
   pump.requestUpdate();
-  for (let at = 0; at < 1000; at++) {
+  for (let at = 0; at < 300; at++) {
     state.pending = 1;
     await pass(1);
   }
-  assert(state.posted.length >= 28 && state.posted.length <= 31, `${state.posted.length}`);
+  assert(state.posted.length >= 9 && state.posted.length <= 10, `${state.posted.length}`);
   assert.deepEqual(state.ticks, []);
   state.isLive = false;
   await pass(100);
@@ -190,7 +190,7 @@ test("between the heartbeats of a cluster at rest, the time alone is sent four t
   const { state, pump, pass } = pumped(t);
   state.isLive = true;
   pump.requestUpdate();
-  await pass(3100);
+  await pass(400);
   for (let at = 0; at < 1000; at++) {
     state.pending = 1;
     await pass(1);

@@ -31,7 +31,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   let loaded: Promise<Features> | undefined;
   const features = (): Promise<Features> =>
     (loaded ??= import("./entries/vscode/features.ts").then(
-      ({ Features }) => new Features(activated),
+      ({ Features }) => Features.open(activated),
       (error: unknown) => {
         // The file could not be read. The next command tries again.
         loaded = undefined;

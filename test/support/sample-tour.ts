@@ -46,7 +46,7 @@ export async function sampleTour(
       return sessions.get(shown);
     },
   };
-  const end = { points: tourTakeaways(inEnglish), reached: () => {} };
+  const end = { points: tourTakeaways(inEnglish), onChapterEnd: () => {} };
   const tour: Tour = new Tour({ runs, panel, ...(of === "tour" && { end }) });
   return Array.from({ length: tour.count }, (_, at) => {
     const visit = () => {

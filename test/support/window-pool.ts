@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -26,6 +27,7 @@ export interface ServerOptions {
 export interface PooledServer extends RunningServer {
   /** Holds the settings, the logs and what extensions store. */
   readonly userData: string;
+  readonly startAgain: () => Promise<PooledServer>;
 }
 
 /**
@@ -72,6 +74,15 @@ export class WindowPool {
     return server;
   }
 
+  /** Ends a server, and starts it again with its data, as `npm start` does. It then has another port. */
+  async restartServer(old: PooledServer): Promise<PooledServer> {
+    const [key] = [...this.#servers].find(([, server]) => server === old) ?? assert.fail();
+    await old.stop();
+    const server = await old.startAgain();
+    this.#servers.set(key, server);
+    return server.port === old.port ? this.restartServer(server) : server;
+  }
+
   /** An empty tab, in which VS Code remembers nothing. The server's earlier tabs must be closed. */
   async cleanTab(server: PooledServer, size: ViewportSize): Promise<Page> {
     const page = await this.#browser.newPage();
@@ -98,7 +109,16 @@ export class WindowPool {
       vsix === undefined ? undefined : installExtension({ version, dataFolder, vsix }),
     ]);
     const development = vsix === undefined;
-    const server = await startServer({ version, dataFolder, node, development, isForTests: true });
-    return { ...server, userData: join(dataFolder, "data") };
+    const startAgain = async (): Promise<PooledServer> => {
+      const server = await startServer({
+        version,
+        dataFolder,
+        node,
+        development,
+        isForTests: true,
+      });
+      return { ...server, userData: join(dataFolder, "data"), startAgain };
+    };
+    return startAgain();
   }
 }

@@ -64,7 +64,7 @@ export class Workbench {
   readonly workspace: string;
   readonly #home: string;
   readonly #version: VersionName;
-  readonly #server: PooledServer;
+  #server: PooledServer;
   readonly #pool: WindowPool;
   readonly #ownsPool: boolean;
   readonly #isNewUser: boolean;
@@ -158,6 +158,15 @@ export class Workbench {
     (await old.context().newCDPSession(old)).send("Page.crash").catch(() => {});
     await crashed;
     await old.close();
+    this.#page = await this.#pool.cleanTab(this.#server, viewport);
+    await this.#go();
+  }
+
+  /** Closes the tab, restarts the server on another port, and opens the workspace there. */
+  async restartServer(): Promise<void> {
+    const viewport = this.page.viewportSize() ?? assert.fail("the tab has no size");
+    await this.page.close();
+    this.#server = await this.#pool.restartServer(this.#server);
     this.#page = await this.#pool.cleanTab(this.#server, viewport);
     await this.#go();
   }

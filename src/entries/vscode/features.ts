@@ -22,7 +22,8 @@ import type { CommandId } from "../../hosts/vscode/ui/command-table.ts";
 import type { CommandHandlers } from "../../hosts/vscode/window/command.ts";
 import type { ContextKeyUpdater } from "../../hosts/vscode/window/context-key-updater.ts";
 import { followEditedFiles } from "../../hosts/vscode/window/edited-files.ts";
-import { LastRunSaver } from "../../hosts/vscode/window/last-run.ts";
+import { fetchLastRun, LastRunSaver } from "../../hosts/vscode/window/last-run.ts";
+import { progressSaved, restoreProgress } from "../../hosts/vscode/window/node/progress-files.ts";
 import { logEventsToOutput } from "../../hosts/vscode/window/output.ts";
 import { ClusterPanel } from "../../hosts/vscode/window/panel.ts";
 import type { WindowContext } from "../../hosts/vscode/window/window-context.ts";
@@ -45,7 +46,14 @@ export class Features {
   readonly #context: WindowContext;
   readonly #commands: CommandHandlers;
 
-  constructor(activated: Activated) {
+  static async open(activated: Activated): Promise<Features> {
+    await restoreProgress(activated.extension, (text) => activated.channel.warn(text));
+    await fetchLastRun(activated);
+    activated.inWorkspace.refresh();
+    return new Features(activated);
+  }
+
+  private constructor(activated: Activated) {
     const { extension, lab, channel, nodes, contexts, inWorkspace, language, detection } =
       activated;
     const host = vscodeHost(extension, channel);
@@ -95,5 +103,6 @@ export class Features {
     const features = Object.values<WindowFeature>(this.list);
     await Promise.all([clusterClosed, ...features.map(async (feature) => await feature.close?.())]);
     await this.#context.lastRun.close();
+    await progressSaved(this.#context.extension);
   }
 }

@@ -44,15 +44,15 @@ export function createChecklist(
   const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
   const scripts = isOwnProgram ? now.scripts : undefined;
   const windowState = { ...now, isOwnProgram, scripts };
-  const listed = labStepsOf(task, needsStepForRules(progress)).map((id) => {
-    return { id, title: labStepTitle(id, task, t, isOwnProgram) };
-  });
+  const titleOf = (id: LabStepId) => labStepTitle(id, task, t, isOwnProgram);
+  const listed = labStepsOf(task, needsStepForRules(progress)).flatMap((id) =>
+    id === "report" ? [] : { id, title: titleOf(id), ...statusOf(id, progress, windowState, t) },
+  );
   const handIn = handInStatus(progress, listed, t);
-  const steps = listed.map(({ id, title }) => ({
-    id,
-    title,
-    ...(id === "report" ? reportStatus(progress, handIn) : statusOf(id, progress, windowState, t)),
-  }));
+  const steps = [
+    ...listed,
+    { id: "report" as const, title: titleOf("report"), ...reportStatus(progress, handIn) },
+  ];
   // Python may need some seconds to start the scripts.
   const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
   const isUnderWay = hasBegun || areScriptsStarting || sumOf(progress.requirements, "points") > 0;
@@ -259,9 +259,10 @@ function statusOf(
   t: Translate,
 ): StepStatus {
   if (id === "tour") {
-    return windowState.isTourTaken
-      ? done
-      : { state: "open", text: "", action: { kind: "takeTour" } };
+    const { isTourTaken, tourChapters = [] } = windowState;
+    const count = tourChapters.filter(Boolean).length;
+    const text = count === 0 ? "" : statusTexts(t).tourChapters(count, tourChapters.length);
+    return isTourTaken ? done : { state: "open", text, action: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");

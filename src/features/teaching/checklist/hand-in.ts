@@ -1,7 +1,9 @@
 import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
 import type { RequirementId } from "../marking/index.ts";
 import { lacksCatchUp } from "./catch-up.ts";
+import { areLogsWorthSeeing } from "./files-step-status.ts";
 import { hasTeachersTask, sumOf, type LabProgress, type ReportProgress } from "./progress.ts";
+import type { StepStatus } from "./step-status.ts";
 import type { LabStepId } from "./steps.ts";
 
 /** Whether the lab's report can be handed in. The list and the bar above the report both show exactly this. */
@@ -16,9 +18,10 @@ export interface HandIn {
 interface ListedStep {
   readonly id: LabStepId;
   readonly title: string;
+  readonly state: StepStatus["state"];
 }
 
-/** `steps` are those of the list, in its order. */
+/** `steps` are those of the list before the report, in its order. */
 export function handInStatus(
   progress: LabProgress,
   steps: readonly ListedStep[],
@@ -32,11 +35,13 @@ export function handInStatus(
   // A broken rule that has no step of its own is shown at the step with the files.
   const isRulesListed = steps.some(({ id }) => id === "rules");
   const isOnlyRules = lacked.join() === "rules" && !isRulesListed;
-  const missing = steps.filter(({ id }) =>
-    isOnlyRules ? id === "agree" : lacked.some((each) => each === id),
+  const missing = steps.filter(
+    (step) =>
+      (isOnlyRules ? step.id === "agree" : lacked.some((id) => id === step.id)) ||
+      isStillToDo(step, progress, report),
   );
   const lacks = [
-    ...(lacked.length === 0 ? [] : missingStepTexts(progress, report, missing, t)),
+    ...(lacked.length + missing.length === 0 ? [] : missingStepTexts(progress, report, missing, t)),
     ...inputTexts(report, t),
   ];
   const pdf = report.hasOlderPdf ? [t("Your PDF is older than the report.")] : [];
@@ -53,6 +58,22 @@ export function handInStatus(
     "Your saved report is complete, but it is about an earlier cluster. You can still hand it in.",
   );
   return { kind: "earlier", text: [text, ...pdf].join(" ") };
+}
+
+/** Whether a step is missing although it may cost no points. The list counts it, so the report does, too. */
+function isStillToDo(
+  { id, state }: ListedStep,
+  progress: LabProgress,
+  { met, isOfEarlierCluster }: ReportProgress,
+): boolean {
+  if (id === "tour" || id === "report") return false;
+  const isOpen = state === "open" && !isOfEarlierCluster && progress.hasBegun;
+  if (id !== "agree") return isOpen && !met.includes(id);
+  const requirements = progress.requirements.map((each) => {
+    return { ...each, verdict: met.includes(each.id) ? "met" : "missed" } as const;
+  });
+  // No report shows whether the student has looked at the logs.
+  return !areLogsWorthSeeing({ requirements }) || (isOpen && areLogsWorthSeeing(progress));
 }
 
 /** Says that the report lacks work that the student has done. */

@@ -12,3 +12,4 @@ export type {
 } from "./progress.ts";
 export { labProgressOf, type LabWork } from "./lab-work.ts";
 export { isCheckBehind, needsRecheck } from "./progress.ts";
+export { isDoneOnPanel } from "./steps.ts";

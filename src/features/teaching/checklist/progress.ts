@@ -109,6 +109,8 @@ export type ProjectKind = "goLab" | "ownNodes";
 /** What the window knows, and the files do not. */
 export interface LabWindowState {
   readonly isTourTaken: boolean;
+  /** For each chapter of the tour, whether the student has finished it. Empty until they have finished one. */
+  readonly tourChapters?: readonly boolean[];
   /** True if the student does the lab with nodes of their own program. */
   readonly isOwnProgram?: boolean;
   /** Only if the student's own nodes are scripts of raftos. Nobody can submit an entry to those. */

@@ -42,6 +42,8 @@ export function statusTexts(t: Translate) {
     checking: () => t("Checking…"),
     otherSize: (size: number) =>
       t("The size of your cluster is {0}, but the question is about three nodes.", size),
+    tourChapters: (count: number, all: number) =>
+      t("You have finished {0} of {1} chapters.", count, all),
     tourOptional: () => t("Your lab is complete: the tour is optional."),
     mustCrash: (count: number) =>
       count <= 1

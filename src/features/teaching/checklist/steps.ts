@@ -23,6 +23,11 @@ export function labStepsOf({ requirements }: Task, isRuleBroken = false): readon
   return ["tour", ...ids.filter((id) => id !== "rules" || showsRules), "report"];
 }
 
+/** Whether the student watches the cluster's panel during this step. */
+export function isDoneOnPanel(id: LabStepId): boolean {
+  return ["leader", "crash", "majority", "partition", "entries"].includes(id);
+}
+
 /** With nodes of the student's own program, no step asks for a catch-up. */
 export function labStepTitle(
   id: LabStepId,

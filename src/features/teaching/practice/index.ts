@@ -1,4 +1,8 @@
-export { AnswerStorage, type FallbackStorageBackend } from "./answer-storage.ts";
+export {
+  AnswerStorage,
+  type AnswerStorageBackend,
+  type FallbackStorageBackend,
+} from "./answer-storage.ts";
 export type { CourseItem, CourseExercise } from "./course.ts";
 export { isLessonId, type LessonId } from "./lessons.ts";
 export { areFromDifferentStudents, mergeLoadedAnswers } from "./merge-loaded-answers.ts";

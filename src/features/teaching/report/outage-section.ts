@@ -1,11 +1,16 @@
 import { ballotsOf, findFirstOutage, type HistoryMoment } from "../../../run/history/index.ts";
 import { invariant, type NodeId } from "../../../raft/index.ts";
-import { leaderDownText } from "./node-down-texts.ts";
+import { leaderDownText, nodeDownText } from "./node-down-texts.ts";
 import { formatNodeList } from "./node-lists.ts";
 import { noTopic, type Topic } from "./outline.ts";
 import { formatTimeInRun, momentSortKey, type PartMoment } from "./run-parts.ts";
 import { clusterFigure, leaderLines, paragraph, type ReportContext } from "./run-sections.ts";
-import { areContiguousParts, type NodeDownEvent, type ReportDetails } from "./report-details.ts";
+import {
+  areContiguousParts,
+  findLeaderChangeToReport,
+  type NodeDownEvent,
+  type ReportDetails,
+} from "./report-details.ts";
 
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
 export function outageTopic(context: ReportContext): Topic {
@@ -68,7 +73,13 @@ export function outageTopic(context: ReportContext): Topic {
       recovery && { ...toPartMoment(recovery, details), node: recovery.leader },
     ),
   ];
-  const summary = t("While too few nodes are running, {0} cannot win an election.", nameOf(node));
+  const isUntold = crash !== undefined && crash !== findLeaderChangeToReport(details)?.downEvent;
+  const summary = [
+    ...(isUntold && crash.term !== undefined
+      ? [t("{0} as leader of term {1}.", nodeDownText(crash, format), crash.term)]
+      : []),
+    t("While too few nodes are running, {0} cannot win an election.", nameOf(node)),
+  ].join(" ");
   return { start, sections: [{ kind: "outage", heading, blocks }], summary };
 }
 

@@ -5,10 +5,10 @@ import type { CourseTree } from "./practice/course-tree.ts";
 import { Practice } from "./practice/practice.ts";
 import { ReportEditors } from "./report/report-editors.ts";
 import { teachingCommands } from "./teaching-commands.ts";
+import { rememberTourChapter } from "./tour-progress.ts";
 import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import { deferToTrustRequest } from "../../../hosts/vscode/ui/trust.ts";
 import type { CommandsOf } from "../../../hosts/vscode/window/command.ts";
-import { rememberTour } from "../../../hosts/vscode/window/tour-taken.ts";
 import type { WindowContext } from "../../../hosts/vscode/window/window-context.ts";
 import type { WindowFeature } from "../../../hosts/vscode/window/window-feature.ts";
 import type { WorkspaceContexts } from "../../../hosts/vscode/window/workspace-contexts.ts";
@@ -34,9 +34,9 @@ export class TeachingInWindow implements WindowFeature {
     this.reports = new ReportEditors(context, () => this.checklist);
     this.checklist = new ChecklistView(context, inWorkspace, walkthrough, this.reports);
     this.practice = new Practice(context, course, this.checklist);
-    const guide = new TourGuide(panel, () => {
-      rememberTour(extension);
-      this.checklist.refresh();
+    const guide = new TourGuide(panel, (chapter) => {
+      rememberTourChapter(extension, chapter);
+      this.checklist.noteTourChapter();
       this.practice.refresh();
     });
     this.commands = teachingCommands(guide, this.practice, this.reports);

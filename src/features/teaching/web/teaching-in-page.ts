@@ -7,7 +7,9 @@ import { WebCourse } from "./course.ts";
 
 export function teachingInPage(context: WebContext): PageCourse {
   const course = new WebCourse(context);
-  const guide = new TourGuide(context.panel, () => void course.guide.playedToEnd("tour"));
+  const guide = new TourGuide(context.panel, ({ at, count }) => {
+    if (at === count - 1) void course.guide.playedToEnd("tour");
+  });
   context.host.offer(withFallbackSimulation(tourCommands(guide)), context);
   return {
     guide,

@@ -1,5 +1,6 @@
-import type { Disposable, ExtensionContext, Memento } from "vscode";
+import { Uri, workspace, type Disposable, type ExtensionContext, type Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
+import { errorText } from "../../../platform/node/index.ts";
 import {
   readClusterId,
   type ClusterHistoryStorage,
@@ -8,14 +9,17 @@ import {
 import {
   autosaveClusterHistory,
   autosaveRun,
+  savedRunUris,
   type AutosaveContext,
   type AutosavedRun,
 } from "./autosave-run.ts";
+import { updateProgress } from "./node/progress-files.ts";
 
 const hasLastRunKey = "raftLab.hasLastRun";
 const isOwnProgramKey = "raftLab.isLastRunOfOwnProgram";
 const lastRunFolderKey = "raftLab.lastRunFolder";
 const lastRunClusterKey = "raftLab.lastRunCluster";
+const lastRunFileKey = "raftLab.lastRunFile";
 
 /** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its history. */
 export class LastRunSaver implements Disposable {
@@ -35,8 +39,9 @@ export class LastRunSaver implements Disposable {
       lastRunFolder(context.extension),
     );
     this.#clusterHistory = autosaveClusterHistory(running, context);
-    void mementoOf(context.extension).update(hasLastRunKey, true);
-    void mementoOf(context.extension).update(isOwnProgramKey, running.isOwnProgram);
+    void updateProgress(mementoOf(context.extension), hasLastRunKey, true);
+    void updateProgress(mementoOf(context.extension), isOwnProgramKey, running.isOwnProgram);
+    void rememberRunFile(context.extension);
     void rememberCluster(context.extension, running.files?.folder);
   }
 
@@ -91,6 +96,24 @@ export function hasLastRun(extension: ExtensionContext): boolean {
   return mementoOf(extension).get(hasLastRunKey) === true;
 }
 
+/** In a browser, VS Code gives a workspace another storage on each port. This brings the last run along. Never rejects. */
+export async function fetchLastRun({ extension, channel }: AutosaveContext): Promise<void> {
+  const saved = mementoOf(extension).get(lastRunFileKey);
+  const { last } = savedRunUris(extension);
+  if (!hasLastRun(extension) || saved === last.fsPath) return;
+  try {
+    if (typeof saved === "string")
+      await workspace.fs.copy(Uri.file(saved), last, { overwrite: true });
+  } catch (error) {
+    channel.warn(errorText(error));
+  }
+  await rememberRunFile(extension);
+}
+
+function rememberRunFile(extension: ExtensionContext): Promise<void> {
+  return updateProgress(mementoOf(extension), lastRunFileKey, savedRunUris(extension).last.fsPath);
+}
+
 /** True if the last run here was one of a student's own nodes. The files of our nodes say nothing about it. */
 export function isLastRunOfOwnProgram(extension: ExtensionContext): boolean {
   return mementoOf(extension).get(isOwnProgramKey) === true;
@@ -103,7 +126,7 @@ export function lastRunFolder(extension: ExtensionContext): string | undefined {
 }
 
 export function rememberRunFolder(extension: ExtensionContext, folder: string | undefined): void {
-  void mementoOf(extension).update(lastRunFolderKey, folder);
+  void updateProgress(mementoOf(extension), lastRunFolderKey, folder);
 }
 
 /** True if the folder holds a newer cluster than the last run. A start that was cancelled or has failed leaves it so. */
@@ -116,7 +139,11 @@ export async function isLastRunOfOtherCluster(
 }
 
 async function rememberCluster(extension: ExtensionContext, folder?: string): Promise<void> {
-  await mementoOf(extension).update(lastRunClusterKey, folder && (await clusterIn(folder)));
+  await updateProgress(
+    mementoOf(extension),
+    lastRunClusterKey,
+    folder && (await clusterIn(folder)),
+  );
 }
 
 /** Whoever reads the nodes' files reports a folder that cannot be read. */

@@ -1,4 +1,5 @@
 import { Uri, type ExtensionContext } from "vscode";
+import { updateProgress } from "./node/progress-files.ts";
 
 const fileKey = "raftLab.ownNodes.file";
 const taskKey = "raftLab.ownNodes.task";
@@ -21,7 +22,7 @@ export async function rememberSetup(
   { workspaceState }: ExtensionContext,
 ): Promise<void> {
   await Promise.all([
-    workspaceState.update(fileKey, file.fsPath),
-    workspaceState.update(taskKey, task),
+    updateProgress(workspaceState, fileKey, file.fsPath),
+    updateProgress(workspaceState, taskKey, task),
   ]);
 }

@@ -24,21 +24,21 @@ export class WorkspaceContexts implements Disposable {
     this.#lab = lab;
     this.#disposables = [
       workspace.onDidOpenTextDocument((document) => {
-        if (!this.#hasRaftFiles && isRaftDocument(document)) this.#refresh();
+        if (!this.#hasRaftFiles && isRaftDocument(document)) this.refresh();
       }),
-      lab.onDidChange(() => this.#refresh()),
-      workspace.onDidChangeWorkspaceFolders(() => this.#refresh()),
+      lab.onDidChange(() => this.refresh()),
+      workspace.onDidChangeWorkspaceFolders(() => this.refresh()),
       workspace.onDidChangeConfiguration((change) => {
-        if (change.affectsConfiguration("raftLab")) this.#refresh();
+        if (change.affectsConfiguration("raftLab")) this.refresh();
       }),
     ];
-    this.#refresh();
+    this.refresh();
   }
 
   /** The user has opened a file of a Go lab. The lab may lie anywhere, even outside the workspace. */
   goLabOpened(): void {
     this.#isGoLabOpened = true;
-    this.#refresh();
+    this.refresh();
     this.#goLabOpened.fire();
   }
 
@@ -55,7 +55,7 @@ export class WorkspaceContexts implements Disposable {
     for (const each of this.#disposables) each.dispose();
   }
 
-  #refresh(): void {
+  refresh(): void {
     this.#pendingScan = this.#pendingScan.then(() => this.#scanWorkspace());
   }
 

@@ -1,17 +1,16 @@
 import { Run, type RunSource } from "../../../../run/index.ts";
 import { paperTourSource, tourSources, tourTakeaways } from "../../tour/index.ts";
 import type { Host, Panel } from "../../../../commands/index.ts";
-import { Tour } from "./tour.ts";
+import { Tour, type TourChapter } from "./tour.ts";
 
 /** Shows the guided tour, or the same in the paper's words, on the panel. */
 export class TourGuide {
   readonly #panel: Panel;
-  readonly #ended: () => void;
+  readonly #onChapterEnd: (chapter: TourChapter) => void;
 
-  /** `ended` is called when the user reaches the end page of the tour. */
-  constructor(panel: Panel, ended: () => void) {
+  constructor(panel: Panel, onChapterEnd: (chapter: TourChapter) => void) {
     this.#panel = panel;
-    this.#ended = ended;
+    this.#onChapterEnd = onChapterEnd;
   }
 
   /** The tour that the panel shows. */
@@ -33,7 +32,7 @@ export class TourGuide {
       : tourSources(t);
     const runs = sources.map((source) => new Run(source));
     for (const run of runs) await run.start(new AbortController().signal);
-    const end = { points: tourTakeaways(t), reached: this.#ended };
+    const end = { points: tourTakeaways(t), onChapterEnd: this.#onChapterEnd };
     const tour = new Tour({ runs, panel: this.#panel, ...(!isPaperLesson && { end }) });
     tour.visit(0);
     this.#panel.refresh();

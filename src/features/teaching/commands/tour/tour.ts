@@ -3,6 +3,12 @@ import type { BeatPicture, ReaderGuess } from "../../../../views/panel/index.ts"
 import { chaptersOf, type BeatPlayer } from "../../../../views/presenter/index.ts";
 import type { Guide, Panel } from "../../../../commands/index.ts";
 
+export interface TourChapter {
+  /** Counted from 0. */
+  readonly at: number;
+  readonly count: number;
+}
+
 export interface TourOptions {
   readonly runs: readonly Run[];
   readonly panel: Pick<Panel, "showOtherRun" | "run" | "session">;
@@ -10,8 +16,8 @@ export interface TourOptions {
   readonly end?: {
     /** What the reader now knows. */
     readonly points: readonly string[];
-    /** Called each time that the reader goes on to the end page. A jump there does not count. */
-    readonly reached: () => void;
+    /** Called each time that the reader goes on from the last beat of a chapter. A jump does not count. */
+    readonly onChapterEnd: (chapter: TourChapter) => void;
   };
 }
 
@@ -73,10 +79,11 @@ export class Tour implements Guide {
     const { panel, end } = this.#options;
     const next = this.stopIn(panel.run) + 1;
     const isEnd = end !== undefined && next === this.count - 1;
+    const chapters = this.#chapters.filter(({ first }) => first < this.count - 1);
+    const ended = (isEnd ? chapters.length : chapters.findIndex(({ first }) => first === next)) - 1;
+    if (ended >= 0) end?.onChapterEnd({ at: ended, count: chapters.length });
     if (!isEnd && this.#stops[next]?.run === panel.run) return false;
-    if (!this.visit(next)) return end !== undefined;
-    if (isEnd) end.reached();
-    return true;
+    return this.visit(next) || end !== undefined;
   }
 
   picture(own: BeatPicture | null): BeatPicture | null {

@@ -1,2 +1,7 @@
 export { decodeReportRequest, type ReportPageRequest } from "./decode-request.ts";
-export type { ReportAction, ReportUpdate, ShownHandIn } from "./protocol.ts";
+export {
+  unknownHandIn,
+  type ReportAction,
+  type ReportUpdate,
+  type ShownHandIn,
+} from "./protocol.ts";

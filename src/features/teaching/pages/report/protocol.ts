@@ -58,3 +58,12 @@ export const reportActions = [
 ] as const;
 
 export type ReportAction = (typeof reportActions)[number];
+
+/** The bar says nothing about handing in. */
+export const unknownHandIn: ShownHandIn = {
+  kind: "handIn",
+  state: "noReport",
+  text: "",
+  namesStep: false,
+  unconfirmed: [],
+};

@@ -9,11 +9,13 @@ import {
   workspace,
   type WebviewView,
 } from "vscode";
+import { errorText } from "../../../../platform/node/index.ts";
 import { setupName } from "../../../own-nodes/index.ts";
 import {
   areLogsWorthSeeing,
   createChecklist,
   isCheckBehind,
+  isDoneOnPanel,
   needsRecheck,
   type LabChecklist,
   type LabProgress,
@@ -27,7 +29,7 @@ import {
   type Checklist,
   type ChecklistRequest,
 } from "../../pages/checklist/index.ts";
-import type { ShownHandIn } from "../../pages/report/index.ts";
+import { unknownHandIn, type ShownHandIn } from "../../pages/report/index.ts";
 import { checklistViewId } from "../../../../hosts/vscode/ui/manifest.ts";
 import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { readSettings } from "../../../../hosts/vscode/ui/settings.ts";
@@ -36,6 +38,7 @@ import { threadFor } from "../../../../hosts/vscode/ui/thread.ts";
 import { hasSeveralRoots, workspaceOnDisk } from "../../../../hosts/vscode/ui/workspace-on-disk.ts";
 import { findRaftosOutputFolder } from "../raftos-output-folder.ts";
 import { savedRunUris } from "../../../../hosts/vscode/window/autosave-run.ts";
+import { finishedTourChapters, hasTakenTour } from "../tour-progress.ts";
 import { labReportUri } from "../lab-report.ts";
 import {
   hasLastRun,
@@ -43,7 +46,6 @@ import {
   isLastRunOfOwnProgram,
 } from "../../../../hosts/vscode/window/last-run.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
-import { hasTakenTour } from "../../../../hosts/vscode/window/tour-taken.ts";
 import {
   workspaceHasOneOf,
   type WorkspaceContexts,
@@ -52,6 +54,7 @@ import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
 import { clusterSituation, runInMemory } from "./cluster-status.ts";
 import { findFirstEditorError } from "./editor-error.ts";
 import { runChecklistAction } from "./run-checklist-action.ts";
+import { FolderTicks } from "./folder-ticks.ts";
 import { LabWorkThread } from "./lab-work-thread.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { PressedButtons } from "./pressed-buttons.ts";
@@ -78,6 +81,8 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "resumed",
   "nodeRemoved",
 ] as const);
+
+type Projects = Pick<LabWindowState, "projects" | "scripts" | "hasFinishedFiles">;
 
 interface CheckedLab {
   readonly progress: LabProgress;
@@ -112,6 +117,7 @@ export class ChecklistView implements Disposable {
   readonly #reports: Reports;
   readonly #answers: AnswerSaver;
   readonly #viewedLogs: ViewedLogs;
+  readonly #ticks = new FolderTicks();
   readonly #events: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   readonly #thread: LabWorkThread;
@@ -124,6 +130,11 @@ export class ChecklistView implements Disposable {
   /** The step that the page is to open. It is kept until a page has done so, because a hidden page gets no update. */
   #stepToOpen: string | undefined;
   #hasSubmitted = false;
+  /** An event of our own cluster cannot change these. */
+  #knownProjects: Promise<Projects> | undefined;
+  #hasReadTour = false;
+  /** The last update of the page, as JSON. */
+  #posted: string | undefined;
   #editCount = 0;
   #isDisposed = false;
 
@@ -147,6 +158,9 @@ export class ChecklistView implements Disposable {
       if (running.isSimulated) return;
       this.#progress.takeEvent();
       if (what.seq === 0) this.#hasSubmitted = false;
+      // The logs of a new cluster have the same names as those that the student has seen.
+      if (what.seq === 0 && what.kind === "started" && what.saved.currentTerm === 0)
+        this.#viewedLogs.forget(this.#viewedLogs.paths);
       if (what.kind === "requested") this.#hasSubmitted = true;
     });
   }
@@ -166,9 +180,20 @@ export class ChecklistView implements Disposable {
     return this.#shown?.progress.cluster;
   }
 
+  get isTourTaken(): boolean {
+    return hasTakenTour(this.#context.extension) || this.#ticks.saved.tour;
+  }
+
+  noteTourChapter(): void {
+    this.#hasReadTour = true;
+    this.refresh();
+  }
+
   /** Shows the list, with the first step that the report lacks. */
   async openMissingStep(): Promise<void> {
-    this.#stepToOpen = this.#shown?.handIn.missingStep;
+    const step = this.#shown?.handIn.missingStep;
+    this.#stepToOpen = step;
+    if (step !== undefined && isDoneOnPanel(step)) this.#context.panel.showWithoutFocus();
     await commands.executeCommand(`${checklistViewId}.focus`);
     if (this.#shown !== undefined) this.#post(this.#shown.checklist);
   }
@@ -176,7 +201,10 @@ export class ChecklistView implements Disposable {
   /** Shows the page in the view that VS Code has opened. */
   adopt(view: WebviewView): void {
     this.#view = view;
-    view.onDidChangeVisibility(() => this.refresh(true));
+    view.onDidChangeVisibility(() => {
+      this.#posted = undefined;
+      this.refresh(true);
+    });
     view.onDidDispose(() => {
       if (this.#view === view) this.#view = undefined;
     });
@@ -191,6 +219,11 @@ export class ChecklistView implements Disposable {
 
   /** `isUrgent` is true after an action of the user. */
   refresh(isUrgent = false): void {
+    this.#knownProjects = undefined;
+    this.#check(isUrgent);
+  }
+
+  #check(isUrgent: boolean): void {
     const isSeen =
       this.#view?.visible === true ||
       this.#walkthrough.mayBeShown ||
@@ -248,7 +281,8 @@ export class ChecklistView implements Disposable {
         const isByUser = "action" in what && what.action !== null;
         if (running.isSimulated || !isTelling) return;
         this.#followCluster();
-        this.refresh(isByUser);
+        if (running.isOwnProgram) this.refresh(isByUser);
+        else this.#check(isByUser);
       }),
     );
   }
@@ -263,12 +297,14 @@ export class ChecklistView implements Disposable {
       const isSame = JSON.stringify(cluster) === JSON.stringify(shown.now.cluster);
       if (isSame && simulation === shown.now.simulation) return;
       this.#show(shown);
-      this.refresh(true);
+      this.#check(true);
     }, 0);
   }
 
   async #do(request: ChecklistRequest): Promise<void> {
     const shown = this.#shown;
+    // The page may have changed itself, as it does when it disables a pressed button.
+    this.#posted = undefined;
     if (request.kind === "ready") {
       // A new page must not get an older answer than the one that was typed into the last page.
       if (shown?.editCount === this.#editCount) this.#show(shown);
@@ -303,7 +339,10 @@ export class ChecklistView implements Disposable {
     const enableButtons = this.#pressed.beginCheck();
     const { latestStarted } = lab;
     // The situation is read first. So every later change of the cluster counts as one that the check may have missed.
-    const situation = { ...this.#situation(), ...(await this.#projects()) };
+    const situation = {
+      ...this.#situation(),
+      ...(await (this.#knownProjects ??= this.#projects())),
+    };
     const settings = readSettings(extension);
     const files = lab.latestStarted?.files;
     const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
@@ -330,6 +369,7 @@ export class ChecklistView implements Disposable {
         paths,
         runInMemory(lab.latestStarted, lastRun.newestPart),
       );
+      await this.#ticks.read(paths.folder, progress.cluster);
       // Such a check may have read parts of two clusters. A new check follows when the start has ended.
       const overlapsStart = lab.started.kind === "starting" || lab.latestStarted !== latestStarted;
       const isInDoubt = this.#refresher.isAsked && needsRecheck(progress, paths.isOwnProgram);
@@ -338,20 +378,37 @@ export class ChecklistView implements Disposable {
       if (!areLogsWorthSeeing(progress)) this.#viewedLogs.forget(seenEarlier);
       enableButtons();
       this.#show({ progress: { ...progress, answers }, situation, paths, editCount });
+      await this.#saveTicks(progress, paths.folder);
     } catch (error) {
       if (signal.aborted) return;
       channel.error(error instanceof Error ? error : String(error));
-      const reason = error instanceof Error ? error.message : String(error);
-      this.#showProblem(l10n.t("The files of your lab cannot be read: {0}", reason));
+      this.#showProblem(l10n.t("The files of your lab cannot be read: {0}", errorText(error)));
     }
+  }
+
+  #seenLogs(progress: LabProgress, folder: string): readonly string[] {
+    if (!areLogsWorthSeeing(progress)) return [];
+    const seen = [...this.#ticks.saved.seenLogs, ...this.#viewedLogs.among(folder, progress.logs)];
+    return progress.logs.filter((log) => seen.includes(log));
+  }
+
+  async #saveTicks(progress: LabProgress, folder: string): Promise<void> {
+    if (!workspace.isTrusted) return;
+    const { lab, channel } = this.#context;
+    const { saved } = this.#ticks;
+    // A teacher who only opens a student's folder must neither tick the tour nor, with another task, clear the logs.
+    const isOwnLab = this.#hasReadTour || lab.latestStarted !== undefined;
+    if (!isOwnLab && !areLogsWorthSeeing(progress)) return;
+    const tour = isOwnLab ? this.isTourTaken : saved.tour;
+    // If this fails, the extension's storage still has the ticks.
+    await this.#ticks
+      .save({ tour, seenLogs: this.#seenLogs(progress, folder) })
+      .catch((error: unknown) => channel.warn(errorText(error)));
   }
 
   #show(checked: CheckedLab): void {
     const { progress, situation, paths } = checked;
     const editorError = findFirstEditorError(paths.folder);
-    const seenLogs = areLogsWorthSeeing(progress)
-      ? this.#viewedLogs.among(paths.folder, progress.logs)
-      : [];
     const { cluster, simulation } = this.#situation();
     const now = {
       ...situation,
@@ -360,7 +417,8 @@ export class ChecklistView implements Disposable {
       isCheckBehind: isCheckBehind(situation.cluster, cluster),
       hasSubmitted: this.#hasSubmitted,
       editorError,
-      seenLogs,
+      seenLogs: this.#seenLogs(progress, paths.folder),
+      isTourTaken: this.isTourTaken,
       isUntrusted: !workspace.isTrusted,
     };
     this.#shown = { ...checked, now, ...createChecklist(progress, now, t) };
@@ -382,7 +440,8 @@ export class ChecklistView implements Disposable {
     const { lab, extension } = this.#context;
     const root = workspaceOnDisk();
     return {
-      isTourTaken: hasTakenTour(extension),
+      isTourTaken: this.isTourTaken,
+      tourChapters: finishedTourChapters(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
       lacksFolder: root === undefined,
       rootName: root && hasSeveralRoots() ? workspace.getWorkspaceFolder(root)?.name : undefined,
@@ -391,7 +450,7 @@ export class ChecklistView implements Disposable {
     };
   }
 
-  async #projects(): Promise<Pick<LabWindowState, "projects" | "scripts" | "hasFinishedFiles">> {
+  async #projects(): Promise<Projects> {
     const { extension } = this.#context;
     const scripts = await labScripts(extension);
     const hasOwnNodes =
@@ -412,21 +471,19 @@ export class ChecklistView implements Disposable {
     const note = { text, isProblem: true, button: null };
     const labels = { next: "", answer: "", noAnswer: "", unconfirmed: "", keep: "" };
     this.#post({ note, items: [], current: "", labels });
-    this.#reports.showHandIn({
-      kind: "handIn",
-      state: "noReport",
-      text: "",
-      namesStep: false,
-      unconfirmed: [],
-    });
+    this.#reports.showHandIn(unknownHandIn);
   }
 
   #post(checklist: Checklist): void {
     const view = this.#view;
     if (view === undefined) return;
-    view.description = this.#shown?.summary ?? "";
+    const summary = this.#shown?.summary ?? "";
+    if (view.description !== summary) view.description = summary;
     const opens = this.#stepToOpen !== undefined && { opens: this.#stepToOpen };
-    void postToPage(view, { ...checklist, ...opens, pressed: this.#pressed.keys });
+    const update = { ...checklist, ...opens, pressed: this.#pressed.keys };
+    // Most checks change nothing, and each message makes the window work.
+    if (this.#posted !== JSON.stringify(update)) void postToPage(view, update);
+    this.#posted = JSON.stringify(update);
   }
 }
 

@@ -1,6 +1,7 @@
 import { TabInputText, Uri, window, type Disposable, type Memento } from "vscode";
 import { nodeOfFileName } from "../../../../sources/file-text/index.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
+import { updateProgress } from "../../../../hosts/vscode/window/node/progress-files.ts";
 
 const key = "raftLab.seenLogs";
 const maxRemembered = 100;
@@ -50,6 +51,6 @@ export class ViewedLogs implements Disposable {
 
   #keep(paths: readonly string[]): void {
     this.#seen = paths.slice(-maxRemembered);
-    void this.#state.update(key, this.#seen);
+    void updateProgress(this.#state, key, this.#seen);
   }
 }

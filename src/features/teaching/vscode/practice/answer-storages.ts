@@ -1,24 +1,38 @@
 import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscode";
 import { errorName } from "../../../../cluster/index.ts";
-import { answerLimits, answersFileName } from "../../answers/index.ts";
-import { AnswerStorage, type FallbackStorageBackend } from "../../practice/index.ts";
+import { answerLimits, answersFileName, readAnswers } from "../../answers/index.ts";
+import {
+  AnswerStorage,
+  type AnswerStorageBackend,
+  type FallbackStorageBackend,
+} from "../../practice/index.ts";
 import { describeWriteError } from "../../report/node/index.ts";
 import { t } from "../../../../hosts/vscode/ui/translate.ts";
+import { updateProgress } from "../../../../hosts/vscode/window/node/progress-files.ts";
 import { writeAnswersFile } from "./node/write-answers-file.ts";
 import { readSmallFile } from "./small-file.ts";
 
-/** Keeps the answers in VS Code, for all windows that have no file for them. */
-export function createGlobalAnswerStorage({ globalState }: ExtensionContext): AnswerStorage {
-  const key = "raftLab.practice.answers";
-  const backend = {
-    read: () => Promise.resolve(textIn(globalState, key) ?? null),
-    write: async (text: string) => await globalState.update(key, text),
-    async keepCopy() {
-      await globalState.update(`${key}.bak`, globalState.get(key));
-      return `${key}.bak`;
+/** Keeps the answers in the extension's storage, for all windows whose folder has no file for them. */
+export function createGlobalAnswerStorage({
+  globalState,
+  globalStorageUri,
+}: ExtensionContext): AnswerStorage {
+  const folder = Uri.joinPath(Uri.file(globalStorageUri.fsPath), "progress");
+  const backend = backendIn(folder);
+  const write = async (text: string) => {
+    await workspace.fs.createDirectory(folder);
+    await backend.write(text);
+  };
+  // Releases up to 0.12.0 kept these answers in the memento. As unsaved answers, they go into the file.
+  const [key, unsavedKey] = ["raftLab.practice.answers", "raftLab.practice.answers.unsaved"];
+  const spare: FallbackStorageBackend = {
+    read: () => textIn(globalState, unsavedKey) ?? readableTextIn(globalState, key),
+    async write(text) {
+      await globalState.update(unsavedKey, text);
+      if (readableTextIn(globalState, key) !== undefined) await globalState.update(key, undefined);
     },
   };
-  return new AnswerStorage(backend, spareIn(globalState, `${key}.unsaved`), t);
+  return new AnswerStorage({ ...backend, write }, spare, t);
 }
 
 /** Keeps the answers in the file `raft-practice.json` of a folder. */
@@ -26,18 +40,21 @@ export function createFolderAnswerStorage(
   folder: Uri,
   { workspaceState }: ExtensionContext,
 ): AnswerStorage {
-  const file = Uri.joinPath(folder, answersFileName);
-  const backend = {
-    read: () => readSmallFile(file, answerLimits.fileBytes),
-    write: (text: string) => write(file, text).catch(inPlainWords),
-    keepCopy: () => keepCopy(folder).catch(inPlainWords),
+  const key = `raftLab.practice.unsaved ${Uri.joinPath(folder, answersFileName).toString()}`;
+  const spare: FallbackStorageBackend = {
+    read: () => textIn(workspaceState, key),
+    write: (text) => updateProgress(workspaceState, key, text),
   };
-  const key = `raftLab.practice.unsaved ${file.toString()}`;
-  return new AnswerStorage(backend, spareIn(workspaceState, key), t);
+  return new AnswerStorage(backendIn(folder), spare, t);
 }
 
-function spareIn(state: Memento, key: string): FallbackStorageBackend {
-  return { read: () => textIn(state, key), write: (text) => state.update(key, text) };
+function backendIn(folder: Uri): AnswerStorageBackend {
+  const file = Uri.joinPath(folder, answersFileName);
+  return {
+    read: () => readSmallFile(file, answerLimits.fileBytes),
+    write: (text) => writeFile(file, text).catch(inPlainWords),
+    keepCopy: () => keepCopy(folder).catch(inPlainWords),
+  };
 }
 
 function textIn(state: Memento, key: string): string | undefined {
@@ -45,7 +62,12 @@ function textIn(state: Memento, key: string): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
-async function write(file: Uri, text: string): Promise<void> {
+function readableTextIn(state: Memento, key: string): string | undefined {
+  const text = textIn(state, key);
+  return text !== undefined && readAnswers(text).kind === "answers" ? text : undefined;
+}
+
+async function writeFile(file: Uri, text: string): Promise<void> {
   if (file.scheme === "file") await writeAnswersFile(file.fsPath, text);
   else await workspace.fs.writeFile(file, new TextEncoder().encode(text));
 }

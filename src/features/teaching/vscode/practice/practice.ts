@@ -21,7 +21,7 @@ import { reportCommandFailure } from "../../../../hosts/vscode/ui/notifications.
 import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { workspaceOnDisk } from "../../../../hosts/vscode/ui/workspace-on-disk.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
-import { hasTakenTour } from "../../../../hosts/vscode/window/tour-taken.ts";
+import { updateProgress } from "../../../../hosts/vscode/window/node/progress-files.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
 import { createFolderAnswerStorage, createGlobalAnswerStorage } from "./answer-storages.ts";
 import type { CourseTree } from "./course-tree.ts";
@@ -29,10 +29,17 @@ import { PracticePanel } from "./practice-panel.ts";
 import { nameInReport } from "./student-name.ts";
 import { noFolderTask, readFolderTask, type TaskFileError } from "./task-in-folder.ts";
 
+/** What the practice needs of the checklist. */
+interface PracticeChecklist {
+  readonly needsRoom: boolean;
+  readonly isTourTaken: boolean;
+}
+
 /** Puzzles, questions and lessons in one window: the command, the page, the tree, and the files behind them. */
 export class Practice implements Disposable {
   readonly #context: WindowContext;
   readonly #tree: CourseTree;
+  readonly #checklist: PracticeChecklist;
   readonly #page: PracticePanel;
   readonly #disposables: Disposable[];
   #folder: WatchedFolder | undefined;
@@ -43,14 +50,11 @@ export class Practice implements Disposable {
 
   readonly guide: PracticeGuide;
 
-  constructor(
-    context: WindowContext,
-    tree: CourseTree,
-    checklist: { readonly needsRoom: boolean },
-  ) {
+  constructor(context: WindowContext, tree: CourseTree, checklist: PracticeChecklist) {
     const { extension, panel, host } = context;
     this.#context = context;
     this.#tree = tree;
+    this.#checklist = checklist;
     this.#page = new PracticePanel(context, (action, turn) =>
       this.#guarded(this.guide.perform(action, turn)),
     );
@@ -133,7 +137,7 @@ export class Practice implements Disposable {
     return {
       task,
       mistake: mistake?.text ?? null,
-      hasTakenTour: hasTakenTour(this.#context.extension),
+      hasTakenTour: this.#checklist.isTourTaken,
       storage: keepsAnswers ? (folder?.storage ?? null) : null,
     };
   }
@@ -191,5 +195,9 @@ function rememberState(
   { workspaceState }: ExtensionContext,
   state: SavedPracticeState | null,
 ): void {
-  void workspaceState.update(key, state === null ? undefined : [state.exercise.id, ...state.moves]);
+  void updateProgress(
+    workspaceState,
+    key,
+    state === null ? undefined : [state.exercise.id, ...state.moves],
+  );
 }

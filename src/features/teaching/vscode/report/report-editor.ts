@@ -23,6 +23,7 @@ import {
 } from "../../report/node/index.ts";
 import {
   decodeReportRequest,
+  unknownHandIn,
   type ReportAction,
   type ReportPageRequest,
   type ReportUpdate,
@@ -202,7 +203,13 @@ export class ReportEditor {
 
   async #draw(html: string): Promise<void> {
     const embedded = embeddedFiles(Buffer.from(html));
-    this.#cluster = await clusterIdInReport(embedded);
+    const cluster = await clusterIdInReport(embedded);
+    // What the list has said about the report of an earlier cluster is not true of this one.
+    if (this.#cluster !== undefined && cluster !== this.#cluster && this.#handIn !== undefined) {
+      this.showHandIn(unknownHandIn);
+      this.#lab.refresh();
+    }
+    this.#cluster = cluster;
     this.#post({
       kind: "report",
       body: sanitizeReportBody(html),

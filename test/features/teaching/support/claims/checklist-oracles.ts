@@ -137,6 +137,11 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
     /^The size of your cluster is (\d+)/,
     ({ truth }, size) => truth.names.length === Number(size),
   ],
+  tourChapters: [
+    /^You have finished (\d) of (\d) chapters/,
+    ({ student: { tourChapters } }, count, all) =>
+      tourChapters.filter(Boolean).length === Number(count) && tourChapters.length === Number(all),
+  ],
   tourOptional: [
     /^Your lab is complete/,
     ({ items }) => items.every(({ id, state }) => state === "done" || id === "tour"),
@@ -216,8 +221,13 @@ export const tickOracles: Record<
 function lacksOf({ student, items }: Looking) {
   const { report, answers, cluster } = student;
   const steps = items.filter(({ id }) => id !== "tour" && id !== "report");
-  // The step with the logs asks the student to look, which no report shows.
-  const missing = steps.filter(({ id }) => id !== "agree" && report?.done.includes(id) === false);
+  const isOfEarlier = report !== undefined && report.cluster !== cluster;
+  // No report shows a look at the logs, so that step is missing while the list has it open.
+  const lacksLogs = (state: string) =>
+    report?.done.includes("agree") === false || (state === "open" && !isOfEarlier);
+  const missing = steps.filter(({ id, state }) =>
+    id === "agree" ? lacksLogs(state) : report?.done.includes(id) === false,
+  );
   const unconfirmed = [1, 2].filter((number) => {
     const answer = answers.get(questions[number - 1] ?? "");
     return answer !== undefined && answer.cluster !== report?.cluster;
@@ -227,7 +237,6 @@ function lacksOf({ student, items }: Looking) {
     report !== undefined &&
     student.hasName &&
     missing.length + unconfirmed.length + unanswered === 0;
-  const isOfEarlier = report !== undefined && report.cluster !== cluster;
   const hasNewTick = missing.some(({ state }) => state === "done");
   return { missing, unconfirmed, unanswered, isComplete, isOfEarlier, hasNewTick };
 }
@@ -262,9 +271,7 @@ export const handInSentenceOracles: Record<string, SentenceOracle<Looking>> = {
     /^The report lacks (?:the step|(\d) steps, starting with) “(.*)”/,
     (at, count = "1", title) => {
       const { missing } = lacksOf(at);
-      const mayLackLogs = at.student.report?.done.includes("agree") === false;
-      const more = Number(count) - missing.length;
-      return missing[0]?.title === title && (more === 0 || (more === 1 && mayLackLogs));
+      return missing[0]?.title === title && missing.length === Number(count);
     },
   ],
   points: [

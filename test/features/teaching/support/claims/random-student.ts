@@ -110,6 +110,10 @@ export class RandomStudent {
     await this.cluster.stop();
   }
 
+  get tourChapters(): readonly boolean[] {
+    return [1, 2, 3].map((chapter) => chapter <= this.#seed % 3);
+  }
+
   /** What the side bar shows now. */
   async list() {
     const { cluster, program } = this;
@@ -122,6 +126,7 @@ export class RandomStudent {
     );
     const now: LabWindowState = {
       isTourTaken: this.#seed % 20 < 10,
+      tourChapters: this.tourChapters,
       isOwnProgram: program !== "ours",
       scripts: program === "raftos" ? { tasks: [] } : undefined,
       hasSubmitted: cluster.truth.submitted.size > 0,

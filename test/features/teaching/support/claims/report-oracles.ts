@@ -369,6 +369,9 @@ export const summaryOracles: Oracles = {
       truth.leaderCrashes.some((crash) => crash.node === node) &&
       truth.winnerOf(Number(term)) === heir,
   ),
+  leaderCrashes: reads(`N ${goesDown} as leader of term #`, ({ truth }, node, term) =>
+    truth.leaderCrashes.some((crash) => crash.node === node && crash.led === Number(term)),
+  ),
   cannotWin: reads("While too few nodes are running, N cannot win an election", ({ truth }, node) =>
     truth.hopelessElections.some((each) => each.node === node),
   ),

@@ -35,6 +35,19 @@ longTest("an answer that an older release has saved counts as confirmed", async 
   assert.equal((await look()).handIn.text, "Your name is missing.");
 });
 
+longTest("the report lacks the look at the logs for as long as the list does", async () => {
+  const { progress } = await (await afterStartOver(undefined)).look();
+  const after = (count: number) => {
+    const seenLogs = progress.logs.slice(0, count);
+    const now = { isTourTaken: true, cluster: "none", seenLogs } as const;
+    const { handIn, checklist } = createChecklist(progress, now, inEnglish);
+    return [checklist.current, handIn.missingStep, handIn.text];
+  };
+  const lack = "The report lacks the step “Compare the nodes' logs”. Your name is missing.";
+  assert.deepEqual(after(2), ["agree", "agree", lack]);
+  assert.deepEqual(after(3), ["report", undefined, "Your name is missing."]);
+});
+
 longTest("to confirm answers changes neither the marks nor the checksum", async () => {
   const { look, paths } = await afterStartOver("aaaaaaaa");
   const { handIn, progress } = await look();

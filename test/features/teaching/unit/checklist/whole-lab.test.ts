@@ -292,7 +292,7 @@ test("after Start Over, the report loses its tick, and is said to be about an ea
   const reportStep = async () => {
     const progress = await checkLabProgress(one.paths);
     const report = progress.report && { ...progress.report, hasName: true, unanswered: 0 };
-    const now = { isTourTaken: true, cluster: "none" } as const;
+    const now = { isTourTaken: true, cluster: "none", seenLogs: logs } as const;
     const { items, note } = createChecklist({ ...progress, report }, now, inEnglish).checklist;
     const item = items.at(-1);
     assert.equal(note?.text, item?.state === "done" ? undefined : item?.text);

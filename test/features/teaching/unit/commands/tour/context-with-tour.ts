@@ -8,8 +8,12 @@ export function contextWithTour(context: TestContext) {
   const scripted = scriptedContext(context);
   /** One item for each time that the tour was followed to its end. */
   const tourEnds: "ended"[] = [];
-  const guide = new TourGuide(scripted.panel, () => tourEnds.push("ended"));
+  const chapterEnds: number[] = [];
+  const guide = new TourGuide(scripted.panel, ({ at, count }) => {
+    chapterEnds.push(at);
+    if (at === count - 1) tourEnds.push("ended");
+  });
   for (const [id, command] of Object.entries(tourCommands(guide)))
     scripted.commands.set(id, command);
-  return { ...scripted, guide, tourEnds };
+  return { ...scripted, guide, tourEnds, chapterEnds };
 }

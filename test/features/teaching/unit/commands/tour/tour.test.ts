@@ -29,7 +29,7 @@ for (const [name, command] of [
   ["the space bar", space],
 ] as const) {
   test(`${name} leads through every beat of all runs, and the end is told when its page is reached`, async (context) => {
-    const { panel, beat, press, all, last, tourEnds } = await started(context);
+    const { panel, beat, press, all, last, tourEnds, chapterEnds } = await started(context);
     const runs = new Set([panel.run]);
     for (const at of all.slice(1)) {
       assert.deepEqual([beat().end, tourEnds], [null, []]);
@@ -40,6 +40,7 @@ for (const [name, command] of [
     assert.notEqual(beat().end, null);
     assert.equal(await press(command), last);
     assert.deepEqual(tourEnds, ["ended"]);
+    assert.deepEqual(chapterEnds, [...beat().chapters.keys()]);
   });
 }
 
@@ -64,6 +65,14 @@ test("a chapter's button jumps to its first beat, and a beat that does not exist
   }
   await visit(last + 1);
   assert.equal(arrive(), chapters.at(-1)?.first);
+});
+
+test("a reader who begins at the last chapter finishes only that one", async (context) => {
+  const { beat, arrive, press, visit, last, chapterEnds } = await started(context);
+  const { chapters } = beat();
+  await visit(chapters.at(-1)?.first ?? assert.fail());
+  for (let at = arrive(); at < last;) at = await press(next);
+  assert.deepEqual(chapterEnds, [chapters.length - 1]);
 });
 
 test("a jump to the end page does not complete the tour, and each Next to it does", async (context) => {

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withLesson } from "../../../../../../src/features/teaching/answers/index.ts";
+import {
+  noAnswers,
+  serializeAnswers,
+  withLesson,
+} from "../../../../../../src/features/teaching/answers/index.ts";
 import { fieldHtml } from "../../../../../../src/features/teaching/report/page/fields.ts";
 import { standInForVscode } from "../../../../../unit/hosts/vscode/vscode-stand-in.ts";
 
@@ -8,7 +12,7 @@ import { standInForVscode } from "../../../../../unit/hosts/vscode/vscode-stand-
 
 standInForVscode();
 const { FileType, Uri, workspace } = await import("vscode");
-const { createFolderAnswerStorage } =
+const { createFolderAnswerStorage, createGlobalAnswerStorage } =
   await import("../../../../../../src/features/teaching/vscode/practice/answer-storages.ts");
 const { nameInReport } =
   await import("../../../../../../src/features/teaching/vscode/practice/student-name.ts");
@@ -32,6 +36,7 @@ function folderWith(texts: Readonly<Record<string, string>>, isReadOnly = false)
     isReadOnly ? failure("NoPermissions") : Promise.resolve(files.set(path, text));
   const fs = {
     readDirectory: () => Promise.resolve([...files.keys()].map((name) => [name, 1])),
+    createDirectory: () => Promise.resolve(),
     stat: (uri: Named) => found(uri, ({ length }) => ({ type: 1, size: length })),
     readFile: (uri: Named) => found(uri, (text) => new TextEncoder().encode(text)),
     writeFile: (uri: Named, bytes: Uint8Array) => put(uri, new TextDecoder().decode(bytes)),
@@ -112,6 +117,26 @@ test("in a read-only folder the answers are kept, and the student is told why th
   await storage.refresh();
   assert.deepEqual(storage.answers.lessons, ["terms"]);
   assert.match(storage.warning ?? "", /cannot be written: you have no permission to write there\./);
+});
+
+test("without a task, the answers of each browser's memento go into one file", async () => {
+  const { files } = folderWith({});
+  const open = async (lesson?: string) => {
+    const stored = lesson && serializeAnswers(withLesson(noAnswers, lesson));
+    const state = new Map([["raftLab.practice.answers", stored]]);
+    const globalState = { get: state.get.bind(state), update: state.set.bind(state) };
+    const storage: ReturnType<typeof createGlobalAnswerStorage> = Reflect.apply(
+      createGlobalAnswerStorage,
+      undefined,
+      [{ globalState, globalStorageUri: {} }],
+    );
+    await storage.refresh();
+    return [storage.answers.lessons.toSorted(), state.get("raftLab.practice.answers")];
+  };
+  assert.deepEqual([await open(), files.size], [[[], undefined], 0]);
+  assert.deepEqual(await open("terms"), [["terms"], undefined]);
+  assert.deepEqual(await open("logs"), [["logs", "terms"], undefined]);
+  assert.deepEqual(await open(), [["logs", "terms"], undefined]);
 });
 
 test("the name comes from the report, if the student has typed one", async () => {

@@ -44,6 +44,8 @@ export class FileReader {
   readonly #documents = new Map<string, OpenDocument>();
   /** The nodes' files that were read while closed. While one is open, its entry in `#documents` counts. */
   readonly #onDisk = new Map<string, TextDebouncer>();
+  /** The texts of closed files that the checker has. One write is reported several times. */
+  readonly #appliedTexts = new Map<string, string>();
   readonly #unfinished = new Set<string>();
   readonly #notices = new Map<string, FileNotice>();
   /** The bytes that are no UTF-8, with the text that they were read as. An edit makes them unknown. */
@@ -115,8 +117,9 @@ export class FileReader {
     if (document.text !== before) this.#applyDocument(file, document);
   }
 
-  /** Parses all open documents again, because the way to read them has changed. */
+  /** Parses all open documents again, and each closed file at its next read, because the way to read them has changed. */
   reapplyDocuments(): void {
+    this.#appliedTexts.clear();
     for (const [file, document] of this.#documents) this.#applyDocument(file, document);
   }
 
@@ -170,7 +173,10 @@ export class FileReader {
       if (!this.#isSettled(file, this.#textDebouncerFor(file, text), found)) return;
     }
     if (text === null) this.#untrackFile(file);
-    else this.#apply(file, text, undefined);
+    else if (this.#appliedTexts.get(file) !== text || this.#undecoded.has(file)) {
+      this.#apply(file, text, undefined);
+      this.#appliedTexts.set(file, text);
+    }
     if (found.kind !== "missing" && found.notice !== null) this.#notices.set(file, found.notice);
   }
 
@@ -241,6 +247,7 @@ export class FileReader {
     this.#unfinished.delete(file);
     this.#onDisk.delete(file);
     this.#undecoded.delete(file);
+    this.#appliedTexts.delete(file);
     this.#checker.delete(file);
   }
 
@@ -263,6 +270,7 @@ export class FileReader {
     const hasEntries = !isLog && this.#documents.has(file) && isLogByText(file, text);
     if (isLog || hasEntries) this.#scanner.addEntryLog(file);
     const kind = hasEntries ? "detectedLog" : given;
+    this.#appliedTexts.delete(file);
     const read = this.#undecoded.get(file);
     const undecoded = read?.text === text ? read.bytes : undefined;
     this.#checker.set(file, text, kind, undecoded);

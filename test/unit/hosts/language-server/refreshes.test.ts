@@ -50,5 +50,5 @@ test("an editor that has asked for semantic tokens asks again after a check", as
 
 test("a file event without a change costs the editor nothing", async (context) => {
   const after = await editorWith(context, "codeLens");
-  assert.deepEqual(await after(`${first}.log`), []);
+  for (const stem of [first, second]) assert.deepEqual(await after(`${stem}.log`), []);
 });

@@ -6,7 +6,9 @@ import type { LabWorkResponse } from "./checklist-job.ts";
 /** Reads a student's files in one thread, which remembers them. If that thread fails, the next read starts another. */
 export class LabWorkThread {
   readonly #spec: ThreadSpec;
-  #started: { readonly stopping: AbortController; send: (request: unknown) => void } | undefined;
+  readonly #stopping = new AbortController();
+  /** Undefined while no thread runs. */
+  #send: ((request: LabWorkPaths) => void) | undefined;
   #waiting: ((response: LabWorkResponse | Error) => void) | undefined;
 
   constructor(spec: ThreadSpec) {
@@ -17,8 +19,8 @@ export class LabWorkThread {
   async read(paths: LabWorkPaths): Promise<LabWork> {
     const response = await new Promise<LabWorkResponse | Error>((resolve) => {
       this.#waiting = resolve;
-      if (this.#started === undefined) this.#start(paths);
-      else this.#started.send(paths);
+      if (this.#send === undefined) this.#start(paths);
+      else this.#send(paths);
     });
     if (response instanceof Error) throw response;
     if (response.kind === "error") throw new Error(response.text);
@@ -26,18 +28,16 @@ export class LabWorkThread {
   }
 
   dispose(): void {
-    this.#started?.stopping.abort();
+    this.#stopping.abort();
   }
 
   #start(paths: LabWorkPaths): void {
-    const started = { stopping: new AbortController(), send: (_request: unknown) => {} };
-    this.#started = started;
     runInThread<LabWorkResponse, never>(this.#spec, paths, {
-      signal: started.stopping.signal,
-      connect: (send) => void (started.send = send),
+      signal: this.#stopping.signal,
+      connect: (send) => void (this.#send = send),
       onMessage: (response) => this.#waiting?.(response),
     }).catch((error: unknown) => {
-      this.#started = undefined;
+      this.#send = undefined;
       this.#waiting?.(error instanceof Error ? error : new Error(String(error)));
     });
   }

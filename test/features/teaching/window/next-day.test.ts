@@ -13,8 +13,14 @@ test("the ticks and the practice are back after the server has restarted on anot
   context.after(() => workbench.close());
   const isDone = async (id: string) =>
     (await workbench.checklist()).locator(`[data-item="${id}"].is-done`).waitFor();
-  const hasSolvedOne = () =>
-    workbench.page.locator('.sidebar .monaco-list-row[aria-label*="puzzle, solved"]').waitFor();
+  const hasPractised = async () => {
+    await workbench.palette("Raft Lab: Focus on Practice View");
+    const counts = workbench.page.locator(".sidebar .monaco-list-row .label-description");
+    await until("the tour and the puzzle to be done", async () => {
+      const done = (await counts.allInnerTexts()).map((text) => /^(\d+) of/.exec(text)?.[1] ?? 0);
+      return done.reduce<number>((sum, each) => sum + Number(each), 0) === 2 || undefined;
+    });
+  };
 
   await workbench.palette("Raft Lab: Take the Guided Tour");
   const panel = await workbench.panelWith(".beat-next");
@@ -35,8 +41,10 @@ test("the ticks and the practice are back after the server has restarted on anot
   });
   await workbench.palette("View: Close All Editors");
   await workbench.more("Practise");
-  await (await PracticeMouse.on(await workbench.practice())).makeMoves(puzzleIds[0]);
-  await hasSolvedOne();
+  const practice = await workbench.practice();
+  await (await PracticeMouse.on(practice)).makeMoves(puzzleIds[0]);
+  await practice.getByText("Goal reached", { exact: true }).waitFor();
+  await hasPractised();
   assert.deepEqual(await readdir(workbench.workspace), ["raft-lab"]);
 
   const before = new URL(workbench.page.url()).port;
@@ -44,6 +52,5 @@ test("the ticks and the practice are back after the server has restarted on anot
   assert.notEqual(new URL(workbench.page.url()).port, before);
   await workbench.palette("Raft Lab: Focus on Your Lab View");
   for (const id of ["tour", "leader", "agree"]) await isDone(id);
-  await workbench.palette("Raft Lab: Practise");
-  await hasSolvedOne();
+  await hasPractised();
 });

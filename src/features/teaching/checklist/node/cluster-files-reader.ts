@@ -59,7 +59,7 @@ export class ClusterFilesReader {
 
   async #readFile(name: string, isListed: boolean): Promise<void> {
     const read = isListed ? await readLabFile(join(this.folder, name)) : undefined;
-    if (read?.kind === "notice") this.#unread.add(name);
+    if (isListed && read?.kind !== "text") this.#unread.add(name);
     else this.#unread.delete(name);
     if (read?.kind !== "text") return void this.#files.delete(name);
     const text = fileKindOfName(name) === "nodeOutput" ? withLineFeeds(read.text) : read.text;

@@ -164,9 +164,11 @@ function withSimulation(
   return { text, isProblem: note?.isProblem ?? false, button };
 }
 
+/** The tour is optional, so it never counts as missing. */
 function countText(steps: readonly LabStep[], t: Translate): string {
-  const count = steps.filter(({ state }) => state === "done").length;
-  return count === 0 ? "" : t("{0} of {1} done", count, steps.length);
+  const counted = steps.filter(({ id, state }) => id !== "tour" || state === "done");
+  const count = counted.filter(({ state }) => state === "done").length;
+  return count === 0 ? "" : t("{0} of {1} done", count, counted.length);
 }
 
 /** The question about the majority speaks of three nodes. Its words are fixed, because answers are stored by them. */

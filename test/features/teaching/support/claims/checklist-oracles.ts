@@ -317,12 +317,13 @@ export async function checkList(student: RandomStudent, tally: ClaimTally): Prom
   const last = items.at(-1);
   const said = `${summary}; ${last?.text} [${last?.button?.label}]`;
   const done = items.filter(({ state }) => state === "done").length;
+  const missingSteps = items.filter(({ id, state }) => state !== "done" && id !== "tour").length;
   if (summary === "ready to hand in")
     tally.add("summary ready", handInOracles.ready(looking), said);
   else
     tally.add(
       "summary count",
-      summary === (done === 0 ? "" : `${done} of ${items.length} done`),
+      summary === (done === 0 ? "" : `${done} of ${done + missingSteps} done`),
       said,
     );
   if (student.report === undefined || last?.text === "") {

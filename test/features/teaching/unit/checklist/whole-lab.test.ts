@@ -233,7 +233,9 @@ test("a lab without the tour is ready to hand in", async () => {
   await one.does(...wholeLab);
   const progress = await checkLabProgress(one.paths);
   const now = { isTourTaken: false, cluster: "none", seenLogs: logs } as const;
-  assert.equal(createChecklist(progress, now, inEnglish).summary, "5 of 7 done");
+  assert.equal(createChecklist(progress, now, inEnglish).summary, "5 of 6 done");
+  const toured = { ...now, isTourTaken: true };
+  assert.equal(createChecklist(progress, toured, inEnglish).summary, "6 of 7 done");
   const met = progress.requirements.map(({ id }) => id);
   const report = {
     name: "lab-report.html",

@@ -58,7 +58,7 @@ import { FolderTicks } from "./folder-ticks.ts";
 import { LabWorkThread } from "./lab-work-thread.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { PressedButtons } from "./pressed-buttons.ts";
-import { Refresher } from "./refresher.ts";
+import { Refresher, type Urgency } from "./refresher.ts";
 import { ViewedLogs } from "./viewed-logs.ts";
 
 /** Only these events can change the list. So a cluster at rest is not checked again and again. */
@@ -220,17 +220,17 @@ export class ChecklistView implements Disposable {
   /** `isUrgent` is true after an action of the user. */
   refresh(isUrgent = false): void {
     this.#knownProjects = undefined;
-    this.#check(isUrgent);
+    this.#check(isUrgent ? "urgent" : "normal");
   }
 
-  #check(isUrgent: boolean): void {
+  #check(urgency: Urgency): void {
     const isSeen =
       this.#view?.visible === true ||
       this.#walkthrough.mayBeShown ||
       this.#reports.isLabReportVisible;
     if (this.#isDisposed || !isSeen) return;
     this.#listening ??= this.#listen();
-    this.#refresher.ask(isUrgent);
+    this.#refresher.ask(urgency);
   }
 
   dispose(): void {
@@ -282,7 +282,7 @@ export class ChecklistView implements Disposable {
         if (running.isSimulated || !isTelling) return;
         this.#followCluster();
         if (running.isOwnProgram) this.refresh(isByUser);
-        else this.#check(isByUser);
+        else this.#check(isByUser ? "urgent" : "burst");
       }),
     );
   }
@@ -297,7 +297,7 @@ export class ChecklistView implements Disposable {
       const isSame = JSON.stringify(cluster) === JSON.stringify(shown.now.cluster);
       if (isSame && simulation === shown.now.simulation) return;
       this.#show(shown);
-      this.#check(true);
+      this.#check("urgent");
     }, 0);
   }
 

@@ -2,6 +2,11 @@
 const restPerWork = 2;
 /** Work also takes long if the computer stalls or sleeps. Without a limit, the list would then stand still. */
 const restMillis = { min: 300, max: 800 };
+/** An entry is stored, committed and applied on all nodes within a heartbeat or so. */
+const burstMillis = 800;
+
+/** A user waits for an `urgent` request, so it skips the pause. A `burst` is the first of several, and waits for the others. */
+export type Urgency = "urgent" | "normal" | "burst";
 
 /** Does slow work again after it was asked for, one piece at a time. No request is lost. */
 export class Refresher {
@@ -22,11 +27,12 @@ export class Refresher {
     return this.#isAsked;
   }
 
-  /** An urgent request skips the pause. It is for a user who waits for the result of an action. */
-  ask(isUrgent = false): void {
+  ask(urgency: Urgency = "normal"): void {
+    const isUrgent = urgency === "urgent";
     this.#isAsked = true;
     this.#isUrgent ||= isUrgent;
-    if (!this.#isWorking && (isUrgent || this.#timer === undefined)) this.#workAfter(0);
+    if (!this.#isWorking && (isUrgent || this.#timer === undefined))
+      this.#workAfter(urgency === "burst" ? burstMillis : 0);
   }
 
   dispose(): void {

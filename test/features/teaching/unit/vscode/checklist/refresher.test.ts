@@ -51,13 +51,28 @@ test("an urgent request ends the rest, and waits only for the work that has begu
   const { refresher, began, pass } = working(context, 400);
   refresher.ask();
   await pass(500);
-  refresher.ask(true);
+  refresher.ask("urgent");
   await pass(100);
-  refresher.ask(true);
+  refresher.ask("urgent");
   await pass(400);
   refresher.ask();
   await pass(3000);
   assert.deepEqual(began, [0, 500, 900, 2100]);
+});
+
+test("a burst of requests leads to one piece of work, which an urgent request brings forward", async (context) => {
+  const { refresher, began, pass } = working(context, 100);
+  for (let each = 0; each < 7; each++) {
+    refresher.ask("burst");
+    await pass(100);
+  }
+  await pass(2300);
+  assert.deepEqual(began, [800]);
+  refresher.ask("burst");
+  await pass(200);
+  refresher.ask("urgent");
+  await pass(3000);
+  assert.deepEqual(began, [800, 3200]);
 });
 
 test("after its end a refresher does no more work", async (context) => {

@@ -22,9 +22,8 @@ async function followedLab(context: TestContext, limits = {}) {
   const follower = followLab();
   const takes = context.mock.method(History.prototype, "take");
   let running: History | undefined;
-  let isSaved = true;
   const inMemory = () => {
-    const [history, id] = [running, running && isSaved ? lab.storage.newestPart : undefined];
+    const [history, id] = [running, running && lab.storage.newestPart];
     if (history === undefined || id === undefined) return undefined;
     const opened = { about: null, members: [], history, verdicts: new Map() };
     return { id, opened, hasEnded: () => running !== history };
@@ -32,7 +31,6 @@ async function followedLab(context: TestContext, limits = {}) {
   return {
     lab,
     pathOf: (part: string) => join(lab.folder, storyFolderName, `${part}-simulate.rafttrace`),
-    stopSaving: () => void (isSaved = false),
     async start() {
       await lab.start();
       running = lab.history;
@@ -117,7 +115,7 @@ test("the events of a run that is no longer saved tick no step", async (context)
   const path = one.pathOf("run1-part1");
   const saved = await readFile(path);
   await one.loseMajority();
-  one.stopSaving();
+  await one.lab.storage.close();
   await writeFile(path, saved);
   assert(!(await one.look()).isDone);
   await one.stop();

@@ -231,9 +231,11 @@ class Reader {
   ): Omit<ReportDetails, "parts" | "last" | "gaps" | "history" | "from" | "to" | "test"> {
     const all = [...this.#elections]
       .map(([term, each]): Election => {
+        // A node that was down may stand in a term without a winner after Continue. It was no rival in the earlier run.
+        const run = (each.leader ?? each.candidates[0])?.part.run;
         return {
           term,
-          candidates: each.candidates,
+          candidates: each.candidates.filter(({ part }) => part.run === run),
           votes: each.votes,
           leader: each.leader,
           gaps: each.gaps,

@@ -635,3 +635,24 @@ longTest(
     assert.equal(steps.find(({ title }) => title.endsWith("catch up"))?.isDone, false);
   },
 );
+
+test("a node that was down in one run, and stands in an old term in the next, is a candidate of the next", async (context) => {
+  const lab = await RestartableCluster.open(context, 1);
+  await lab.start();
+  const leader = await lab.elect();
+  const down = [leader, leader === "n1" ? "n2" : "n1"];
+  for (const node of down) await lab.run(0, { kind: "crash", node });
+  await lab.run(20_000);
+  const [survivor = ""] = ["n1", "n2", "n3"].filter((node) => !down.includes(node));
+  await lab.stop();
+  await lab.start();
+  await lab.run(0, { kind: "crash", node: leader });
+  await lab.run(8000, { kind: "crash", node: survivor });
+  await lab.stop();
+  const table = blocksOf((await lab.report()).report, "table").find(
+    ({ caption }) => caption === "Elections",
+  );
+  const [, failed, next] = table?.rows ?? [];
+  assert.deepEqual([failed?.[0], failed?.[2]], ["1", named(survivor)]);
+  assert.equal(next?.[0], "2");
+});

@@ -69,6 +69,8 @@ function isStillToDo(
   if (id === "tour" || id === "report") return false;
   const isOpen = state === "open" && !isOfEarlierCluster && progress.hasBegun;
   if (id !== "agree") return isOpen && !met.includes(id);
+  // If a student's own nodes have no log files, the list ticks this step before any entry is stored.
+  if (state === "done" && !isOfEarlierCluster) return false;
   const requirements = progress.requirements.map((each) => {
     return { ...each, verdict: met.includes(each.id) ? "met" : "missed" } as const;
   });

@@ -1,6 +1,6 @@
 import { addToGroup, getOrInsert, TimeSlicer } from "../../../../platform/index.ts";
 import type { Millis } from "../../../../raft/index.ts";
-import { timeInLine } from "../../../other-logs/index.ts";
+import { timeInLine, unwrapJsonLine } from "../../../other-logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import { joinedNotices, type FileNotice } from "../notice.ts";
 import type { ExportRow, RowFields } from "./export-row.ts";
@@ -207,7 +207,7 @@ function directionOf(rows: readonly Row[]): number {
 async function* piecesOfRows(rows: readonly Row[]): AsyncGenerator<Uint8Array> {
   const haveTimes = rows.slice(0, rowsLookedAt).some((row) => {
     const text = bytesOf(row).toString();
-    return text.startsWith("{") || timeInLine(text) !== null;
+    return timeInLine(unwrapJsonLine(text, 0, text.length)) !== null;
   });
   const lines: Buffer[] = [];
   let bytes = 0;

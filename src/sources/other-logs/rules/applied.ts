@@ -38,6 +38,8 @@ export function* checkAppliedEntries(
   /** If two nodes agree on a command, the lines are read correctly. */
   let haveAgreed = false;
   let count = 0;
+  /** The first two forms of the commands, without the number of a pair. */
+  const keys = new Set<string>();
   for (const [at, applied] of cluster.statements.entries()) {
     if (at % statementsPerStep === statementsPerStep - 1) yield;
     const { node } = applied;
@@ -46,6 +48,7 @@ export function* checkAppliedEntries(
     const { index, command } = applied.said;
     const known = first.get(index);
     count++;
+    if (command !== null && keys.size < 2) keys.add(command.replace(/(?<=[=:])\d{1,30}$/, ""));
     if (known === undefined) first.set(index, applied);
     else if (areDifferent(known, applied)) conflicts.push([known, applied]);
     else if (command !== null && command === known.said.command) haveAgreed ||= known.node !== node;
@@ -71,12 +74,20 @@ export function* checkAppliedEntries(
   yield* reporter.weigh(
     differentPair,
     cluster,
-    violations.filter((each, at) => !isOfWords(each, at)),
+    violations
+      .filter((each, at) => !isOfWords(each, at))
+      .map((each) => ({ ...each, doubt: each.doubt ?? doubtAboutCounter(keys) })),
     count,
   );
   const isInGap = gaps.length > 0 && hasMissingTerms(cluster);
   const skips = gaps.map((each) => ({ ...each, isInGap }));
   yield* reporter.weigh(outOfOrder, cluster, skips, count);
+}
+
+/** `logLen=3` looks like `x=3`. If nothing but the number ever changes, the lines cannot tell which it is. */
+function doubtAboutCounter(keys: ReadonlySet<string>): string | null {
+  const [key] = keys;
+  return keys.size === 1 ? `each line has ${key}, so that may be the node's own counter` : null;
 }
 
 /** True if elections are missing in a log that prints them. Then other lines may be missing, too. */
@@ -112,7 +123,7 @@ function gapBetween(before: Applied, at: Applied): SuspectedViolation {
     claim,
     doubt: null,
     details: () => ({
-      fact: `${claim}, and no line shows anything in between.`,
+      fact: `${claim}, and no recognised line shows anything in between.`,
       explanation:
         "Unless a snapshot came or the log was cut, an entry is missing: apply each index after the one before it.",
       because: [relatedLogLocation(before, "The entry before.")],

@@ -172,5 +172,5 @@ function reasonIn(
   const advice = `Check whether ${node} reaches the others, and whether a majority of them is up.`;
   return isGuess
     ? advice
-    : `No line shows a reply${areAnsweredLate ? " before the last tries" : ""}. ${advice}`;
+    : `No recognised line shows a reply${areAnsweredLate ? " before the last tries" : ""}. ${advice}`;
 }

@@ -118,12 +118,13 @@ function doubtAboutTwo(
     if (!statement.isGuess) continue;
     if (term < leader.before.term)
       return `${claim.leader} was in term ${leader.before.term} before`;
-    if (claim.basis !== "win") return `no line shows that ${claim.leader} wins this term`;
+    if (claim.basis !== "win")
+      return `no recognised line shows that ${claim.leader} wins this term`;
     // The term of a win is weak if it is taken from a line that may have been printed before the increment.
     if (!claim.isTermPrinted) return `the term of ${claim.leader} is taken from other lines`;
     const hasStood = candidacies.startOf(claim.leader, term) !== undefined;
     if (!claim.wasElected && !hasStood && !countedOldVotes(leader, term)) {
-      return `no line shows that ${claim.leader} is a candidate in term ${term}`;
+      return `no recognised line shows that ${claim.leader} is a candidate in term ${term}`;
     }
   }
   return candidacies.doubtAboutRun(leaders[0].statement, leaders[1].statement);

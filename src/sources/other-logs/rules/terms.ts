@@ -20,8 +20,8 @@ export function* checkTerms(
 ): Generator<void, void> {
   const falls = new Map<string, SuspectedViolation>();
   const restarts = new Map<string, SuspectedViolation>();
-  /** For each node whose last line shows a fall, the term before the fall. */
-  const highest = new Map<string, Term>();
+  /** The fall of each node that is still in the lower term. */
+  const ongoing = new Map<string, SuspectedViolation>();
   yield* visitLinesInSteps(cluster, (at, term, { since, term: highestTerm }) => {
     const { node, ownTerm, said, isGuess } = at;
     // A start without any data has a rule of its own.
@@ -30,29 +30,47 @@ export function* checkTerms(
       restarts.set(node, fallAtRestart(at, since, term, highestTerm));
     const before = since?.ownTerm;
     if (ownTerm === null || since === null || before == null) return;
-    const fall = falls.get(node);
-    if (fall !== undefined) {
-      // A node that has really lost its term stays in an old one for more than a line.
-      if (ownTerm < (highest.get(node) ?? 0)) falls.set(node, { ...fall, doubt: null });
-      highest.delete(node);
-    } else if (ownTerm < before) {
-      highest.set(node, before);
-      falls.set(node, {
-        at,
-        others: [since],
-        claim: `the term of ${node} falls from ${before} to ${ownTerm}`,
-        doubt: "no later line confirms it",
-        details: () => ({
-          fact: `The term of ${node} falls from ${before} to ${ownTerm}, but a term never goes back.`,
-          explanation:
-            "Is it saved before the node stops? If it is, this line may be printed without the lock, with an old value.",
-          because: [relatedLogLocation(since, `${node} is in term ${before}.`)],
-        }),
-      });
-    }
+    const fall = ongoing.get(node);
+    if (ownTerm >= before) ongoing.delete(node);
+    else if (fall === undefined) {
+      const begun = fallInLine(at, since, ownTerm, before);
+      ongoing.set(node, begun);
+      if (!falls.has(node)) falls.set(node, begun);
+    } else if (actsInTerm.has(said.kind) && falls.get(node)?.doubt !== null)
+      falls.set(node, { ...fall, doubt: null });
   });
   yield* reporter.weigh(kind, cluster, [...falls.values()], cluster.statements.length);
   yield* reporter.weigh(ofRestart, cluster, [...restarts.values()], cluster.statements.length);
+}
+
+/** A node may print term 0 until it has read its saved term. Only these lines show that it has really lost it. */
+const actsInTerm: ReadonlySet<NodeStatement["said"]["kind"]> = new Set([
+  "stands",
+  "votes",
+  "counts",
+  "leads",
+  "actsAsLeader",
+]);
+
+function fallInLine(
+  at: NodeStatement,
+  since: NodeStatement,
+  term: Term,
+  before: Term,
+): SuspectedViolation {
+  const { node } = at;
+  return {
+    at,
+    others: [since],
+    claim: `the term of ${node} falls from ${before} to ${term}`,
+    doubt: "no later line confirms it",
+    details: () => ({
+      fact: `The term of ${node} falls from ${before} to ${term}, but a term never goes back.`,
+      explanation:
+        "Is it saved before the node stops? If it is, this line may be printed without the lock, with an old value.",
+      because: [relatedLogLocation(since, `${node} is in term ${before}.`)],
+    }),
+  };
 }
 
 function fallAtRestart(

@@ -211,7 +211,9 @@ function explainCommandProgress(
     committed.length === 0
       ? "No recognised line shows that it was committed: check whether a majority stored it, and whether the leader received their replies."
       : `${nodesOf(committed)} committed it.`,
-    committed.length > 0 && applied.length === 0 ? "No line says that it was applied." : "",
+    committed.length > 0 && applied.length === 0
+      ? "No recognised line says that it was applied."
+      : "",
     applied.length > 0 ? `${nodesOf(applied)} applied it.` : "",
   ];
   const lines = [...stored, ...committed.slice(0, 3), ...applied];

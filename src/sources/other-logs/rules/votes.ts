@@ -62,7 +62,7 @@ function doubtAbout(vote: Vote, term: Term, candidacies: CandidacyTracker): stri
   const { candidate } = said;
   if (!isGuess || candidacies.hasCounted(candidate, node, term)) return null;
   if (candidacies.startOf(candidate, term) === undefined) {
-    return `no line shows that ${candidate} is a candidate in term ${term}`;
+    return `no recognised line shows that ${candidate} is a candidate in term ${term}`;
   }
   // Many programs print the voter's term before they update it.
   const next = candidacies.startOf(candidate, term + 1);
@@ -72,7 +72,7 @@ function doubtAbout(vote: Vote, term: Term, candidacies: CandidacyTracker): stri
   const own = candidacies.startOf(node, term);
   if (own === undefined || candidate === node) return null;
   // A candidate prints its requests in nearly the same words.
-  return `${node} is a candidate itself, and no line shows that ${candidate} counts this vote`;
+  return `${node} is a candidate itself, and no recognised line shows that ${candidate} counts this vote`;
 }
 
 function isBefore(one: NodeStatement, other: NodeStatement): boolean {

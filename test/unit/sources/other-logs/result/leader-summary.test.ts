@@ -104,7 +104,7 @@ test("a node that comes back and refuses the last try does not explain the tries
   );
   assert.match(
     found[1]?.message ?? "",
-    /for 120 s, .* No line shows a reply before the last tries\./,
+    /for 120 s, .* No recognised line shows a reply before the last tries\./,
   );
 });
 

@@ -39,7 +39,7 @@ test("two leaders are an error if the lines are certain, or if both were candida
 
 test("a guess that no line confirms is a hint, which quotes the line and says how it was read", () => {
   assert.deepEqual(found(stands(0, 1), leads(0, 1), leads(1, 1)), [
-    'warning election-safety It seems that S1 and S0 both lead in term 1, but no line shows that S1 is a candidate in term 1. The line "S1 becomes leader of T1" was read as: S1 becomes leader in term 1. If that is wrong, describe it in raft-lines.json.',
+    'warning election-safety It seems that S1 and S0 both lead in term 1, but no recognised line shows that S1 is a candidate in term 1. The line "S1 becomes leader of T1" was read as: S1 becomes leader in term 1. If that is wrong, describe it in raft-lines.json.',
   ]);
 });
 
@@ -166,4 +166,21 @@ test("a hover says that a meaning is a guess, and where the term of a win is fro
     folder.outline("out.log").map(({ name, detail }) => `${name}: ${detail}`),
     ["term 4: S0 leads (guessed)"],
   );
+});
+
+test("a pair of which only the number changes may be a counter, and gives a note", () => {
+  const agreed = (pair: string) => [`S0 applies 1: ${pair}`, `S1 applies 1: ${pair}`];
+  const differ = ["S0 applies 2: queued=2", "S1 applies 2: queued=5"];
+  assert.deepEqual(kinds(...agreed("queued=1"), ...differ), ["information state-machine-safety"]);
+  assert.deepEqual(kinds(...agreed("x=1"), ...differ), ["warning state-machine-safety"]);
+});
+
+test("a term that falls is a warning only if the node acts in the lower term", () => {
+  const own = (term: number, text: string) => `[n1] [term ${term}] ${text}`;
+  const led = [own(3, "[candidate] starting election"), own(3, "[leader] became leader")];
+  const starts = [own(0, "[follower] listening"), own(0, "[follower] reading the state")];
+  const tries = [4, 1, 2].map((term) => own(term, "[candidate] starting election"));
+  const restored = [...led, ...starts, own(3, "[follower] restored")];
+  assert.deepEqual(kinds(...restored), ["information term-decreases"]);
+  assert.deepEqual(kinds(...restored, ...tries), ["warning term-decreases"]);
 });

@@ -14,6 +14,7 @@ import {
   termOf,
   type NodeStatement,
 } from "../runs/node-statement.ts";
+import { statementAtLine } from "../runs/lab-log.ts";
 import { programCrashesIn } from "../runs/program-crashes.ts";
 
 /** The time in which one node led. */
@@ -359,8 +360,10 @@ function openEndOf(
 ): LeadershipEnd {
   if (term !== null && course.highest > term) return { kind: "unclear" };
   const crashes = [...programCrashesIn(last.at.log).values()];
+  const own = statementAtLine(last.at.log, last.at.line)?.statement.source;
   const mayHaveCrashed =
-    basis !== "namedByOthers" && crashes.some(({ line }) => line > last.at.line);
+    basis !== "namedByOthers" &&
+    crashes.some(({ line, source }) => line > last.at.line && (source === "" || source === own));
   if (mayHaveCrashed) return { kind: "unclear" };
   const isCurrent = (at: NodeStatement) => (termNamedIn(at) ?? Infinity) >= (term ?? 0);
   // Of a leader that has printed its leadership itself, such a line is already the end.

@@ -28,25 +28,33 @@ const portAfterBracket = /\[(localhost|\d{1,3}(?:\.\d{1,3}){3})\]:(\d{2,5})\b/g;
 
 /** Takes apart a line that `unwrapJsonLine` has returned. */
 export function parsePrintedLine(line: string): PrintedLine {
+  const { source, time, end } = parseLinePrefix(line);
+  const own = parseOwnLine(line.slice(end));
+  if (end === 0) return own;
+  const takesTime = own.time === null && time !== null;
+  return { ...own, ...(takesTime && { time: time.time, offset: time.offset }), source };
+}
+
+/** The same for a line without a collector's prefix. */
+export function parseOwnLine(line: string): PrintedLine {
   const parsed = parseParts(line);
   // The file in front stays in the message, because it may be the only name of the node.
   const bare = parsed.time === null ? withoutGrepPrefix(line) : line;
   if (bare === line) return parsed;
-  const { time, offset } = parseParts(bare);
+  const { time, offset } = parsePrintedLine(bare);
   return { ...parsed, time, offset };
 }
 
 function parseParts(line: string): PrintedLine {
-  const prefix = parseLinePrefix(line);
-  const own = line.slice(prefix.end).trim();
+  const own = line.trim();
   const record = parseStructuredLine(own);
   const front = new Front((record?.message ?? own).replaceAll(portAfterBracket, "[$1:$2]"));
   const inside = (record?.time ?? front.time) === null ? clockInside(front.message) : null;
-  const time = record?.time ?? front.time ?? inside?.time ?? prefix.time;
+  const time = record?.time ?? front.time ?? inside?.time;
   return {
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source: prefix.source,
+    source: "",
     topic: front.topic,
     ownTerm: front.ownTerm,
     message: expandTrailingJsonFields(inside?.rest ?? front.message),

@@ -1,5 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { withoutWrongCounterTimes } from "./counter-unit.ts";
+import { isNodeStatement } from "./line-counts.ts";
+import { processOfSource } from "./prefix.ts";
 import type { NodeHealthWarning, Statement, StatementAtLine } from "./statement.ts";
 import { keepRepeatedSources } from "./repeated-sources.ts";
 import { reorderToleranceMillis } from "./timestamps.ts";
@@ -74,7 +76,7 @@ export class StatementCollector {
     const { length } = this.healthWarnings;
     this.healthWarnings = lines.slice(0, length);
     return withoutWrongCounterTimes(
-      lines.slice(length).toSorted((one, other) => one.line - other.line),
+      withoutStrangers(lines.slice(length)).toSorted((one, other) => one.line - other.line),
     );
   }
 
@@ -110,6 +112,20 @@ export class StatementCollector {
     for (const { last } of this.#series.values()) if (last !== null) this.#kept.push(last);
     this.#series.clear();
   }
+}
+
+/** A journal also has the panics and failures of programs that are no nodes. */
+function withoutStrangers(lines: readonly StatementAtLine[]): readonly StatementAtLine[] {
+  const isCollected = ({ statement }: StatementAtLine) =>
+    statement.source !== "" && !isNodeStatement(statement);
+  if (!lines.some(isCollected)) return lines;
+  const sources = new Set(
+    lines.flatMap(({ statement }) => (isNodeStatement(statement) ? statement.source : [])),
+  );
+  const ofNodes = new Set(Array.from(sources, (source) => processOfSource(source).label));
+  return lines.filter(
+    (each) => !isCollected(each) || ofNodes.has(processOfSource(each.statement.source).label),
+  );
 }
 
 /** A line with a leader's tag says this, too. It becomes a statement of its own. */

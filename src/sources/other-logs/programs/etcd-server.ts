@@ -1,4 +1,4 @@
-import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { sourceNameInPrefix } from "../lines/prefix.ts";
 import { statementDefaults, type Statement, type StatementContent } from "../lines/statement.ts";
 import { timeInLine } from "../lines/timestamps.ts";
 
@@ -16,15 +16,14 @@ export const etcdServerKeywords =
 export function readEtcdServerLine(line: string): Statement | null {
   const said = lifeIn(line) ?? saidIn(line);
   if (said === null) return null;
-  const { source, time: logged, end } = parseLinePrefix(line);
-  const time = timeInLine(line.slice(end)) ?? logged;
+  const time = timeInLine(line);
   const node = /(?:"local-member-id":"|starting member )([\da-f]{1,16})\b/.exec(line)?.[1] ?? null;
   const own = Math.max(0, line.search(/\{"|\d{4}[-/]\d\d[-/]\d\d[T ]/));
   return {
     ...statementDefaults,
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source: source === "" ? sourceNameInPrefix(line.slice(0, own)) : source,
+    source: sourceNameInPrefix(line.slice(0, own)),
     node,
     said,
   };

@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
-import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
-import { parsePrintedLine } from "../lines/printed-line.ts";
+import { sourceNameInPrefix, type LinePrefix } from "../lines/prefix.ts";
+import { parseOwnLine } from "../lines/printed-line.ts";
 import { withPrintedState } from "./etcd-state.ts";
 import { voteRefusalReasons } from "./vote-refusals.ts";
 import {
@@ -30,14 +30,19 @@ const processStops =
  * Reads a line that etcd's raft library wrote. etcd writes JSON or text. TiKV and CockroachDB write the same
  * sentences, and have a cluster for each region or range. Other text may stand in front of the line.
  */
-export function readEtcdLine(printed: string): Statement | null {
+export function readEtcdLine(printed: string, prefix: LinePrefix): Statement | null {
   // k0s and k3s quote the lines of etcd in their own.
   const isQuoted = !printed.startsWith("{") && printed.includes('\\"msg\\":');
   const line = isQuoted ? printed.replaceAll('\\"', '"') : printed;
   const ofUnnamed = readUnnamedLine(line);
   if (ofUnnamed !== null) return ofUnnamed;
   const frame =
-    jsonFrame(line) ?? tikvFrame(line) ?? cockroachFrame(line) ?? textFrame(line) ?? anyFrame(line);
+    jsonFrame(line) ??
+    tikvFrame(line) ??
+    cockroachFrame(line) ??
+    textFrame(line) ??
+    journalFrame(line, prefix) ??
+    anyFrame(line);
   if (frame === null) return null;
   const { time, offset, source, group, text } = frame;
   const sentence = /^(?:raft\.node: )?([\da-f]{1,16}) (.{1,400})/.exec(text);
@@ -73,13 +78,13 @@ function readUnnamedLine(line: string): Statement | null {
     [];
   const said = text === undefined ? null : leaderNamedIn(text, null, Number(term));
   if (said === null) return null;
-  const { time, offset, source } = textFrame(line) ?? parsePrintedLine(line);
+  const { time, offset, source } = textFrame(line) ?? parseOwnLine(line);
   return { ...statementDefaults, time, offset, source, said };
 }
 
 /** True for the other lines of etcd, TiKV and CockroachDB. They may look like a student's line. */
-export function isEtcdLine(line: string): boolean {
-  return ownLines.test(line);
+export function isEtcdLine(line: string, { source }: LinePrefix): boolean {
+  return ownLines.test(line) || /\betcd\[\d/.test(source);
 }
 
 const ownLines =
@@ -112,20 +117,18 @@ const texts =
 
 function textFrame(line: string): Frame | null {
   const found = texts.exec(line);
-  if (found !== null) {
-    const [whole, date = ""] = found;
-    const start = line.startsWith("raft") ? 0 : found.index;
-    const text = line.slice(found.index + whole.length);
-    return { ...around(line, start, timeAtStart(date)), node: null, text };
-  }
-  // In the journal, etcd leaves out its own time.
-  const { source, time, end } = parseLinePrefix(line);
-  const text = line.slice(end);
+  if (found === null) return null;
+  const [whole, date = ""] = found;
+  const start = line.startsWith("raft") ? 0 : found.index;
+  const text = line.slice(found.index + whole.length);
+  return { ...around(line, start, timeAtStart(date)), node: null, text };
+}
+
+/** In the journal, etcd leaves out its own time. */
+function journalFrame(text: string, { source, time }: LinePrefix): Frame | null {
   if (time === null || source === "") return null;
   const isEtcd = /\betcd/.test(source) || /^(?:raft\.node: )?[\da-f]{12,16} /.test(text);
-  return isEtcd
-    ? { time: time.time, offset: time.offset, source, group: "", node: null, text }
-    : null;
+  return isEtcd ? { ...around(text, 0, null), node: null, text } : null;
 }
 
 /** Many programs embed etcd and have their own logger. The id of a member is long, and shows the sentence. */
@@ -133,7 +136,7 @@ function anyFrame(line: string): Frame | null {
   if (line.startsWith("{")) return null;
   const text = /\b(?:raft\.node: |newRaft )?[\da-f]{14,16} [^"\t]{1,400}/.exec(line)?.[0];
   if (text === undefined) return null;
-  const { time, offset, source } = parsePrintedLine(line);
+  const { time, offset, source } = parseOwnLine(line);
   return { time, offset, source, group: "", node: null, text: text.trimEnd() };
 }
 

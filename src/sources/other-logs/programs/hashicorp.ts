@@ -1,4 +1,4 @@
-import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { sourceNameInPrefix, type LinePrefix } from "../lines/prefix.ts";
 import { voteRefusalReasons } from "./vote-refusals.ts";
 import {
   newerTermReason,
@@ -10,7 +10,7 @@ import {
 import { parseTimestampAt, timeAtStart } from "../lines/timestamps.ts";
 
 export const hashicorpKeywords =
-  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|stable conf|added peer|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
+  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|stable conf|added peer|Adding LAN|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
 
 /** A line of a program that uses the library. */
 interface Frame {
@@ -28,18 +28,17 @@ interface Frame {
  * which these programs say who leads. The format changed in 2019; both formats are read, and the same lines
  * as JSON. Each node writes its own file, and names itself only when its role changes.
  */
-export function readHashicorpLine(line: string): Statement | null {
-  const frame = frameOf(line);
+export function readHashicorpLine(line: string, prefix: LinePrefix): Statement | null {
+  const frame = frameOf(line, prefix);
   if (frame === null) return null;
   const { front, date, module, text } = frame;
   const node = /\bNode at ([\w.:[\]-]{1,100}) \[[A-Z]/.exec(text)?.[1] ?? null;
   const isOfLibrary = node !== null || /(?:^|[.-])raft$/i.test(module);
   const said = isOfLibrary ? saidByLibrary(text) : saidByProgram(module, text);
   if (said === null) return null;
-  const time =
-    date === "" ? parseLinePrefix(line).time : (timeAtStart(date) ?? parseTimestampAt(date, 0));
+  const time = timeAtStart(date) ?? parseTimestampAt(date, 0);
   const source = sourceNameInPrefix(front);
-  const program = programOf(module, source);
+  const program = programOf(module, `${prefix.source} ${source}`);
   const origin = { time: time?.time ?? null, offset: time?.offset ?? 0, source };
   const aliases = addressesIn(text);
   const named = aliases.length === 0 ? said : { ...said, aliases };
@@ -76,8 +75,8 @@ function programOf(module: string, source: string): KnownProgram | null {
 }
 
 /** True for the other lines of these programs. What they say of leaders may look like a student's line. */
-export function isHashicorpLine(line: string): boolean {
-  const frame = frameOf(line);
+export function isHashicorpLine(line: string, prefix: LinePrefix): boolean {
+  const frame = frameOf(line, prefix);
   return frame !== null && (ownModules.test(frame.module) || ownSentences.test(frame.text));
 }
 
@@ -86,8 +85,8 @@ const ownModules =
 const ownSentences =
   /^(?:duplicate requestVote for|failed to (?:make requestVote RPC|dequeue evaluation|heartbeat to|appendEntries to|contact[: ])|(?:aborting )?pipelin\w{1,3} replication|appendEntries (?:to (?:\S+ ){1,3})?rejected, sending older|lost leadership (?:because received a requestVote|during transfer)|election timeout reached, restarting election|(?:asking for (?:pre-)?vote|voting for self|calculated votes needed): )/i;
 
-function frameOf(line: string): Frame | null {
-  return quotedFrame(line) ?? textFrame(line) ?? jsonFrame(line) ?? syslogFrame(line);
+function frameOf(line: string, prefix: LinePrefix): Frame | null {
+  return quotedFrame(line) ?? textFrame(line) ?? jsonFrame(line) ?? syslogFrame(line, prefix);
 }
 
 /**
@@ -151,12 +150,11 @@ function quotedFrame(line: string): Frame | null {
 }
 
 /** In syslog, these programs leave out their own time, and often the level. */
-function syslogFrame(line: string): Frame | null {
-  const { time, source, end } = parseLinePrefix(line);
-  if (time === null || source === "") return null;
+function syslogFrame(line: string, { time, source }: LinePrefix): Frame | null {
+  if (time === null || (source === "" && !line.startsWith("["))) return null;
   const [, module, text = ""] =
-    /^(?:\[[A-Z]{3,6}\] {1,4})?([\w.-]{1,80}): (.{1,600})/.exec(line.slice(end)) ?? [];
-  return module === undefined ? null : { front: line.slice(0, end), date: "", module, text };
+    /^(?:\[[A-Z]{3,6}\] {1,4})?([\w.-]{1,80}): (.{1,600})/.exec(line) ?? [];
+  return module === undefined ? null : { front: "", date: "", module, text };
 }
 
 function saidByProgram(module: string, text: string): StatementContent | null {
@@ -175,6 +173,12 @@ function saidByProgram(module: string, text: string): StatementContent | null {
       : null;
   }
   if (!/^(?:consul|nomad|agent\.server|agent\.client)$/.test(module)) return null;
+  const [, host, address] =
+    /^Adding LAN server\W{1,3}(?:server=")?([\w.-]{1,80}) \(Addr: tcp\/([\w.:[\]-]{1,100})\)/.exec(
+      text,
+    ) ?? [];
+  if (host !== undefined && address !== undefined)
+    return { kind: "namesPeer", aliases: [[host, address]] };
   // The program learns of both a moment after the library, and the line names neither node nor term.
   if (text.startsWith("cluster leadership acquired")) return announcesWin;
   if (text.startsWith("cluster leadership lost")) return announcesEnd;

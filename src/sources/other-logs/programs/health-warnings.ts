@@ -1,4 +1,4 @@
-import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { sourceNameInPrefix } from "../lines/prefix.ts";
 import {
   statementDefaults,
   type FollowerTimeout,
@@ -163,17 +163,14 @@ export function readHealthWarningLine(line: string): Statement | null {
 }
 
 function frameOf(line: string): Pick<Statement, "time" | "offset" | "source" | "node"> {
-  const { source, time: logged, end } = parseLinePrefix(line);
-  const date = timeInLine(line.slice(end));
-  const time = date ?? logged;
+  const time = timeInLine(line);
   const json = line.indexOf('{"');
-  const own = json === -1 || (date && end + date.start < json) ? end + (date?.start ?? 0) : json;
+  const own = json === -1 || (time && time.start < json) ? (time?.start ?? 0) : json;
   const id = /\[(?:RaftManager|QuorumController) (?:nodeId=|id=)?(\d{1,10})\]/.exec(line)?.[1];
   return {
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source:
-      source === "" ? sourceNameInPrefix(line.slice(0, own).replace(/\[$|\b[IWEF]$/, "")) : source,
+    source: sourceNameInPrefix(line.slice(0, own).replace(/\[$|\b[IWEF]$/, "")),
     node: id === undefined ? null : `node ${id}`,
   };
 }

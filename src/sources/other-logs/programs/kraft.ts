@@ -1,4 +1,3 @@
-import { parseLinePrefix } from "../lines/prefix.ts";
 import {
   everyGroup,
   statementDefaults,
@@ -31,7 +30,6 @@ export function readKraftLine(line: string): Statement | null {
     ...statementDefaults,
     time: time?.time ?? null,
     offset: time?.offset ?? 0,
-    source: parseLinePrefix(line).source,
     program: "Kafka",
     ...(id === undefined ? { group: everyGroup } : { node: nodeOf(id) }),
     said,

@@ -1,4 +1,4 @@
-import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { sourceNameInPrefix } from "../lines/prefix.ts";
 import { everyGroup, statementDefaults, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/timestamps.ts";
 
@@ -87,14 +87,10 @@ function ofProcess(line: string): Pick<Statement, "group" | "said"> | null {
 
 function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
   const begin = begins.exec(line);
-  const { source, time } =
-    begin === null
-      ? parseLinePrefix(line)
-      : {
-          // Several servers can write into one log. Then only the number of the process tells them apart.
-          source: sourceNameInPrefix(line.slice(0, begin.index + begin[0].indexOf(" "))),
-          time: timeAtStart(begin[1] ?? ""),
-        };
+  if (begin === null) return { time: null, offset: 0, source: "" };
+  // Several servers can write into one log. Then only the number of the process tells them apart.
+  const source = sourceNameInPrefix(line.slice(0, begin.index + begin[0].indexOf(" ")));
+  const time = timeAtStart(begin[1] ?? "");
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
 }
 

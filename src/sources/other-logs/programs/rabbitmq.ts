@@ -1,4 +1,4 @@
-import { parseLinePrefix, sourceNameInPrefix } from "../lines/prefix.ts";
+import { sourceNameInPrefix } from "../lines/prefix.ts";
 import { voteRefusalReasons } from "./vote-refusals.ts";
 import {
   everyGroup,
@@ -96,10 +96,8 @@ function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
   const begin = begins.exec(line);
   const date = begin?.[1] ?? /"time":"([^"]{1,40})"/.exec(line)?.[1];
   const start = begin?.index ?? line.indexOf('{"');
-  const { source, time } =
-    date === undefined
-      ? parseLinePrefix(line)
-      : { source: sourceNameInPrefix(line.slice(0, Math.max(0, start))), time: timeAtStart(date) };
+  const source = date === undefined ? "" : sourceNameInPrefix(line.slice(0, Math.max(0, start)));
+  const time = timeAtStart(date ?? "");
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
 }
 

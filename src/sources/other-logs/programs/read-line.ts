@@ -4,6 +4,8 @@ import { hashicorpKeywords, isHashicorpLine, readHashicorpLine } from "./hashico
 import { isKafkaLine, kraftKeywords, readKraftLine } from "./kraft.ts";
 import { readLineWithForms, type LineForm } from "./line-form.ts";
 import { isJsonFieldBesideMessage } from "../lines/indented-json.ts";
+import { isNodeStatement } from "../lines/line-counts.ts";
+import { parseLinePrefix, type LinePrefix } from "../lines/prefix.ts";
 import { spanAround } from "../lines/line-span.ts";
 import { isMongoLine, mongoKeywords, readMongoLine } from "./mongodb.ts";
 import { isNatsLine, natsKeywords, readNatsLine } from "./nats.ts";
@@ -33,6 +35,25 @@ export function readStatement(
   if (taught !== undefined) return taught;
   // Without its record, a field lacks its time and its node.
   if (span.from === from && isJsonFieldBesideMessage(text, from)) return null;
+  if (!prefilterKeywords.some((words) => words.test(line))) return null;
+  const prefix = parseLinePrefix(line);
+  const read = readOwnLine(line.slice(prefix.end), prefix);
+  return read === null || prefix.end === 0 ? read : withPrefix(read, prefix);
+}
+
+/** The program's own time is more exact than the collector's. A line of the tester has no place in time. */
+function withPrefix(read: Statement, { source, time }: LinePrefix): Statement {
+  const takesTime = time !== null && read.time === null && isNodeStatement(read);
+  return {
+    ...read,
+    ...(takesTime && { time: time.time, offset: time.offset }),
+    // systemd speaks about the program that its line names.
+    source: `${source.replace(" systemd[1]", "")} ${read.source}`.trim(),
+  };
+}
+
+/** Reads a line as its program printed it. A reader needs `prefix` only to tell which program that is. */
+function readOwnLine(line: string, prefix: LinePrefix): Statement | null {
   // Our own output quotes entries, whose text may look like a line of any program.
   if (isRaftLabLine(line)) return readRaftLabLine(line);
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
@@ -41,16 +62,15 @@ export function readStatement(
       readMongoLine(line) ?? (healthWarningKeywords.test(line) ? readHealthWarningLine(line) : null)
     );
   for (const { words, read } of dialects) {
-    const ofProgram = words.test(line) ? read(line) : null;
+    const ofProgram = words.test(line) ? read(line, prefix) : null;
     if (ofProgram !== null) return ofProgram;
   }
-  if (fieldsOfPrograms.test(line) || !prefilterKeywords.some((words) => words.test(line)))
-    return null;
+  if (fieldsOfPrograms.test(line)) return null;
   const ofNode = loggedByNode.test(line) ? readStudentLine(line) : null;
   if (ofNode !== null) return ofNode;
   const said = readTesterLine(line);
   if (said !== null) return { ...statementDefaults, isOfStudent: true, said };
-  if (programOf(line) !== null || ofPrograms.some((isOf) => isOf(line))) return null;
+  if (programOf(line) !== null || ofPrograms.some((isOf) => isOf(line, prefix))) return null;
   return readStudentLine(line);
 }
 
@@ -62,7 +82,7 @@ const loggedByNode =
   /^[ \t]{1,8}(?:(?!\w{0,40}(?:test|config))\w{1,40}\.go:\d{1,6}: |\w{1,40}\.go:\d{1,6}: (?:\[|S\d|\d\d[\d:]{2}))/;
 
 /** The other lines of a known program are not guessed at, as those of a student are. */
-const ofPrograms = [
+const ofPrograms: readonly ((line: string, prefix: LinePrefix) => boolean)[] = [
   isRaftLabLine,
   isNatsLine,
   isRabbitLine,
@@ -103,8 +123,14 @@ export const prefilterKeywords: readonly RegExp[] = [
 
 /** True for any line of a program whose logs we read, also if the line says nothing that we need. */
 export function isLineOfSupportedProgram(text: string): boolean {
-  const line = unwrapJsonLine(text, 0, text.length);
-  return isMongoLine(line) || fieldsOfPrograms.test(line) || ofPrograms.some((isOf) => isOf(line));
+  const whole = unwrapJsonLine(text, 0, text.length);
+  const prefix = parseLinePrefix(whole);
+  const line = whole.slice(prefix.end);
+  return (
+    isMongoLine(line) ||
+    fieldsOfPrograms.test(line) ||
+    ofPrograms.some((isOf) => isOf(line, prefix))
+  );
 }
 
 /** Names the program that wrote a line, if it is one whose logs we cannot read; null for other lines. */

@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { isAccessLogLine } from "../lines/access-log.ts";
-import { parsePrintedLine } from "../lines/printed-line.ts";
+import { parseOwnLine, parsePrintedLine } from "../lines/printed-line.ts";
 import { statementDefaults, type Statement } from "../lines/statement.ts";
 import { guessStudentLineMeaning } from "./student-line-meaning.ts";
 import { tokenizeSentence } from "../sentence-parser/tokens.ts";
@@ -20,7 +20,7 @@ export const studentKeywords = [
  */
 export function readStudentLine(line: string): Statement | null {
   if (marksOfPrograms.test(line) || isAccessLogLine(line)) return null;
-  const { time, offset, source, ownTerm, message } = parsePrintedLine(line);
+  const { time, offset, ownTerm, message } = parseOwnLine(line);
   const read = guessStudentLineMeaning(message);
   // hashicorp/raft has this logger, and so have some students. Only they name the node.
   if (read === null || (read.node === null && /\] {1,2}raft: |^\[raft\] \d/.test(line)))
@@ -32,7 +32,6 @@ export function readStudentLine(line: string): Statement | null {
     isGuess: true,
     time,
     offset,
-    source,
     ownTerm: ownTerm ?? read.ownTerm,
   };
 }

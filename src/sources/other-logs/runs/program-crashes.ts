@@ -2,9 +2,11 @@ import { isNodeStatement } from "../lines/line-counts.ts";
 import type { Statement } from "../lines/statement.ts";
 import type { LabLog, LabLogLine } from "./lab-log.ts";
 
-/** A line in which Go ends a program that is no test. It has no time, and names no node. */
+/** A line in which Go ends a program that is no test. It has no time. */
 interface ProgramCrash extends LabLogLine {
   readonly text: string;
+  /** The process, if a collector names it. */
+  readonly source: string;
 }
 
 /** By the last line before the crash that a node has printed, which shows its run; -1 if there is none. */
@@ -22,13 +24,16 @@ export function programCrashesIn(log: LabLog): Crashes {
 function findCrashes(log: LabLog): Crashes {
   const crashes = new Map<number, ProgramCrash>();
   if (hasTester(log)) return crashes;
-  let lastOfNode = -1;
+  const lastOfSource = new Map<string, number>();
+  let lastOfAny = -1;
   for (const { line, statement } of log.statements) {
-    const { said } = statement;
-    if (isNodeStatement(statement)) lastOfNode = line;
+    const { said, source } = statement;
+    if (isNodeStatement(statement)) lastOfSource.set(source, (lastOfAny = line));
     if (said.kind !== "complains" || said.complaint.about !== "other") continue;
     const { text } = said.complaint;
-    if (crash.test(text) && !crashes.has(lastOfNode)) crashes.set(lastOfNode, { log, line, text });
+    const lastOfNode = source === "" ? lastOfAny : (lastOfSource.get(source) ?? -1);
+    if (crash.test(text) && !crashes.has(lastOfNode))
+      crashes.set(lastOfNode, { log, line, text, source });
   }
   return crashes;
 }

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readEtcdLine } from "../../../../../src/sources/other-logs/programs/etcd.ts";
+import { readStatement } from "../../../../../src/sources/other-logs/programs/read-line.ts";
 
 function stateIn(sentence: string) {
   const line = `{"level":"info","ts":"2025-03-02T10:15:04.101Z","logger":"raft","msg":"${sentence}"}`;
-  const { said } = readEtcdLine(line) ?? assert.fail("the line is not read");
+  const { said } = readStatement(line, 0, line.length) ?? assert.fail("the line is not read");
   return "state" in said ? said.state : undefined;
 }
 

@@ -144,3 +144,13 @@ test("a server of NATS has one name, though the lines of its groups have an id",
   ];
   assert.deepEqual(leadersIn({ "nats.log": lines }), ["oak"]);
 });
+
+test("Consul's line about a new server joins its name and its address", () => {
+  const server = (seconds: number, text: string) => consul(seconds, text).replace(".raft:", ":");
+  const lines = [
+    server(0, 'Adding LAN server: server="oak (Addr: tcp/10.0.0.2:8300) (DC: dc1)"'),
+    consul(1, 'entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader='),
+    server(2, "New leader elected: payload=oak"),
+  ];
+  assert.deepEqual(leadersIn({ "consul.log": lines }), ["10.0.0.2:8300"]);
+});

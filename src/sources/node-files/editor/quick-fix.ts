@@ -1,9 +1,10 @@
 import { firstColumn, rangeInLine, type Position, type TextRange } from "../../file-text/index.ts";
 import { textOfLine, type LogDocument } from "../documents/documents.ts";
 import { repairOfLine } from "../documents/line-repair.ts";
-import { hasCommandKey } from "../documents/log-line.ts";
+import { hasCommandKey, isSameStoredEntry } from "../documents/log-line.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
 import { lineInFile, rangeInFile, textInFile } from "../documents/part-origin.ts";
+import { entryStart } from "../documents/text-parts.ts";
 import { alignLogs, entryAfter, type LineOfLog } from "../rules/align-logs.ts";
 import { formatEntryHolders } from "../rules/entry-difference.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
@@ -46,7 +47,7 @@ function fixesOfBrokenLine(checked: CheckedLine): readonly QuickFix[] {
   const replacing = (title: string, newText: string): QuickFix => {
     return { title, edits: [editIn(log, line, { start: 0, end: text.length }, newText)] };
   };
-  const neighbours = neighboursOfCutLine(checked);
+  const neighbours = neighboursOfBrokenLine(checked);
   const [model] = neighbours;
   const ofNeighbours =
     model &&
@@ -59,23 +60,35 @@ function fixesOfBrokenLine(checked: CheckedLine): readonly QuickFix[] {
     return ofNeighbours === undefined ? [deleting] : [ofNeighbours, deleting];
   }
   const repair = repairOfLine(text, log.syntax);
+  const repairing = repair === undefined ? [] : [replacing(repair.title, repair.text)];
+  if (ofNeighbours === undefined || repair?.text === ofNeighbours.edits[0]?.newText)
+    return repairing;
   // If the other logs have more of a cut line, a closing bracket would drop the rest.
-  const isComplete = model === undefined || repair?.text === textOfLine(model.log, model.line);
-  if (repair !== undefined && isComplete) return [replacing(repair.title, repair.text)];
-  return ofNeighbours === undefined ? [] : [ofNeighbours];
+  return log.lines.lines[line]?.kind === "cut" ? [ofNeighbours] : [...repairing, ofNeighbours];
 }
 
-/** The same line in the logs that agree up to it, if it begins with the cut text and is the same in all of them. */
-function neighboursOfCutLine({ log, line, analysis }: CheckedLine): readonly LineOfLog[] {
-  if (log.lines.lines[line]?.kind !== "cut" || line !== log.shape.entries.length) return [];
+/** The same line in the logs that agree up to it, if it is the same in all of them. */
+function neighboursOfBrokenLine({ log, line, analysis }: CheckedLine): readonly LineOfLog[] {
+  if (line !== log.shape.entries.length) return [];
   const index = endIndexOf(log.shape);
   const textAt = (other: LineOfLog) => textOfLine(other.log, other.line);
   const neighbours = analysis.comparison.logs
     .filter((other) => commonPrefixEnd(log, other) >= index)
     .map((other) => ({ log: other, line: index - other.shape.firstIndex }))
-    .filter((other) => entryAfter(other, 0) && textAt(other).startsWith(textOfLine(log, line)));
+    .filter((other) => entryAfter(other, 0) && mayStandFor({ log, line }, other));
   const isWholeLine = (other: LineOfLog) => textAt(other).length === entryAfter(other, 0)?.length;
   return new Set(neighbours.map(textAt)).size === 1 ? neighbours.filter(isWholeLine) : [];
+}
+
+/** A broken line may also be a stray text, or two entries. Then the other log's entry does not belong in its place. */
+function mayStandFor({ log, line }: LineOfLog, other: LineOfLog): boolean {
+  const text = textOfLine(log, line);
+  if (log.lines.lines[line]?.kind === "cut")
+    return textOfLine(other.log, other.line).startsWith(text);
+  const [next, theirs] = [log.lines.lines[line + 1], entryAfter(other, 1)];
+  const goesOnAlike =
+    next?.kind !== "entry" || theirs === undefined || isSameStoredEntry(next, theirs);
+  return entryStart.test(text) && text.match(/command/gi)?.length === 1 && goesOnAlike;
 }
 
 /** Takes only the term and the command. Other fields, such as a time, are the node's own. */

@@ -71,6 +71,16 @@ test("a changed entry can take that of its neighbours, and keeps its other field
   });
 });
 
+test("a broken line can take the entry of its neighbours, if it stands in the place of that entry", () => {
+  const broken = '{"term": 1, "command": {"x": abc}}\n';
+  const whole = log("1:1 1:2 1:3");
+  assert.deepEqual(fixesIn(log("1:1") + broken + log("1:3"), whole).fixes.at(-1), {
+    title: "Use the entry of n1 and n2",
+    text: whole,
+  });
+  assert.deepEqual(fixesIn(log("1:1") + broken + log("1:2"), whole).fixes, []);
+});
+
 test("no fix invents a value, or overwrites the entry after a missing one", () => {
   for (const line of ['{"term": 1, "command": {"y":', "not: json", log("1:3").trim()])
     assert.equal(fixOf(line).fix, undefined, line);

@@ -19,6 +19,7 @@ import {
   type FileKind,
   type ParsedLines,
   type ParsedOutputLine,
+  type TextRange,
   type UndecodedBytes,
 } from "../../file-text/index.ts";
 import type { NodeWal } from "../../live/written/index.ts";
@@ -98,6 +99,8 @@ export interface StorageDocument {
   readonly object: JsonObjectFile;
   /** Undefined if the file has no valid term, or an invalid vote. */
   readonly storage: StorageDocumentContent | undefined;
+  /** Only in a paste: the command that has printed nothing. */
+  readonly commandAt?: TextRange;
   readonly wal?: NodeWal | undefined;
 }
 

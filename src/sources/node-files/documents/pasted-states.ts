@@ -1,4 +1,5 @@
 import { resultOf } from "../../../cluster/index.ts";
+import { rangeInLine } from "../../file-text/index.ts";
 import { readDocument, textOfLine, type LogDocument, type PastedState } from "./documents.ts";
 import type { LineUse, TextPart } from "./line-use.ts";
 import { nodeNameOfPart } from "./node-name.ts";
@@ -42,9 +43,13 @@ export function readPastedState(
   } as const;
   const state = resultOf(readDocument(file, undefined, []));
   for (const line of lines) uses[line] = "nodeState";
-  return state.kind === kind
-    ? { ...state, origin: { file: log.file, lines: isEmpty ? [first] : lines, epoch: part.epoch } }
-    : undefined;
+  if (state.kind !== kind) return undefined;
+  const origin = { file: log.file, lines: isEmpty ? [first] : lines, epoch: part.epoch };
+  if (!isEmpty || state.kind !== "storage") return { ...state, origin };
+  // The command may follow the last line of another node's file.
+  const [whole, command = ""] = [textOfLine(log, first), part.heading?.command?.text];
+  const start = Math.max(0, whole.lastIndexOf(command));
+  return { ...state, origin, commandAt: rangeInLine(0, start, start + command.length) };
 }
 
 /** The end of a paste shows nothing: the user may not have copied the output. */

@@ -51,10 +51,10 @@ export function checkStorageFile(
   view: FolderView,
   collector: ProblemCollector,
 ): void {
-  const { file, text, object, storage } = document;
-  if (object.kind === "empty" && "origin" in document) {
+  const { file, text, object, storage, commandAt } = document;
+  if (commandAt !== undefined) {
     collector.add(file, kinds.printedNothing, () => ({
-      range: firstLineRange(text),
+      range: commandAt,
       fact: "This command seems to have printed nothing, but a .storage should contain the node's term and vote.",
       explanation:
         "If the file is empty, the node restarts in term 0, and may vote twice in one term.",

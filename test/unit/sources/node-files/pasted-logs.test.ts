@@ -193,3 +193,13 @@ test("real logs keep their conflicts among prompts, titles and blank lines, and 
   }
   assert.ok(conflicts > 0);
 });
+
+test("the hint about an empty .storage is at its command, and not at the line of another node", () => {
+  const command = "cat n2.storage";
+  const line = `{"term": 1, "voted_for": null}me@vm:~$ ${command}`;
+  const text = `me@vm:~$ cat n1.log\n${log("1:1")}me@vm:~$ cat n1.storage\n${line}\nme@vm:~$ ls\n`;
+  const [hint] = lab({ "paste.log": text }).problems("paste.log");
+  assert.equal(hint?.code, "empty-file");
+  const { start, end } = hint.at.range;
+  assert.equal(line.slice(start.character, end.character), command);
+});

@@ -7,28 +7,34 @@ import {
   type Disposable,
   type TextDocument,
 } from "vscode";
+import { LensInStatusBar } from "./lens-in-status-bar.ts";
 
 /** Says above a log that it waits for the user's Yes. Its colours and "No problems" would otherwise look like a result. */
 export class UncheckedLogLens implements Disposable {
   readonly #changed = new EventEmitter<void>();
   readonly #provider: Disposable;
+  readonly #status: LensInStatusBar;
 
   constructor(isWaiting: (document: TextDocument) => boolean) {
+    const lensesOf = (document: TextDocument) => (isWaiting(document) ? [lensOf(document)] : []);
+    this.#status = new LensInStatusBar("raftLab.uncheckedLog", lensesOf);
     this.#provider = languages.registerCodeLensProvider(
       ["log", "Log", "plaintext"].map((language) => ({ scheme: "file", language })),
       {
         onDidChangeCodeLenses: this.#changed.event,
-        provideCodeLenses: (document) => (isWaiting(document) ? [lensOf(document)] : []),
+        provideCodeLenses: lensesOf,
       },
     );
   }
 
   refresh(): void {
     this.#changed.fire();
+    this.#status.refresh();
   }
 
   dispose(): void {
     this.#provider.dispose();
+    this.#status.dispose();
     this.#changed.dispose();
   }
 }

@@ -12,6 +12,7 @@ import {
 } from "vscode";
 import type { StaleDocument } from "../../../../sources/node-files/index.ts";
 import { tabsSettled } from "../../ui/tabs.ts";
+import { LensInStatusBar } from "../lens-in-status-bar.ts";
 import { reloadIfInactive } from "./reload-tab.ts";
 
 /** Only the lens calls this command, so the manifest does not list it. */
@@ -35,13 +36,17 @@ export class StaleLogs implements Disposable {
 
   constructor(isOurs: (document: TextDocument) => boolean, onError: (error: unknown) => void) {
     this.#onError = onError;
+    const lensesOf = (document: TextDocument) => (isOurs(document) ? this.#lensesOf(document) : []);
+    const status = new LensInStatusBar("raftLab.staleLog", lensesOf);
     this.#disposables = [
+      status,
+      this.#lensesChanged.event(() => status.refresh()),
       this.#lensesChanged,
       languages.registerCodeLensProvider(
         { scheme: "file" },
         {
           onDidChangeCodeLenses: this.#lensesChanged.event,
-          provideCodeLenses: (document) => (isOurs(document) ? this.#lensesOf(document) : []),
+          provideCodeLenses: lensesOf,
         },
       ),
       commands.registerCommand(reloadCommand, () => this.#reloadActive()),

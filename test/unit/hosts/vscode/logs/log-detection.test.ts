@@ -63,6 +63,7 @@ async function shown(
     showInformationMessage: () => question,
     visibleTextEditors: [editor],
     createTextEditorDecorationType: silent,
+    createStatusBarItem: () => ({ show() {}, dispose() {} }),
     onDidChangeActiveTextEditor: silent,
     onDidChangeVisibleTextEditors: silent,
     onDidChangeTextEditorVisibleRanges: silent,

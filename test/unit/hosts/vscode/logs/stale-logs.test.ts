@@ -19,13 +19,21 @@ function windowWithLog(t: TestContext, isActive: boolean) {
   const groupChanges = new vscode.EventEmitter<void>();
   const ignore = () => ({ dispose() {} });
   const executed: string[] = [];
+  const item = { text: "", show() {}, dispose: () => (item.text = "") };
   const handlers = {
     click: () => Promise.resolve(),
     lenses: (_document: object): readonly CodeLens[] => [],
   };
-  Object.assign(vscode.workspace, { textDocuments: [document], onDidCloseTextDocument: ignore });
+  Object.assign(vscode.workspace, {
+    textDocuments: [document],
+    onDidCloseTextDocument: ignore,
+    onDidChangeTextDocument: ignore,
+    onDidOpenTextDocument: ignore,
+  });
   Object.assign(vscode.window, {
     activeTextEditor: isActive ? { document } : undefined,
+    onDidChangeActiveTextEditor: ignore,
+    createStatusBarItem: () => item,
     tabGroups: { all: [group], onDidChangeTabs: ignore, onDidChangeTabGroups: groupChanges.event },
   });
   Object.assign(vscode.commands, {
@@ -43,6 +51,7 @@ function windowWithLog(t: TestContext, isActive: boolean) {
   return {
     document,
     click: () => handlers.click(),
+    status: () => item.text,
     offeredLines: () => handlers.lenses(document).map(({ range }) => Reflect.get(range, "line")),
     report: (version: number) => logs.add({ uri: uri.toString(), version }),
     leave() {
@@ -94,3 +103,12 @@ for (const isDirty of [false, true]) {
     assert.deepEqual(window.offeredLines(), []);
   });
 }
+
+test("the status bar offers the reload, too, because a large file gets no lens", async (t) => {
+  const shown = windowWithLog(t, true);
+  shown.report(1);
+  await shown.executed();
+  assert.match(shown.status(), /The file has changed\. Reload/);
+  await shown.click();
+  assert.equal(shown.status(), "");
+});

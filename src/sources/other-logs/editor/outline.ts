@@ -10,6 +10,7 @@ import { countGaps } from "../leaders/gaps.ts";
 import { historyGapText } from "../result/gap-text.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
+import { logTimeText } from "../lines/format-time.ts";
 import { cachedLeaderAnalyses } from "./cached-leader-analyses.ts";
 import type { LabLogs } from "./messages.ts";
 
@@ -32,9 +33,10 @@ export function outlineOfLabLog(document: LabLog, folder: LabLogs): readonly Out
       const own = { ...cluster, test, statements };
       const analysis = analyses.get(cluster);
       const leaderships = analysis?.history.leaderships ?? [];
+      const offset = analysis?.history.offset ?? 0;
       const terms = isGuessedRun(cluster)
-        ? leaderships.filter(isHere).map((row) => guessedItemOf(document, row))
-        : termsOf(document, own, leaderships);
+        ? leaderships.filter(isHere).map((row) => guessedItemOf(document, row, offset))
+        : termsOf(document, own, leaderships, offset);
       const doubts = analysis === undefined ? [] : doubtItemsOf(document, analysis, first.line);
       return itemsOf(document, own, [...doubts, ...terms]);
     })
@@ -57,8 +59,8 @@ function doubtItemsOf(
 }
 
 /** The item covers only its line, because guessed lines do not show where a term begins and ends. */
-function guessedItemOf(document: LabLog, row: Leadership): OutlineItem {
-  return lineItemOf(document, row.line, `term ${row.term ?? "unknown"}`, leadersText([row]));
+function guessedItemOf(document: LabLog, row: Leadership, offset: number): OutlineItem {
+  return lineItemOf(document, row.line, termText(row.term, [row], offset), "");
 }
 
 function lineItemOf(document: LabLog, line: number, name: string, detail: string): OutlineItem {
@@ -95,6 +97,7 @@ function termsOf(
   document: LabLog,
   cluster: LoggedCluster,
   all: readonly Leadership[],
+  offset: number,
 ): readonly OutlineItem[] {
   const terms = new Map<number, { readonly first: NodeStatement; last: NodeStatement }>();
   let newest = 0;
@@ -110,8 +113,8 @@ function termsOf(
     from: number,
     to: number,
   ) => ({
-    name: `term ${term ?? "unknown"}`,
-    detail: leadersText(leaderships),
+    name: termText(term, leaderships, offset),
+    detail: "",
     kind: "term" as const,
     range: { start: lineRange(document, from).start, end: lineRange(document, to).end },
     children: [],
@@ -125,6 +128,17 @@ function termsOf(
       .filter(({ file, term }) => file === document.file && (term === null || !terms.has(term)))
       .map((leadership) => itemOf(leadership.term, [leadership], leadership.line, leadership.line)),
   ].toSorted((one, other) => one.range.start.line - other.range.start.line);
+}
+
+/** The breadcrumbs and Go to Symbol show only the name of an item. */
+function termText(term: number | null, leaderships: readonly Leadership[], offset: number): string {
+  return `term ${term ?? "unknown"}: ${leadersText(leaderships)}${sinceText(leaderships, offset)}`;
+}
+
+/** Only the line of a win shows when a leadership began. */
+function sinceText([first]: readonly Leadership[], offset: number): string {
+  if (first?.from == null) return "";
+  return `${first.basis === "win" ? " from" : ", seen at"} ${logTimeText(first.from, offset)}`;
 }
 
 function leadersText(leaderships: readonly Leadership[]): string {

@@ -35,7 +35,7 @@ test("the outline has the tests, and in them the terms with their leaders", () =
   const items = lab({ "out.log": output }).outline("out.log");
   const shown = items.map(({ name, detail, range, children }) => {
     const lines = `${range.start.line} to ${range.end.line}`;
-    return [name, detail, lines, ...children.map((term) => `${term.name}: ${term.detail}`)];
+    return [name, detail, lines, ...children.map((term) => term.name)];
   });
   assert.deepEqual(shown, [
     [
@@ -50,14 +50,14 @@ test("the outline has the tests, and in them the terms with their leaders", () =
 });
 
 test("with described wins, the outline also has the terms without a leader", () => {
-  const log = "S0 starts election for T1\nS1 becomes leader in T2\n";
+  const log = "10:15:01 S0 starts election for T1\n10:15:04 S1 becomes leader in T2\n";
   const items = lab({ "out.log": log }, formsOfWins).outline("out.log");
   assert.deepEqual(
-    items.map(({ name, detail }) => `${name}: ${detail}`),
+    items.map(({ name, detail }) => `${name} ${detail}`.trim()),
     [
-      "? 1 gap: no line shows how the election in term 1 ended (out.log:1)",
+      "? 1 gap no line shows how the election in term 1 ended (out.log:1)",
       "term 1: no leader seen",
-      "term 2: S1 leads",
+      "term 2: S1 leads from 10:15:04",
     ],
   );
 });

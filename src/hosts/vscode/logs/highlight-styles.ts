@@ -14,7 +14,7 @@ import {
   type NodeNameIcon,
   type WinMark,
 } from "../../../sources/node-files/index.ts";
-import type { TermColours } from "../../../trace/index.ts";
+import { termColourCount, type TermColours } from "../../../trace/index.ts";
 
 /** Each state of an entry has its own sign and its own outline, so none depends on colour. */
 type Shape =
@@ -57,10 +57,8 @@ export function styledSpansOf(
   termColours: TermColours,
 ): readonly StyledSpan[] {
   const styled = spans.flatMap((span): StyledSpan[] => {
-    const { start, end, term, icon } = span;
-    const ofTerm =
-      term === undefined ? (span.kind === "win" ? plain : muted) : termColourId(term, termColours);
-    const [shape, colour] = styleOf(span, ofTerm, isSelected);
+    const { start, end, icon } = span;
+    const [shape, colour] = styleOf(span, colourOf(span, termColours), isSelected);
     const own = { shape, colour, line, start, end };
     if (icon === undefined) return [own];
     return [own, { ...own, shape: "icon", start: icon.column, end: icon.column + 1, icon }];
@@ -86,11 +84,21 @@ export function styledSpansOf(
   return note === "" ? styled : [...styled, noteSpan(line, noteColumn, note)];
 }
 
+function colourOf(
+  { term, leader }: Pick<HighlightSpan, "leader"> & { readonly term?: number | null },
+  termColours: TermColours,
+): string | undefined {
+  if (term != null) return termColourId(term, termColours);
+  // A node may have the number 0, but that term has no colour.
+  return leader === undefined ? undefined : termColourId(leader + termColourCount);
+}
+
 function styleOf(
   { kind }: HighlightSpan,
-  ofTerm: string,
+  own: string | undefined,
   isSelected: boolean,
 ): readonly [Shape, string] {
+  const ofTerm = own ?? muted;
   switch (kind) {
     case "term":
       return ["text", ofTerm];
@@ -99,15 +107,15 @@ function styleOf(
     case "colourCode":
       return ["faint", muted];
     case "plain":
-      return ["text", plain];
+      return ["text", own ?? plain];
     case "name":
     case "node":
-      return ["bold", plain];
+      return ["bold", own ?? plain];
     case "role":
       return ["italic", plain];
     case "win":
       // VS Code draws the selection behind a filled chip, where nobody would see it.
-      return [isSelected ? "outlined" : "filled", ofTerm];
+      return [isSelected ? "outlined" : "filled", own ?? plain];
     case "newLeader":
       return ["outlined", ofTerm];
     case "end":
@@ -123,9 +131,9 @@ function styleOf(
   }
 }
 
-export function rulerSpan({ line, term }: WinMark, termColours: TermColours): StyledSpan {
-  const colour = term === null ? muted : termColourId(term, termColours);
-  return { shape: "ruler", colour, line, start: 0, end: 0 };
+export function rulerSpan(win: WinMark, termColours: TermColours): StyledSpan {
+  const colour = colourOf(win, termColours) ?? muted;
+  return { shape: "ruler", colour, line: win.line, start: 0, end: 0 };
 }
 
 export function noteSpan(line: number, column: number, text: string): StyledSpan {
@@ -160,8 +168,8 @@ export function renderOptionsOf({
     case "icon":
       return icon === undefined ? {} : { before: iconOf(icon) };
     case "ruler":
-      // Problems are in the right lane.
-      return { overviewRulerColor: color, overviewRulerLane: OverviewRulerLane.Left };
+      // Git's changes are in the left lane, and problems in the right one.
+      return { overviewRulerColor: color, overviewRulerLane: OverviewRulerLane.Center };
     case "note":
       return {
         after: { color, fontStyle: "italic", margin: "0 0 0 1ch", textDecoration: narrowFont },

@@ -12,13 +12,15 @@ export interface LineHighlight {
 
 export interface HighlightSpan extends ColumnSpan {
   readonly kind: SpanKind;
-  /** The term that the span belongs to, if the line shows it. Only a term chooses a colour. */
+  /** The term that the span belongs to, if the line shows it. */
   readonly term?: number;
+  /** The `LEADER` lines of the lab's scripts have no term, so the number of the leader chooses their colour. */
+  readonly leader?: number;
   /** Only in a `node` whose name has a number. */
   readonly icon?: NodeNameIcon;
 }
 
-/** Colours are for terms, so a node has an icon without one. Its name alone decides the icon, in every file. */
+/** A node has an icon without a colour. Its name alone decides the icon, in every file. */
 export interface NodeNameIcon {
   /** Chooses the fill and the shape. From 0 up to `iconStyleCount`. */
   readonly style: number;

@@ -12,7 +12,7 @@ export function nodeSpan(text: string, at: ColumnSpan, column = at.start): Highl
 }
 
 /** The nodes of a cluster differ in their hosts or in their ports. The lab's node 1 is 127.0.0.1:8000. */
-function numberOfNode(name: string): { value: number; label: string } | undefined {
+export function numberOfNode(name: string): { value: number; label: string } | undefined {
   const address = /(?:\.(\d{1,3})|localhost)[:_]\d{1,4}(\d)(?!\d)/.exec(name);
   if (address !== null) return { value: Number(address[1] ?? 1) + Number(address[2]), label: "@" };
   // Docker Compose adds a number to each service, as in `raft-a-1`.

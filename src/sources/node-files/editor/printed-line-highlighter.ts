@@ -12,7 +12,7 @@ import {
 } from "../../file-text/index.ts";
 import { findEventSpans } from "./event-spans.ts";
 import { spanOfMatch, withLabel, withoutOverlap, type HighlightSpan } from "./line-highlight.ts";
-import { findWriter, nodeSpan } from "./node-spans.ts";
+import { findWriter, nodeSpan, numberOfNode } from "./node-spans.ts";
 import { findRecordParts, findTrailingFields } from "./record-parts.ts";
 import { findFramingText, framingSpans } from "./terminal-lines.ts";
 
@@ -149,6 +149,8 @@ function leaderLineSpans(
   const line = { start, end: said.at.end };
   if (said.kind === "leader" && said.address === null) return [{ kind: "muted", ...line }];
   if (term !== null) return [{ kind: "term", term, ...line }];
-  if (text.startsWith("LEADER IS NOW")) return [{ kind: "win", ...line }];
-  return [nodeSpan(text, said.at), { kind: "plain", ...line }];
+  if (said.kind === "leads") return [{ kind: "win", leader: said.number, ...line }];
+  const leader = numberOfNode(said.address ?? "")?.value;
+  const spans = [nodeSpan(text, said.at), { kind: "plain", ...line } as const];
+  return leader === undefined ? spans : spans.map((span) => ({ ...span, leader }));
 }

@@ -10,6 +10,8 @@ export interface WinMark {
   readonly line: number;
   /** Null if the line does not show it. */
   readonly term: number | null;
+  /** The number of the winner, in a line of the lab's scripts. */
+  readonly leader?: number;
 }
 
 /** A scroll bar has no room for more. Of more wins, those are left out that another mark would cover. */
@@ -29,7 +31,9 @@ function winsIn(document: Document): readonly WinMark[] {
   const printed = document.kind === "log" ? document.events : document;
   const ofScripts = leaderLinesOf(document)
     .flatMap(({ lines }) => lines)
-    .flatMap(({ line, isWin }) => (isWin ? { line, term: null } : []));
+    .flatMap(({ line, said }) =>
+      said.kind === "leads" ? { line, term: null, leader: said.number } : [],
+    );
   const ofEvents = printed?.kind === "labLog" ? winsOfProgram(printed) : [];
   const ofNode = printed?.kind === "nodeOutput" ? winsOfNode(printed) : [];
   const byLine = new Map([...ofScripts, ...ofEvents, ...ofNode].map((win) => [win.line, win]));

@@ -92,3 +92,17 @@ test("a printed line has the same marks alone, in a paste and in a report", () =
   assert.deepEqual(drawnBetween("nodeOutput", "$ ./run\n", printed, "$\n"), alone);
   assert.deepEqual(drawnBetween("log", `My report\n${entries}$ ./run\n`, printed, entries), alone);
 });
+
+test("without terms, each leader has a colour of its own, by its address as by its number", () => {
+  const coloursOf = (line: string) =>
+    highlightsIn(
+      { file: "a.txt", kind: "nodeOutput", from: 0, lines: [line] },
+      new LabFolder().analysis(),
+    )
+      .flatMap((each) => styledSpansOf(each, false, {}))
+      .map(({ colour }) => colour);
+  for (const node of [1, 2, 3, 4, 5]) {
+    const lines = [`LEADER => 127.0.0.1:${7999 + node}`, `LEADER -> ${node}`];
+    assert.deepEqual(new Set(lines.flatMap(coloursOf)), new Set([`raftLab.term${node}`]));
+  }
+});

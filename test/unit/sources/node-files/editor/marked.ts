@@ -13,7 +13,7 @@ export function marksIn(
       spans
         .filter((span) => span.kind !== "muted" && span.kind !== "colourCode")
         .map(({ start, end, ...span }) => {
-          const name = `${span.kind} ${span.term ?? span.icon?.style ?? ""}`.trim();
+          const name = `${span.kind} ${span.term ?? span.leader ?? span.icon?.style ?? ""}`.trim();
           return `${name}: ${lines[line]?.slice(start, end)}`;
         }),
   );

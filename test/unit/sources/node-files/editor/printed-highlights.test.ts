@@ -98,12 +98,13 @@ const cases: readonly (readonly [title: string, line: string, ...marks: string[]
     "term 5: term=5",
   ],
   [
-    "a leader has the icon of its node",
+    "a leader has the colour of its node",
     "LEADER => 127.0.0.1:8001",
-    "plain: LEADER => ",
+    "plain 2: LEADER => ",
     "node 2: 127.0.0.1:8001",
   ],
-  ["the script's win has the badge", "LEADER IS NOW NODE 2", "win: LEADER IS NOW NODE 2"],
+  ["the script's win has the badge", "LEADER IS NOW NODE 2", "win 2: LEADER IS NOW NODE 2"],
+  ["so has the win of the third task", "LEADER -> 2", "win 2: LEADER -> 2"],
   ["None is muted", "LEADER => None"],
   [
     "a printed file has the icon of its node",
@@ -201,7 +202,7 @@ function captionsIn(text: string): readonly string[] {
   folder.set("copy.log", text, text.includes('"term"') ? "detectedLog" : "nodeOutput");
   return captionsOf("copy.log", folder.analysis())
     .map(({ line = 0, text: caption }) => `${line} ${caption}`)
-    .filter((caption) => caption.includes(" saw "));
+    .filter((caption) => caption.includes(" leader"));
 }
 
 const leaders = (...ports: readonly (number | null)[]) =>
@@ -214,7 +215,7 @@ test("a caption above each node's LEADER lines names its leaders, and says if it
     `$ tail -f task2_node3.txt\nLEADER => Noneme@vm:~$ cat task2_node4.txt\n${leaders(1, 2, 1, 2, 1)}`,
   ].join("");
   const captions = [
-    "1 saw leader 8001, then 8000",
+    "1 saw leader 8001, then 8000 · node 1 won an election, and ends as leader",
     "8 saw leader 8000 · lost it, and ends without a leader",
     "13 saw no leader",
     "14 saw 5 leaders in turn, the last one 1",
@@ -223,9 +224,29 @@ test("a caption above each node's LEADER lines names its leaders, and says if it
   assert.deepEqual(captionsIn(`${figures}$ cat n1.log\n${log("1:1")}`), captions);
 });
 
-test("LEADER lines get no caption if they may be of several nodes, or lack their end", () => {
-  for (const command of ["cat task2_*.txt", "cat a.txt b.txt", "grep None a.txt", "head a.txt"])
-    assert.deepEqual(captionsIn(`$ ${command}\n${leaders(8000, null)}`), [], command);
+test("LEADER lines that may be of several nodes, or lack their end, get the reason instead", () => {
+  const below = (command: string) => captionsIn(`$ ${command}\n${leaders(8000, null)}`).join();
+  for (const command of ["cat task2_*.txt", "cat a.txt b.txt"])
+    assert.match(below(command), /^1 these lines may be of several nodes/);
+  for (const command of ["grep None a.txt", "head a.txt"])
+    assert.match(below(command), /^1 some lines may be missing/);
+});
+
+test("a title begins the LEADER lines of the next node, but a remark may be one, too", () => {
+  const [first, second] = [`# node 3\n${leaders(8001, 8000)}`, `# node 1\n${leaders(8001)}`];
+  assert.deepEqual(captionsIn(`${first}\n${second}`), [
+    "1 saw leader 8001, then 8000",
+    "5 saw leader 8001",
+  ]);
+  assert.match(captionsIn(first + second).join(), /^1 these lines may be of several nodes[^,]*$/);
+});
+
+test("a node that has won ends as leader only if it names no other leader afterwards", () => {
+  const after = (...ports: readonly (number | null)[]) =>
+    captionsIn(`LEADER -> 2\n${leaders(...ports)}`).join();
+  assert.equal(after(8001), "0 saw leader 8001 · node 2 won an election, and ends as leader");
+  assert.equal(after(8000), "0 saw leader 8000 · node 2 won an election");
+  assert.equal(after(null), "0 node 2 won an election, but ends without a leader");
 });
 
 /** The lines and the captions of the last node's log, in a folder with the logs of all given nodes. */

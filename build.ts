@@ -115,8 +115,8 @@ const inExtensionHost: BuildOptions = {
   bundle: true,
   format: "cjs",
   platform: "node",
-  // The extension host of VS Code 1.100 is Node 20.
-  target: "node20",
+  // The extension host of VS Code 1.105 is Node 22.
+  target: "node22",
   // Turns import() into require(), because only require() knows the vscode module.
   supported: { "dynamic-import": false },
   // The main entry of jsonc-parser loads its own parts in a way that no bundler can follow.

@@ -24,15 +24,6 @@ export function measureSlices(): () => number {
   };
 }
 
-declare global {
-  namespace NodeJS {
-    /** The benchmarks run in Node 26, but our types are those of the oldest Node that we support. */
-    interface Process {
-      threadCpuUsage(): CpuUsage;
-    }
-  }
-}
-
 function usedMillis(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;

@@ -11,7 +11,7 @@ import { installNode } from "../tools/setup/node-package.mjs";
 import { root, runQuietly } from "../tools/setup/npm.mjs";
 
 /** The version of Node in the oldest VS Code that we support. */
-const otherNode = "20.20.2";
+const otherNode = "22.24.0";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -30,7 +30,8 @@ const { set, stages, without } = readArguments();
 await mkdir(reportsFolder, { recursive: true });
 await rm(timesFile(set), { force: true });
 try {
-  await runAll(await bootstrap());
+  await bootstrap();
+  await runAll();
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   outcomes.set("runner", { name: "runner", passed: 0, failed: 1, began: 0, seconds: now() });
@@ -63,15 +64,14 @@ function readArguments() {
   }
 }
 
-/** @param {string} node the Node that runs the tests */
-function runAll(node) {
+function runAll() {
   return schedule(stages, {
     cores: availableParallelism(),
     prepare: (stage) =>
       describeUnmetNeed(unwantedBy(stage) === undefined ? (stage.needs ?? []) : []),
     run: async (stage) => {
       const began = now();
-      const verdict = await run(stage, node);
+      const verdict = await run(stage);
       outcomes.set(stage.name, { name: stage.name, ...verdict, began, seconds: now() - began });
     },
   });
@@ -88,10 +88,9 @@ function unwantedBy({ needs = [] }) {
 
 /**
  * @param {Stage} stage
- * @param {string} node
  * @returns {Promise<Verdict>}
  */
-async function run(stage, node) {
+async function run(stage) {
   const { after = [], needs = [] } = stage;
   const unwanted = unwantedBy(stage);
   if (unwanted !== undefined) {
@@ -103,7 +102,7 @@ async function run(stage, node) {
   if (broken !== undefined) {
     return { passed: 0, failed: 1, note: `not run, because ${broken} failed` };
   }
-  return runStage(stage, node);
+  return runStage(stage);
 }
 
 /** The seconds since the start, to a tenth. */

@@ -21,13 +21,11 @@ concurrency:
 
 jobs:
   quick:
-    name: npm test (${{ matrix.system }}, Node ${{ matrix.node }})
+    name: npm test (${{ matrix.system }})
     strategy:
       fail-fast: false
       matrix:
         system: [ubuntu-latest, macos-latest, windows-latest]
-        # With Node 20 the tests fetch a newer one; with 26 they use the user's own.
-        node: [20, 26]
     runs-on: ${{ matrix.system }}
     continue-on-error: ${{ inputs.only-linux-blocks == true && matrix.system != 'ubuntu-latest' }}
     timeout-minutes: 25
@@ -37,7 +35,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm test
         # A step that times out only fails. A job that times out is cancelled, which would stop a release.
         timeout-minutes: 15
@@ -45,7 +43,7 @@ jobs:
         if: always()
         uses: actions/upload-artifact@v6
         with:
-          name: results-${{ matrix.system }}-node-${{ matrix.node }}
+          name: results-${{ matrix.system }}
           path: out/results
 
   # Together these jobs are `npm run test:all`. test/unit/runner/stages.test.ts checks that no stage is missing.

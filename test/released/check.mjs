@@ -6,7 +6,6 @@
 import { execFile } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { nodeForTools } from "../../tools/setup/bootstrap.mjs";
 import { builtCommand } from "./built-command.mjs";
 
 /** The folders of each release, oldest first. They are listed here, so that a missing folder is a failure. */
@@ -75,8 +74,6 @@ const otherSteps = [
     .toReversed(),
 ];
 const steps = [...clusterSteps, ...otherSteps];
-// The Node that runs this file may be too old to read TypeScript.
-const node = await nodeForTools();
 /** @type {string[]} */
 const failed = [];
 // The stored clusters have the same ports, so only one runs at a time. Two workers share the other steps.
@@ -105,7 +102,7 @@ async function runInTurn(waiting) {
 function passes({ name, script, words }) {
   const options = { cwd: here, timeout: 1_200_000 };
   return new Promise((done) => {
-    execFile(node, [script, root, ...words], options, (error, stdout, stderr) => {
+    execFile(process.execPath, [script, root, ...words], options, (error, stdout, stderr) => {
       console.log(`== ${name}: ${script}\n${stdout}${stderr}`.trimEnd());
       if (error !== null) console.log(`FAILED the script ended with ${error.signal ?? error.code}`);
       done(error === null);

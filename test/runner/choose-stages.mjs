@@ -55,7 +55,7 @@ export const notCovered = {
   ],
   all: [
     "Not covered: the stages of npm test, whole series, other sizes, themes and origins,",
-    "Wine, Firefox, WebKit and VS Code 1.100.",
+    "Wine, Firefox, WebKit and VS Code 1.105.",
     "Run everything with: npm run test:release",
   ],
 };

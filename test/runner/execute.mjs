@@ -1,6 +1,5 @@
 import { spawn } from "node:child_process";
 import { setPriority } from "node:os";
-import { delimiter, dirname } from "node:path";
 import { createInterface } from "node:readline";
 import { cleanEnvironment, compileCache, root } from "../../tools/setup/npm.mjs";
 import { lowPriority, setSessionPriority } from "../../tools/setup/priority.mjs";
@@ -10,21 +9,16 @@ import { lowPriority, setSessionPriority } from "../../tools/setup/priority.mjs"
  * of a stage with several processes, so that the lines do not mix.
  *
  * @param {import("./stages.mjs").Stage} stage
- * @param {string} node the Node that runs the tests
  * @returns {Promise<number | string>} the exit code, or the reason why there is none
  */
-export function execute({ name, kind, parameters, files = [], processes = 1, environment }, node) {
+export function execute({ name, kind, parameters, files = [], processes = 1, environment }) {
   const isLow = kind === "computing";
   const isBuffered = isLow || processes > 1;
   const hasSession = isLow && process.platform === "linux";
-  const inherited = cleanEnvironment();
-  // The folder of the user's own Node must keep its place on the path, because it may hold another Go.
-  const fetched = node.startsWith(root) ? [dirname(node)] : [];
-  const PATH = [...fetched, inherited["PATH"]].join(delimiter);
   if (!isBuffered) console.log(`\n── ${name}`);
-  const child = spawn(node, [...parameters, ...files], {
+  const child = spawn(process.execPath, [...parameters, ...files], {
     cwd: root,
-    env: { ...inherited, ...compileCache, ...environment, PATH },
+    env: { ...cleanEnvironment(), ...compileCache, ...environment },
     stdio: isBuffered ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"],
     detached: hasSession,
   });

@@ -3,7 +3,7 @@ import { programs, whyMissing } from "../../tools/setup/programs.mjs";
 import { prepareServer } from "../../tools/start/vscode-server.mjs";
 import { nodeForWindows } from "../../tools/testing/wine.mjs";
 
-/** @typedef {import("../../tools/setup/programs.mjs").ProgramName | "server newest" | "server 1.100"} Need */
+/** @typedef {import("../../tools/setup/programs.mjs").ProgramName | "server newest" | "server oldest"} Need */
 
 /** The names that `--without` takes. */
 export const programNames = [...Object.keys(programs), "server"];
@@ -36,9 +36,9 @@ export async function describeUnmetNeed(needs) {
 
 /** @param {Need} need */
 async function whyNot(need) {
-  if (need === "server newest" || need === "server 1.100") {
+  if (need === "server newest" || need === "server oldest") {
     if (process.platform === "win32") return "The VS Code server is not made for Windows.";
-    return fetched(() => prepareServer(need === "server newest" ? "newest" : "1.100"));
+    return fetched(() => prepareServer(need === "server newest" ? "newest" : "oldest"));
   }
   return whyMissing(need) ?? (need === "wine" ? fetched(nodeForWindows) : undefined);
 }

@@ -12,10 +12,9 @@ import { shardsOf } from "./test-files.mjs";
  * Runs the processes of a stage, and reads their reports.
  *
  * @param {Stage} stage
- * @param {string} node the Node that runs the tests
  * @returns {Promise<import("./stage-verdict.mjs").Verdict>}
  */
-export async function runStage(stage, node, folder = reportsFolder) {
+export async function runStage(stage, folder = reportsFolder) {
   const retriesFile = join(folder, `${stage.name.replaceAll(":", "-")}.retries.txt`);
   await rm(retriesFile, { force: true });
   const environment = {
@@ -26,7 +25,7 @@ export async function runStage(stage, node, folder = reportsFolder) {
     RAFT_LAB_BUILT: stage.after?.includes("build") ? "1" : "",
   };
   const ended = await Promise.all(
-    shardStage({ ...stage, environment }).map((shard) => runProcess(shard, node, folder)),
+    shardStage({ ...stage, environment }).map((shard) => runProcess(shard, folder)),
   );
   const code = ended.find((each) => each.code !== 0)?.code ?? 0;
   const retries = (await textOf(retriesFile)).split(/\r?\n/).filter((line) => line !== "");
@@ -55,11 +54,10 @@ function shardStage(stage) {
 
 /**
  * @param {Stage} stage
- * @param {string} node
  * @param {string} folder
  */
-async function runProcess(stage, node, folder) {
-  if (stage.report === undefined) return { code: await execute(stage, node), text: "" };
+async function runProcess(stage, folder) {
+  if (stage.report === undefined) return { code: await execute(stage), text: "" };
   const file = join(folder, stage.report);
   await rm(file, { force: true });
   const reporters = [
@@ -67,7 +65,7 @@ async function runProcess(stage, node, folder) {
     ...["stdout", file].map((to) => `--test-reporter-destination=${to}`),
   ];
   const parameters = [...(file.endsWith(".tap") ? reporters : []), ...stage.parameters];
-  return { code: await execute({ ...stage, parameters }, node), text: await textOf(file) };
+  return { code: await execute({ ...stage, parameters }), text: await textOf(file) };
 }
 
 /** @param {string} file */

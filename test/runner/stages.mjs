@@ -161,12 +161,12 @@ export const forRelease = [
     kind: "timed",
     parameters: ["test/regexes/check-regexes.ts", "--all"],
   },
-  whole(inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"])),
+  whole(inVsCode("vscode:oldest", "oldest", ["--themes"], ["go"])),
   {
     ...whole(
       journey(
-        "journey:1.100",
-        "1.100",
+        "journey:oldest",
+        "oldest",
         ["test/window/journey.test.ts", ...newUserJourneys],
         ["patchelf"],
       ),

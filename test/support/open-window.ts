@@ -3,7 +3,7 @@ import { versionNamed } from "../../tools/start/vscode-server.mjs";
 import { WindowPool } from "./window-pool.ts";
 import { Workbench, type WorkbenchOptions } from "./workbench.ts";
 
-/** RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100. */
+/** RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or oldest. */
 export const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 
 /** By `isolatesWebviews`, which is a setting of the browser. */

@@ -253,7 +253,7 @@ export class Workbench {
       ".editor-group-container.active > .title :is(.tab.active, .title-label)",
       { hasText: title },
     );
-    // Uses the whole path, because the server of 1.100 has no program that searches for file names.
+    // Uses the whole path, because the server of 1.105 has no program that searches for file names.
     await openQuickAccess(this.page, join(this.workspace, name));
     await this.choose(basename(name));
     await tab.waitFor();

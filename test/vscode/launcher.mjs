@@ -4,7 +4,7 @@
  * @vscode/test-electron uses: WORKSPACE --extensionDevelopmentPath=… --extensionTestsPath=…
  *
  * It starts a VS Code server, with Chromium as the window. The exit code is that of the tests.
- *   RAFT_LAB_VSCODE_VERSION   newest or 1.100
+ *   RAFT_LAB_VSCODE_VERSION   newest or oldest
  *   RAFT_LAB_VSIX             a packaged extension to install first
  *   RAFT_LAB_PICTURES         where pictures of the window go
  *   RAFT_LAB_TIMEOUT_SECONDS  ends the run if no test ends within this time

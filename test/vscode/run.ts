@@ -2,7 +2,7 @@
  * Runs the tests that need a real VS Code: `npm run trial -- vscode --version newest`.
  *
  *   FILE…                        only these test files, such as test/vscode/suite/panel.test.ts
- *   --version newest|1.100|all   in which VS Code; all by default
+ *   --version newest|oldest|all   in which VS Code; all by default
  *   --vsix                       instead, the tests of the packaged extension, in the newest
  *   --grep PATTERN               only tests whose titles match
  *   --themes                     also takes pictures in every theme, for people to look at
@@ -66,7 +66,8 @@ const desktop = process.env["RAFT_LAB_VSCODE"];
 const wanted = flags.version === "all" ? versions : [versionNamed(flags.version)];
 // A desktop VS Code has only one version, so it runs the tests once.
 const chosen = desktop === undefined ? wanted : wanted.filter((version) => version === "newest");
-if (chosen.length < wanted.length) console.log(`Not in 1.100: ${desktop} is what is to be tested.`);
+if (chosen.length < wanted.length)
+  console.log(`Not in the oldest version: ${desktop} is what is to be tested.`);
 for (const run of flags.vsix ? [vsixRun] : chosen.map(developmentRun)) {
   if (!(await passes(run))) process.exitCode = 1;
 }

@@ -25,7 +25,7 @@ for (const { fileEvents, seeds } of windows) {
       const files = { [notesFile]: "" };
       workbench = await openWindow({ isNewUser: true, settings, files, ...laptop });
       // This version opens its Welcome page a second after the start, which would close the palette.
-      if (version === "1.100")
+      if (version === "oldest")
         await workbench.page.locator(".getting-started-step:focus").waitFor({ timeout: 60_000 });
       await workbench.startCluster(3);
       await workbench.page

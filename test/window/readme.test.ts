@@ -43,7 +43,7 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       const laptop = { width: 1366, height: 768, fileEvents, isolatesWebviews: true };
       workbench = await openWindow({ isNewUser: true, settings, files, ...laptop });
       // This version asks in a dialog as soon as a folder opens. The newest one starts in Restricted Mode.
-      if (version === "1.100") {
+      if (version === "oldest") {
         await workbench.page.getByRole("button", { name: "No, I don't trust" }).click({ timeout });
       }
     });
@@ -148,8 +148,8 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       await panel.locator(".log-table .cell.is-doomed", { hasText: "x=2" }).waitFor({ timeout });
       await picture("6-stuck");
 
-      // The side bar, Chat and the logs leave little room. VS Code 1.100 does not open Chat.
-      const maxWidth = version === "1.100" ? 600 : 400;
+      // The side bar, Chat and the logs leave little room. VS Code 1.105 does not open Chat.
+      const maxWidth = version === "oldest" ? 600 : 400;
       assert(((await panel.locator("main.stage").boundingBox())?.width ?? Infinity) < maxWidth);
       assert.deepEqual(
         await panel.locator(".toolbar .tool:visible").allInnerTexts(),

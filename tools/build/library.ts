@@ -22,7 +22,7 @@ export async function buildLibrary(): Promise<void> {
     format: "esm",
     // Fails on an import of Node's modules: the core runs in any JavaScript.
     platform: "neutral",
-    target: "es2023",
+    target: "es2024",
     logLevel: "warning",
   });
   const emitted = await mkdtemp(join(tmpdir(), "raft-lab-types-"));

@@ -12,7 +12,7 @@ import { bootstrap } from "../setup/bootstrap.mjs";
 import { npm, root, runQuietly } from "../setup/npm.mjs";
 import { repositoryUrl } from "./repository-url.mjs";
 
-const node = await bootstrap();
+await bootstrap();
 const manifest = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
 manifest.repository ??= await repositoryUrl(root);
 const copy = await mkdtemp(join(tmpdir(), "raft-lab-package-"));
@@ -22,7 +22,7 @@ try {
   const vsce = join(root, "node_modules", "@vscode", "vsce", "vsce");
   const parameters = ["package", "--out", "raft-lab.vsix"];
   if (manifest.repository === undefined) parameters.push("--allow-missing-repository");
-  console.log((await runQuietly(node, [vsce, ...parameters], { cwd: copy })).trim());
+  console.log((await runQuietly(process.execPath, [vsce, ...parameters], { cwd: copy })).trim());
   await cp(join(copy, "raft-lab.vsix"), join(root, "raft-lab.vsix"));
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

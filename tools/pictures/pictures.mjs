@@ -30,7 +30,8 @@ const pictures = {
   "tour/1366-dark/50": "tour-split",
 };
 
-const node = await bootstrap();
+const node = process.execPath;
+await bootstrap();
 const lacking =
   whyMissing("go") ?? whyMissing("delve") ?? whyMissing("python") ?? whyMissing("ffmpeg");
 if (lacking !== undefined) throw new Error(`Not all pictures can be taken. ${lacking}`);

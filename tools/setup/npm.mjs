@@ -21,8 +21,7 @@ const handedOn =
  * The environment for a program that we start, without the variables that `npm run` or VS Code set
  * for their own processes.
  *
- * With them, an npm started inside `npm test` would work on the parent's folder and settings. And
- * an npm that runs on the Node in node_modules could delete that Node while it runs.
+ * With them, an npm started inside `npm test` would work on the parent's folder and settings.
  *
  * @returns {NodeJS.ProcessEnv}
  */

@@ -5,10 +5,9 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { bootstrap, nodeForTools } from "./bootstrap.mjs";
+import { bootstrap } from "./bootstrap.mjs";
 import { root, runQuietly } from "./npm.mjs";
 
 // `npm pack` in a fresh clone has installed nothing. After `npm install`, its choice of packages must stay.
-const hasPackages = existsSync(join(root, "node_modules", "esbuild"));
-const node = await (hasPackages ? nodeForTools() : bootstrap());
-await runQuietly(node, ["build.ts", "--command", "--library"]);
+if (!existsSync(join(root, "node_modules", "esbuild"))) await bootstrap();
+await runQuietly(process.execPath, ["build.ts", "--command", "--library"]);

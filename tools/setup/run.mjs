@@ -1,8 +1,9 @@
 /**
- * `node tools/setup/run.mjs FILE WORD…` runs one of our programs on a Node that is new enough. It first installs
- * what is missing, so that every npm script works in a fresh clone.
+ * `node tools/setup/run.mjs FILE WORD…` runs one of our programs. It first installs the missing packages,
+ * so that every npm script works in a fresh clone.
  */
 import { bootstrap } from "./bootstrap.mjs";
 import { runInTerminal } from "./npm.mjs";
 
-process.exitCode = await runInTerminal(await bootstrap(), process.argv.slice(2));
+await bootstrap();
+process.exitCode = await runInTerminal(process.execPath, process.argv.slice(2));

@@ -43,7 +43,7 @@ else if (!flags.server && !flags.check)
     `No desktop VS Code can open a window here, so Raft Lab will run in your browser.\n${macAdvice}${vsixAdvice}\n`,
   );
 
-const node = await bootstrap().catch(fail);
+await bootstrap().catch(fail);
 await (flags.check ? check() : openLab()).catch(fail);
 
 function readFlags() {
@@ -76,7 +76,9 @@ async function openLab() {
 }
 
 async function pack() {
-  await timed("Building and packaging", () => runQuietly(node, ["tools/build/package.mjs"]));
+  await timed("Building and packaging", () =>
+    runQuietly(process.execPath, ["tools/build/package.mjs"]),
+  );
   return join(root, "raft-lab.vsix");
 }
 

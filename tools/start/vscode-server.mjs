@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { cachedFolder, deleteArchive, unpack } from "../setup/downloads.mjs";
@@ -17,9 +17,6 @@ import { cleanEnvironment, npm, runQuietly } from "../setup/npm.mjs";
  * The versions of VS Code that we run in: the newest, and the oldest that the extension supports.
  *
  * `node`: each runs on the major version of Node that its desktop has.
- *
- * `takesDriver`: in versions after 1.100, a page can load an extension under development only if
- * the server was started with --enable-smoke-test-driver.
  */
 const releases = {
   // 4.151.0 pins its packages only for pnpm, and `fetchServer` installs with npm.
@@ -28,21 +25,19 @@ const releases = {
     integrity:
       "sha512-fUYvJVdz4ZoVJfakGiGWXFMpF8K1ObsrpGvX17ZxNpKOzdNHs7lANT670JTr4ZhA8DnWqyvvmFG/d3HV9Yy6ew==",
     node: "24.18.1",
-    takesDriver: true,
   },
-  "1.100": {
-    codeServer: "4.100.3",
+  oldest: {
+    codeServer: "4.105.1",
     integrity:
-      "sha512-q/Fh2DOxCRNhC/WiG/6sAhSKnj7ZACTVBaeeZ+rWjol//0FCbl/qg1ln5ecZ99jYcfqMxZZAyWcN+YBIo0DgpA==",
-    node: "20.20.2",
-    takesDriver: false,
+      "sha512-uYQwGkhOMR1/1vkuvj8oR6A03yBcWvxemR4hZdMnBLyZKreZFx4oGhUSVq9lXedXb4kc0jwtYfoeee1J0Q09bw==",
+    node: "22.24.0",
   },
 };
 
 /** @typedef {keyof typeof releases} VersionName */
 
 /** @type {readonly VersionName[]} */
-export const versions = ["newest", "1.100"];
+export const versions = ["newest", "oldest"];
 
 /**
  * @param {string} name
@@ -60,7 +55,7 @@ export function versionNamed(name) {
 const standIns = {
   "@vscode/spdlog": "spdlog.cjs",
   "@vscode/native-watchdog": "native-watchdog.cjs",
-  // The same module has this name in VS Code 1.100.
+  // The same module has this name in VS Code 1.105.
   "native-watchdog": "native-watchdog.cjs",
 };
 
@@ -86,7 +81,7 @@ export const quietSettings = {
 
 /**
  * The built-in extensions that tests need. The others would cost each window seconds of CPU time.
- * VS Code 1.100 does not know the variable that leaves them out, so it has them all.
+ * VS Code 1.105 does not know the variable that leaves them out, so it has them all.
  */
 const forTests =
   /^(?:go|html|javascript|json|log|markdown|python|theme-(?:defaults|seti|modern-icons))(?:-basics|-language-features)?$/;
@@ -125,7 +120,8 @@ async function fetchServer(release, folder) {
       throw new Error(
         `code-server ${release.version} has no ${lock}, so its packages are not pinned.`,
       );
-    await copyFile(lock, join(each, "package-lock.json"));
+    await rename(lock, join(each, "package-lock.json"));
+    await useReleasedWatcher(each);
     await npm(["install", "--omit=dev", "--ignore-scripts"], each);
   }
   for (const [native, standIn] of Object.entries(standIns)) {
@@ -133,28 +129,31 @@ async function fetchServer(release, folder) {
     if (!existsSync(home)) continue;
     await copyFile(join(import.meta.dirname, "../stand-ins", standIn), join(home, "index.js"));
   }
-  await shareServiceWorker(vscode);
   await deleteArchive(release);
 }
 
 /**
- * In VS Code 1.100, each webview registers a service worker with its own id in the address. A desktop gives
- * each webview its own origin, but this server has only one. If two webviews open together, one worker
- * replaces the other, and a page stays blank. The newest version has no id there, so we remove it, too.
+ * The oldest server names a commit on GitHub for its file watcher, which would need a compiler. This takes the
+ * registry's release of the same version, which comes compiled.
  *
- * @param {string} vscode the folder of the server
+ * @param {string} folder with a package.json and its lock
  */
-async function shareServiceWorker(vscode) {
-  const file = join(vscode, "out/vs/workbench/contrib/webview/browser/pre/index.html");
-  const page = await readFile(file, "utf8");
-  const shared = page.replace(/&id=\$\{ID\}(?=&remoteAuthority=)/, "");
-  // The page's security policy names the hash of its script.
-  const hashIn = (/** @type {string} */ html) => {
-    const start = html.indexOf(">", html.indexOf("<script")) + 1;
-    const script = html.slice(start, html.lastIndexOf("</script>"));
-    return createHash("sha256").update(script).digest("base64");
-  };
-  await writeFile(file, shared.replace(hashIn(page), hashIn(shared)));
+async function useReleasedWatcher(folder) {
+  const name = "@parcel/watcher";
+  const [manifestFile, lockFile] = [
+    join(folder, "package.json"),
+    join(folder, "package-lock.json"),
+  ];
+  const lock = JSON.parse(await readFile(lockFile, "utf8"));
+  const locked = lock.packages[`node_modules/${name}`];
+  if (locked?.resolved?.startsWith("git+") !== true) return;
+  const manifest = JSON.parse(await readFile(manifestFile, "utf8"));
+  for (const wanted of [manifest.dependencies, manifest.devDependencies]) {
+    if (wanted?.[name] !== undefined) wanted[name] = locked.version;
+  }
+  delete lock.packages[`node_modules/${name}`];
+  await writeFile(manifestFile, JSON.stringify(manifest));
+  await writeFile(lockFile, JSON.stringify(lock));
 }
 
 /**
@@ -217,7 +216,8 @@ export async function startServer(options) {
   parameters.push("--server-data-dir", dataFolder, "--telemetry-level", "off");
   const path = pathFor(dataFolder);
   parameters.push("--server-base-path", path);
-  if (development && releases[version].takesDriver) parameters.push("--enable-smoke-test-driver");
+  // Only with this flag can a page load an extension under development.
+  if (development) parameters.push("--enable-smoke-test-driver");
   const guard = join(import.meta.dirname, "guard.mjs");
   const savings = isForTests && {
     VSCODE_SKIP_BUILTIN_EXTENSIONS: await notForTests(main),

@@ -52,4 +52,3 @@ export {
   type ThreadOptions,
   type ThreadSpec,
 } from "./thread.ts";
-export { crc32 } from "./crc32.ts";

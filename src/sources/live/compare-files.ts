@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { crc32 } from "node:zlib";
 import type { Member } from "../../cluster/index.ts";
 import {
   entryAt,
@@ -12,7 +13,7 @@ import {
   type Persistent,
   type Term,
 } from "../../raft/index.ts";
-import { crc32, errorText, isNotFoundError, readRegular } from "../../platform/node/index.ts";
+import { errorText, isNotFoundError, readRegular } from "../../platform/node/index.ts";
 import { readClusterFile } from "./cluster-file.ts";
 import { Roster } from "./roster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";

@@ -27,7 +27,7 @@ export function simulationSource(
     firstEvent,
     listener: (event) => listener?.(event),
   });
-  let hasBegun: (() => void) | undefined;
+  const begun = Promise.withResolvers<void>();
   return {
     description: {
       about: { kind: "simulation", recipe: { seed } },
@@ -38,11 +38,11 @@ export function simulationSource(
     },
     members: cluster.members,
     control: cluster,
-    begun: new Promise((resolve) => (hasBegun = resolve)),
+    begun: begun.promise,
     async feed(into, signal) {
       listener = (event) => into.take(event);
       first.forEach((action, at) => cluster.act(`first ${at}`, action));
-      cluster.start(hasBegun);
+      cluster.start(begun.resolve);
       await untilAborted(signal);
       cluster.close();
     },

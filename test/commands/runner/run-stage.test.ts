@@ -26,7 +26,7 @@ async function verdictOf(t: TestContext, bodies: Readonly<Record<string, string>
     // Otherwise Node would write its output for a parent test.
     environment: { NODE_TEST_CONTEXT: "" },
   };
-  return runStage(stage, process.execPath, folder);
+  return runStage(stage, folder);
 }
 
 test("a stage has the tests, the times and the second tries of all its processes", async (t) => {

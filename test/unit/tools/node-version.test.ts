@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
+import manifest from "../../../package.json" with { type: "json" };
 
 const file = join(import.meta.dirname, "../../../tools/setup/node-version.cjs");
 
@@ -18,16 +19,22 @@ async function saidBy(node: string): Promise<{ readonly said: string; readonly c
 }
 
 test("a Node that is too old is told in one sentence which one is needed", async () => {
-  for (const version of ["0.10.48", "8.17.0", "18.20.8", "20.10.0"]) {
+  for (const version of ["0.10.48", "8.17.0", "20.20.2", "25.9.0"]) {
     const { said, code } = await saidBy(version);
-    assert.match(said, /^Raft Lab needs Node 20\.11 or later, and this is Node /);
+    assert.match(said, /^Raft Lab needs Node 26 or newer .*, but this is Node /);
     assert.ok(said.includes(version));
     assert.equal(code, 1);
   }
 });
 
-test("from Node 20.11 on, nothing is said", async () => {
-  for (const version of ["20.11.0", "20.20.2", "22.0.0", "24.21.0", "100.0.0"]) {
+test("from Node 26 on, nothing is said", async () => {
+  for (const version of ["26.0.0", "100.0.0"]) {
     assert.deepEqual(await saidBy(version), { said: "", code: 0 });
+  }
+});
+
+test("every npm script checks the version of Node first", () => {
+  for (const script of Object.values(manifest.scripts)) {
+    assert(script.startsWith("node tools/setup/node-version.cjs && "), script);
   }
 });

@@ -1,6 +1,7 @@
 import type { FileHandle } from "node:fs/promises";
+import { crc32 } from "node:zlib";
 import { entryAt, type Log, type LogIndex } from "../../../raft/index.ts";
-import { crc32, readAt, reportBytesRead } from "../../../platform/node/index.ts";
+import { readAt, reportBytesRead } from "../../../platform/node/index.ts";
 import { formatLogLineBatch } from "./log-file-lines.ts";
 import { TimeSlicer } from "../../../platform/index.ts";
 import type { LogFileBeginning } from "../wal-subscriber.ts";

@@ -1,4 +1,5 @@
 import { rename, rm } from "node:fs/promises";
+import { crc32 } from "node:zlib";
 import {
   fileCompletedNotice,
   moveAsideIfExists,
@@ -6,7 +7,6 @@ import {
   type OnNotice,
 } from "../derived-file.ts";
 import {
-  crc32,
   createReplacement,
   isFileHeldError,
   NotAFile,

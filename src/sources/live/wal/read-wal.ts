@@ -1,6 +1,7 @@
 import type { FileHandle } from "node:fs/promises";
+import { crc32 } from "node:zlib";
 import type { Log } from "../../../raft/index.ts";
-import { crc32, isNotFoundError, openRegular, readAt } from "../../../platform/node/index.ts";
+import { isNotFoundError, openRegular, readAt } from "../../../platform/node/index.ts";
 import { WalReader, type WalOwner, type WalRecoveryResult } from "./wal.ts";
 
 /**

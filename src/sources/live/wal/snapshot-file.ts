@@ -1,9 +1,9 @@
 import type { FileHandle } from "node:fs/promises";
+import { crc32 } from "node:zlib";
 import * as v from "valibot";
 import type { Snapshot } from "../../../raft/index.ts";
 import { runInTimeSlices } from "../../../platform/index.ts";
 import {
-  crc32,
   isNotFoundError,
   openRegular,
   readAt,

@@ -1,5 +1,6 @@
 import { chmod, lstat, type FileHandle } from "node:fs/promises";
 import { dirname } from "node:path";
+import { crc32 } from "node:zlib";
 import {
   append,
   invariant,
@@ -14,7 +15,6 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import {
-  crc32,
   findFolderLease,
   heldTimeoutMillis,
   isNotFoundError,

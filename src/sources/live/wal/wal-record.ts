@@ -1,4 +1,4 @@
-import { crc32 } from "../../../platform/node/index.ts";
+import { crc32 } from "node:zlib";
 import { withoutCr } from "../../../platform/index.ts";
 import {
   invariant,

@@ -1,3 +1,4 @@
+import { crc32 } from "node:zlib";
 import { resultOf } from "../../../cluster/index.ts";
 import {
   append,
@@ -16,7 +17,6 @@ import {
   type NodeId,
   type Persistent,
 } from "../../../raft/index.ts";
-import { crc32 } from "../../../platform/node/index.ts";
 import { isIdenticalEntry } from "../../../trace/index.ts";
 import {
   currentWalVersion,

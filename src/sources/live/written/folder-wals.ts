@@ -1,6 +1,7 @@
 import type { FileHandle } from "node:fs/promises";
 import { join } from "node:path";
-import { crc32, openRegular, readAt } from "../../../platform/node/index.ts";
+import { crc32 } from "node:zlib";
+import { openRegular, readAt } from "../../../platform/node/index.ts";
 import { emptyLog, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import { fileStem, readClusterFile } from "../cluster-file.ts";
 import { logLine } from "../raftos/raftos-format.ts";

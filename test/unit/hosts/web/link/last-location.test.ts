@@ -3,15 +3,6 @@ import { test } from "node:test";
 import { lastLocation, rememberLocation } from "../../../../../src/hosts/web/link/last-location.ts";
 import { serializeLink } from "../../../../../src/hosts/web/link/link.ts";
 
-// The unit tests are checked without the types of a browser.
-declare global {
-  const localStorage: {
-    getItem(key: string): string | null;
-    setItem(key: string, text: string): void;
-    removeItem(key: string): void;
-  };
-}
-
 /** The last location of a new browser that has been at these addresses. */
 function locationAfter(addresses: readonly string[], isBlocked = false): string | undefined {
   const items = new Map<string, string>();

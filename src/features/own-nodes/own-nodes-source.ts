@@ -1,4 +1,4 @@
-import { errorText } from "../../platform/node/index.ts";
+import { createPathShortener, errorText } from "../../platform/node/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import { NodeFileStorage } from "./node-file-storage.ts";
 import { mentionsCas } from "./mentions-cas.ts";
@@ -46,7 +46,7 @@ async function makeReady(
     wire,
     otherProtocol,
     oldFiles: launches.oldFiles,
-    launcher: launcherOf(launches, setup, wire, await followersOf(launches, wire)),
+    launcher: await launcherOf(launches, setup, wire, await followersOf(launches, wire)),
     readerFor: (run) => new MessageReader(run, setup.messages),
     async close() {
       await wire.close();
@@ -92,12 +92,16 @@ function followersOf(
   );
 }
 
-function launcherOf(
+async function launcherOf(
   { nodes, scratchFolders }: PreparedLaunches,
   setup: Setup,
   wire: Wire,
   followers: readonly OutputFileFollower[],
-): Launcher {
+): Promise<Launcher> {
+  const shortened = await createPathShortener([
+    setup.project,
+    ...nodes.flatMap(({ roots = [] }) => roots),
+  ]);
   const launchOf = (node: number) => {
     const launch = nodes[node];
     invariant(launch !== undefined, "each node of the wire has a launch");
@@ -108,6 +112,7 @@ function launcherOf(
       const process = new NodeProcess(launchOf(node), listener);
       return followers[node]?.follow(process) ?? process;
     },
-    named: (text) => withNodeNames(text, setup, wire.nodes, scratchFolders),
+    named: (text) => shortened(withNodeNames(text, setup, wire.nodes, scratchFolders)),
+    shortened,
   };
 }

@@ -52,3 +52,4 @@ export {
   type ThreadOptions,
   type ThreadSpec,
 } from "./thread.ts";
+export { createPathShortener } from "./short-paths.ts";

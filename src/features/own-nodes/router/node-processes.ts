@@ -14,6 +14,8 @@ export interface Launcher {
   start(node: number, listener: ProcessListener): RunningNode;
   /** Names the nodes in an error, in place of the ports and folders of this run. */
   named(this: void, text: string): string;
+  /** Shortens the paths of the project and of the home folder. */
+  shortened(text: string): string;
 }
 
 export type RunningNode = Pick<NodeProcess, "ended" | "lastLines" | "write" | "print" | "kill">;
@@ -127,7 +129,7 @@ export class NodeProcesses {
     const running = launcher.start(node, {
       printed: (line) => {
         if (!isCurrent()) return;
-        backlog.addLine(node, line);
+        backlog.addLine(node, launcher.shortened(line));
         tracebacks.add(line);
         const error = wire.explain?.(line);
         if (error === undefined) return;

@@ -3,8 +3,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { pathToFileURL } from "node:url";
 import * as v from "valibot";
 import { runCommandLine } from "../../../../src/entries/cli/command-line.ts";
 import { openRun } from "../../../../src/sources/saved/index.ts";
@@ -101,7 +102,7 @@ test(
   { skip: process.platform === "win32" && "Windows cannot send Ctrl+C to one process" },
   async (t) => {
     const folder = await emptyFolder(t);
-    const flags = "run --wire maelstrom --faults --seconds 2 --out a.rafttrace --".split(" ");
+    const flags = "run --wire maelstrom --faults --seconds 0.5 --out a.rafttrace --".split(" ");
     const { code, out } = await interrupted(folder, [...flags, ...node], "Cut off the leader");
     assert.equal(code, 130);
     assert.match(out, /: 0 errors[^]*^You stopped the run before its end\./m);
@@ -235,4 +236,18 @@ test("the empty file that a shell makes for the proposal counts as none", async 
   await writeFile(join(folder, "raft-nodes.jsonc"), "");
   const { code, out } = await raftLab(folder, ["run"]);
   assert.deepEqual([code, out.includes('"wire":')], [2, true]);
+});
+
+test("a node that dies with a stack trace leaves no path of its project in the saved run", async (t) => {
+  const folder = await emptyFolder(t);
+  const dying = `
+    const die = (text) => { if (/"append_entries"/.test(text)) throw new Error(import.meta.filename); };
+    process.stdin.once("resume", () => process.stdin.on("data", die));
+    await import(${JSON.stringify(pathToFileURL(node[1] ?? "").href)});`;
+  await writeFile(join(folder, "node.mjs"), dying);
+  const flags = "run --wire maelstrom --seconds 1 --out a.rafttrace --".split(" ");
+  await raftLab(folder, [...flags, process.execPath, "node.mjs"]);
+  const saved = await readFile(join(folder, "a.rafttrace"), "utf8");
+  assert(/Error: \.[\\/]+node\.mjs/.test(saved));
+  assert(!new RegExp(`[\\\\/]${basename(folder)}`).test(saved));
 });

@@ -113,6 +113,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
             return started;
           },
           named: (text) => text,
+          shortened: (text) => text,
         },
         readerFor: (run) => new MessageReader(run, noCorrections),
         close: async () => void (wire.isClosed = true),

@@ -140,7 +140,8 @@ export function shownRoleText(
   if (node.life !== "running") return downNodeText(node, t);
   if (isHanging(node, picture)) return t("hangs");
   if (node.role === "candidate") {
-    return showsVotes ? candidateText(node, picture, t) : t("candidate");
+    // Between two events of one step, a candidate that has lost has no ballots any more.
+    return showsVotes && node.ballots !== null ? candidateText(node, picture, t) : t("candidate");
   }
   if (node.role === "leader") {
     return isStaleLeader(node, picture) ? t("stale leader") : t("leader");

@@ -32,13 +32,11 @@ export function isMajorityKnown({
 }
 
 /**
- * The configuration whose voters count: the leader's, else that of the running node with the most
- * up-to-date log (§6, §5.4.1). All members count if no node knows a configuration, as before the
+ * The configuration whose voters count: that of the running node with the most
+ * up-to-date log (§6, §5.4.1), because a leader may be stale. All members count if no node knows a configuration, as before the
  * first one starts.
  */
 export function configurationOf({ members, nodes }: Cluster): Configuration {
-  const leader = shownLeaderIn({ nodes });
-  if (leader !== undefined && hasVoters(leader)) return leader.configuration;
   let newest: NodePicture | undefined;
   for (const node of nodes) {
     if (node.life !== "running" || !hasVoters(node)) continue;

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { simpleConfiguration } from "../../../../../src/raft/index.ts";
 import {
   nodeLabel,
   remainingTimer,
@@ -376,4 +377,20 @@ test("what an earlier leader has committed counts, but what a later one has is n
     ]);
   assert.match(withDown(3), / Committed up to index 3\./);
   assert.match(withDown(5), /Committed up to index 3\./);
+});
+
+test("a candidate without ballots shows no count, and a stale leader does not decide who is a member", () => {
+  const having = (...ids: readonly string[]) => ({ configuration: simpleConfiguration(ids) });
+  const nodes = [
+    nodeWithEntries("n1", 2, 2, { ...leading, ...having("n1", "n2") }),
+    nodeWithEntries("n2", 5, 5, {
+      role: "candidate",
+      currentTerm: 5,
+      ballots: null,
+      ...having("n1", "n2", "n3"),
+    }),
+    nodeWithEntries("n3", 5, 5, { currentTerm: 5, ...having("n1", "n2", "n3") }),
+  ];
+  const roles = nodes.slice(1).map((each) => shownRoleText(each, picture(nodes), t));
+  assert.deepEqual(roles, ["candidate", "follower"]);
 });

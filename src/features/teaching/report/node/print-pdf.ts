@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { createHash } from "node:crypto";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -23,7 +24,7 @@ export interface PrintOptions {
 }
 
 export type PdfResult =
-  /** `keptAs` is the copy of a file that had this name and was not printed by a browser. */
+  /** `keptAs` is the copy of a file that had this name, unless we have printed it and nobody has changed it. */
   | { readonly kind: "printed"; readonly keptAs: string | null }
   /** `reason` is a whole sentence. */
   | { readonly kind: "notPrinted"; readonly reason: string }
@@ -55,13 +56,28 @@ export async function printPdf(
   if (typeof pdf === "string") return { kind: "notPrinted", reason: pdf };
   try {
     const old = await readReportFile(out);
-    const isPrinted = old === null || /\/Producer \(Skia\/PDF m\d+\)/.test(old.toString("latin1"));
-    const keptAs = isPrinted ? null : await createBackupCopy(out);
-    await writeAtomically(out, pdf);
+    const keptAs = old === null || isOurs(old) ? null : await createBackupCopy(out);
+    await writeAtomically(out, withSeal(pdf));
     return { kind: "printed", keptAs };
   } catch (error) {
     return { kind: "notWritten", reason: describeWriteError(error, t) };
   }
+}
+
+const sealStart = "%Raft Lab ";
+
+/** Adds a comment with the checksum of the rest. After the cross-reference table, it moves no object. */
+function withSeal(pdf: Buffer): Buffer {
+  const at = Math.max(0, pdf.lastIndexOf("startxref"));
+  const seal = `${sealStart}${createHash("sha256").update(pdf).digest("hex")}\n`;
+  return Buffer.concat([pdf.subarray(0, at), Buffer.from(seal), pdf.subarray(at)]);
+}
+
+function isOurs(pdf: Buffer): boolean {
+  const at = pdf.lastIndexOf(sealStart);
+  if (at === -1) return false;
+  const rest = Buffer.concat([pdf.subarray(0, at), pdf.subarray(pdf.indexOf("\n", at) + 1)]);
+  return withSeal(rest).equals(pdf);
 }
 
 async function inOwnFolder<Result>(

@@ -112,3 +112,19 @@ test("Edge does not start itself again in a compatibility layer of Windows", asy
   const printed = await printPdf(releasedReport, join(folder, "edge.pdf"), { browser, t });
   assert.deepEqual(printed, { kind: "printed", keptAs: null });
 });
+
+test("a PDF is replaced without a copy only if we have printed it, and nobody has changed it", async (context) => {
+  runBrowsersWithNode(context);
+  const printed = "%PDF /Producer (Skia/PDF m140) startxref 9 %%EOF";
+  const browser = await browserThat(
+    "chrome",
+    `fs.writeFileSync(process.argv.find((word) => word.startsWith("--print-to-pdf=")).slice(15), "${printed}")`,
+  );
+  const own = join(folder, "own.pdf");
+  const print = () => printPdf(releasedReport, own, { browser, t });
+  await writeFile(own, printed);
+  assert.deepEqual(await print(), { kind: "printed", keptAs: `${own}.bak` });
+  assert.deepEqual(await print(), { kind: "printed", keptAs: null });
+  await writeFile(own, "a comment in the margin", { flag: "a" });
+  assert.deepEqual(await print(), { kind: "printed", keptAs: `${own}.2.bak` });
+});

@@ -44,20 +44,18 @@ export function handInStatus(
     ...(lacked.length + missing.length === 0 ? [] : missingStepTexts(progress, report, missing, t)),
     ...inputTexts(report, t),
   ];
-  const pdf = report.hasOlderPdf ? [t("Your PDF is older than the report.")] : [];
   if (lacks.length > 0) {
     const earlier = report.isOfEarlierCluster
       ? [t("Your saved report is about an earlier cluster.")]
       : [];
-    const text = [...earlier, ...lacks, ...pdf].join(" ");
+    const text = [...earlier, ...lacks].join(" ");
     return { kind: "incomplete", text, ...(missing[0] && { missingStep: missing[0].id }) };
   }
-  if (!report.isOfEarlierCluster)
-    return { kind: "ready", text: [readyText(progress, report, t), ...pdf].join(" ") };
+  if (!report.isOfEarlierCluster) return { kind: "ready", text: readyText(progress, report, t) };
   const text = t(
     "Your saved report is complete, but it is about an earlier cluster. You can still hand it in.",
   );
-  return { kind: "earlier", text: [text, ...pdf].join(" ") };
+  return { kind: "earlier", text };
 }
 
 /** Whether a step is missing although it may cost no points. The list counts it, so the report does, too. */

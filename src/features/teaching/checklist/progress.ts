@@ -99,8 +99,6 @@ export interface ReportProgress {
   readonly hasQuestions: boolean;
   /** The answers that are about another cluster than the report. Their numbers count from 1. */
   readonly unconfirmed: readonly { readonly number: number; readonly question: string }[];
-  /** True if the PDF beside the report was saved before the report last changed. */
-  readonly hasOlderPdf: boolean;
 }
 
 /** A student's own Raft in the workspace: the Go lab of MIT 6.5840, or nodes with a `raft-nodes.jsonc`. */

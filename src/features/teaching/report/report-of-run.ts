@@ -272,7 +272,7 @@ export function reportLabels(t: FormatContext["t"]): ReportLabels {
     summary: t("Summary"),
     appendix: t("Appendix"),
     hint: t(
-      "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. What you type in a browser is printed, but not saved.",
+      "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. A browser only shows and prints it.",
     ),
   };
 }

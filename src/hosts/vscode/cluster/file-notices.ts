@@ -79,9 +79,8 @@ export function folderLostText({ shown }: ClusterFolder, { loss }: FolderLost): 
   return loss.host === null
     ? l10n.t("The cluster in {0} was started elsewhere, so it has been stopped here.", shown)
     : l10n.t(
-        "The cluster in {0} was started on {1}, so it has been stopped here.",
+        "The cluster in {0} was started on another computer, so it has been stopped here.",
         shown,
-        loss.host,
       );
 }
 

@@ -51,11 +51,7 @@ function folderInUseText(folder: string, used: FolderInUse): string {
             "Another window is running the cluster in {0}, perhaps a browser tab that was closed or has crashed. You lose nothing if you stop it and start it here.",
             folder,
           )
-        : l10n.t(
-            "The cluster in {0} is running on another computer or in a container ({1}).",
-            folder,
-            host,
-          );
+        : l10n.t("The cluster in {0} is running on another computer or in a container.", folder);
     case "didNotStop":
       return l10n.t(
         "The window that runs the cluster in {0} was asked to stop it, but has not done so. Stop it there. If that window is gone, end process {1}; the nodes' files are safe.",
@@ -79,9 +75,8 @@ function stopItThereText(
 ): string {
   if (host !== null) {
     return l10n.t(
-      "The cluster in {0} is running on another computer or in a container ({1}). Stop it there. If that computer was switched off, try again in a minute.",
+      "The cluster in {0} is running on another computer or in a container. Stop it there. If that computer was switched off, try again in a minute.",
       folder,
-      host,
     );
   }
   return isUncertain

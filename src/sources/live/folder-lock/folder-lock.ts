@@ -34,7 +34,7 @@ export class FolderInUse extends Error {
   override readonly name = "FolderInUse";
   readonly processId: number;
   readonly file: string;
-  /** The name of the computer on which that process runs; null if it runs beside us on this computer. */
+  /** Identifies the computer on which that process runs; null if it runs beside us on this computer. */
   readonly host: string | null;
   /**
    * True if `file` may be a leftover. It is our only evidence, and the process that now has this id may
@@ -52,7 +52,7 @@ export class FolderInUse extends Error {
       holder = "cannotBeAsked",
     }: Partial<Pick<FolderInUse, "host" | "isUncertain" | "holder">> = {},
   ) {
-    const where = host === null ? "" : ` on ${host}`;
+    const where = host === null ? "" : " on another computer";
     super(`process ${processId}${where} runs the cluster of this folder (${file} says so)`);
     this.processId = processId;
     this.file = file;

@@ -1,10 +1,12 @@
 import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
 import { readFile, readlink } from "node:fs/promises";
 import { hostname, uptime } from "node:os";
 import { hasErrorCode, isNotFoundError } from "../../../platform/node/index.ts";
 
 /** Where a process runs. The id of a process has a meaning only for other processes on the same machine. */
 export interface MachineIdentity {
+  /** A hash of its name, because students hand in the folder. The marks of versions up to 0.12.0 have the name. */
   readonly host: string;
   /**
    * Names one start of one system. On Linux, each container has a name of its own. WSL has another
@@ -41,7 +43,7 @@ export function thisMachine(): Promise<Machine> {
 
 async function detectMachine(): Promise<Machine> {
   return {
-    host: hostname(),
+    host: hashOfHost(hostname()),
     boot: await bootOf(),
     bootId: process.platform === "darwin" ? await macBootId() : undefined,
     processId: process.pid,
@@ -50,9 +52,15 @@ async function detectMachine(): Promise<Machine> {
   };
 }
 
+/** A hash stays as it is. No host name has a `#`. */
+function hashOfHost(host: string): string {
+  if (host.startsWith("#")) return host;
+  return `#${createHash("sha256").update(host).digest("hex").slice(0, 8)}`;
+}
+
 export function isSameMachine(one: MachineIdentity, other: MachineIdentity): boolean {
   if (one.bootId !== undefined && other.bootId !== undefined) return one.bootId === other.bootId;
-  if (one.host !== other.host) return false;
+  if (hashOfHost(one.host) !== hashOfHost(other.host)) return false;
   if (one.boot === other.boot) return true;
   const [first, second] = [secondsOf(one.boot), secondsOf(other.boot)];
   return Math.abs(first - second) <= bootTolerance;

@@ -62,21 +62,17 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   await page.setViewportSize({ width: 400, height: 800 });
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert(width <= 400, `${width} px wide`);
-  // The page shows its pictures, and a user can type an answer with the keyboard alone.
+  // The page shows its pictures.
   const shown = await page.evaluate(() => Array.from(document.images, (each) => each.naturalWidth));
   assert(shown.length > 2 && shown.every((each) => each > 0), String(shown));
   const answer = page.getByRole("textbox").last();
+  await answer.click();
+  await page.keyboard.type("Lost");
+  assert.equal(await answer.textContent(), "", "the page takes no text that it cannot save");
+  // Up to 0.12.0, a browser could type into a report. This is what Save Page As wrote then.
+  await answer.evaluate((field) => field.setAttribute("contenteditable", "true"));
   await answer.focus();
-  await page.keyboard.type("Because of the majority.");
-  assert.equal(await answer.textContent(), "Because of the majority.");
-  await page.emulateMedia({ media: "print" });
-  const marks = await answer.evaluate((field) => {
-    const { outlineStyle, caretColor } = getComputedStyle(field);
-    return [outlineStyle, caretColor];
-  });
-  assert.deepEqual(marks, ["none", "rgba(0, 0, 0, 0)"], "no focus ring and no caret on paper");
-  // This is what Save Page As writes.
-  await page.keyboard.type("\nIt has a second line.");
+  await page.keyboard.type("Because of the majority.\nIt has a second line.");
   const saved = await page.content();
   assert.equal(
     typedIn(saved)?.answers.at(-1)?.answer,
@@ -87,7 +83,6 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   // Chromium drops hidden elements when it saves a page as one file, or as text.
   const session = await page.context().newCDPSession(page);
   const { data: mhtml } = await session.send("Page.captureSnapshot");
-  await page.emulateMedia({ media: "screen" });
   const copies = [saved, mhtml, await page.innerText("body")];
   assert.deepEqual(copies.map(detectReportFormat), ["html", "mhtml", "text"]);
   assert.deepEqual(typedIn(htmlOfReport(Buffer.from(mhtml))), typedIn(saved));

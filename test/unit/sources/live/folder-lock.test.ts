@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import fs, { readdir, readFile, rm, stat, symlink, utimes, writeFile } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
+import { hostname } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { nothingSaved } from "../../../../src/raft/index.ts";
@@ -14,7 +15,9 @@ import {
   type Unlock,
 } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import {
+  isSameMachine,
   parseProcStat,
+  thisMachine,
   type FoundProcess,
   type Machine,
 } from "../../../../src/sources/live/folder-lock/machine.ts";
@@ -437,4 +440,11 @@ test("a process that has ended is gone, even before its parent asks how", () => 
   const rest = "1 1 1 0 -1 4194560 1 0 0 0 0 0 0 0 20 0 1 0 4711 0";
   assert.deepEqual(parseProcStat(`7 (a) (b) S ${rest}`), { kind: "alive", start: "4711" });
   assert.deepEqual(parseProcStat(`7 (node) Z ${rest}`), { kind: "gone" });
+});
+
+test("a mark does not name this computer, which still knows the mark of an older release as its own", async () => {
+  const here = await thisMachine();
+  assert.match(here.host, /^#[\da-f]{8}$/);
+  assert(isSameMachine({ host: hostname(), boot: here.boot }, here));
+  assert(!isSameMachine({ host: `${hostname()}-2`, boot: here.boot }, here));
 });

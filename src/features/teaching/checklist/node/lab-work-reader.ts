@@ -20,7 +20,7 @@ import type { LabProgress } from "../progress.ts";
 import { defaultLabTask } from "../steps.ts";
 import { ClusterFilesReader } from "./cluster-files-reader.ts";
 import { FileCache } from "./file-cache.ts";
-import { pdfOfReport, readReportProgress } from "./report-progress.ts";
+import { readReportProgress } from "./report-progress.ts";
 
 /** The paths of a student's work. None of them has to exist. */
 export interface LabWorkPaths {
@@ -63,7 +63,7 @@ export class LabWorkReader {
     const cluster = isOwnProgram ? undefined : await readClusterId(folder);
     const ofNodes = await this.#readNodeWork(paths, task, cluster !== undefined);
     const practice = await this.#readPractice(workspace, task);
-    const written = await this.#report.get([report, pdfOfReport(report)], [task, cluster], () =>
+    const written = await this.#report.get([report], [task, cluster], () =>
       readReportProgress(report, task, cluster),
     );
     return { task, taskFile, cluster, isOwnProgram, practice, ...ofNodes, ...written };

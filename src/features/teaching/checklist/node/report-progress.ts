@@ -1,7 +1,6 @@
-import { stat } from "node:fs/promises";
 import { basename, posix } from "node:path";
 import { textOfUserFile } from "../../../../cluster/index.ts";
-import { isNotFoundError, readRegular, toFileResult } from "../../../../platform/node/index.ts";
+import { isNotFoundError, readRegular } from "../../../../platform/node/index.ts";
 import {
   CannotUnpack,
   embeddedFiles,
@@ -52,20 +51,8 @@ export async function readReportProgress(
       isOfOtherCluster(field, reported ?? cluster) ? { number: at + 1, question: field.label } : [],
     ),
     hasQuestions: task.questions.every((question) => questions.has(normalizeQuestion(question))),
-    hasOlderPdf: await hasOlderPdf(path),
   };
   return { report, answers };
-}
-
-export function pdfOfReport(path: string): string {
-  return path.replace(/\.html?$/i, ".pdf");
-}
-
-async function hasOlderPdf(path: string): Promise<boolean> {
-  const pdf = pdfOfReport(path);
-  const [ofReport, ofPdf] = await Promise.all([toFileResult(stat(path)), toFileResult(stat(pdf))]);
-  if (ofReport.kind !== "found" || ofPdf.kind !== "found") return false;
-  return ofPdf.value.mtimeMs < ofReport.value.mtimeMs;
 }
 
 /** Undefined if no question asks about it, if the report has no entry on every node, or if its runs cannot show it. */

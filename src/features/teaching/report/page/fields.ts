@@ -57,9 +57,9 @@ export function isAnswerField({ kind }: Pick<FieldKey, "kind">): boolean {
   return kind === "answer" || kind === "earlierAnswer";
 }
 
-/** A field to type into. In a browser it works without a script, but only for printing. */
+/** A field that the report editor fills in. A browser could not save its text, so there it takes none. */
 export function fieldHtml(label: string, text: string, cluster?: string): string {
-  return `<div class="typed" role="textbox" aria-multiline="true" aria-label="${escapeHtmlText(label)}" contenteditable="true" spellcheck="false">${fieldContentHtml(text, cluster)}</div>`;
+  return `<div class="typed" role="textbox" aria-multiline="true" aria-label="${escapeHtmlText(label)}" aria-readonly="true">${fieldContentHtml(text, cluster)}</div>`;
 }
 
 /** The cluster is part of the content. So it does not change the checksum, and older releases drop it with the text. */

@@ -279,7 +279,6 @@ export const handInSentenceOracles: Record<string, SentenceOracle<Looking>> = {
     (at, points) => Number(points) < 10 && Number(points) >= 8 - 2 * lacksOf(at).missing.length,
   ],
   lacksWork: [/^The report is out of date: it lacks work/, handInOracles.stale],
-  olderPdf: [/^Your PDF is older than the report/, ({ student }) => student.pdf === "older"],
 };
 
 /** Holds everything that the list says now against the truth. */
@@ -334,7 +333,6 @@ export async function checkList(student: RandomStudent, tally: ClaimTally): Prom
   const action = actions.get(last?.button?.key ?? "")?.kind;
   if (missing !== undefined)
     tally.add("missing step named", said.includes(missing.title) && action === "openStep", said);
-  if (student.pdf === "older") tally.add("older PDF named", said.includes("PDF"), said);
   tally.add(`hand in ${handIn.kind}`, handInOracles[handIn.kind](looking), said);
   tally.add(
     "the bar agrees",

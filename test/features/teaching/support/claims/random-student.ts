@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFile, utimes, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
   createChecklist,
@@ -42,7 +42,6 @@ export class RandomStudent {
   hasName = false;
   /** Before they write the report, every student looks at all logs. */
   seenLogCount = Infinity;
-  pdf: "none" | "current" | "older" = "none";
   /** The saved report: its cluster, and the steps that the list had ticked when it was written. */
   report: { readonly cluster: StudentCluster; readonly done: readonly string[] } | undefined;
   readonly #random: RandomGenerator;
@@ -96,7 +95,6 @@ export class RandomStudent {
       for (const [at, question] of questions.entries())
         if (!this.answers.has(question) && random.happens(0.95)) await this.#answer(at);
       if (random.happens(0.9)) await this.#typeName();
-      if (random.happens(0.3)) await this.#savePdf();
       await look();
       if (isLast) break;
       await this.cluster.stop();
@@ -238,7 +236,6 @@ export class RandomStudent {
     assert.equal((await writeReport(request)).kind, "written");
     const done = items.flatMap(({ id, state }) => (state === "done" ? id : []));
     this.report = { cluster: this.cluster, done };
-    this.#changeReport();
   }
 
   /** Types into the list. To keep an answer is to save the same text again. */
@@ -249,7 +246,6 @@ export class RandomStudent {
     const id = this.program === "ours" ? this.cluster.id : undefined;
     await saveAnswers(this.#paths.report, new Map([[question, text]]), inEnglish, id);
     this.answers.set(question, { text, cluster: this.cluster });
-    this.#changeReport();
   }
 
   async #typeName(): Promise<void> {
@@ -257,18 +253,5 @@ export class RandomStudent {
     file.type({ kind: "name", label: "Name", repeats: 0 }, "Ada");
     await file.save();
     this.hasName = true;
-    this.#changeReport();
-  }
-
-  /** The times of two files may be too close to differ, so they are set. */
-  async #savePdf(): Promise<void> {
-    const pdf = join(this.#paths.workspace, "lab-report.pdf");
-    await writeFile(pdf, "%PDF");
-    await Promise.all([utimes(this.#paths.report, 1000, 1000), utimes(pdf, 2000, 2000)]);
-    this.pdf = "current";
-  }
-
-  #changeReport(): void {
-    if (this.pdf === "current") this.pdf = "older";
   }
 }

@@ -247,7 +247,6 @@ test("a lab without the tour is ready to hand in", async () => {
     hasQuestions: true,
     lacksCatchUp: false,
     unconfirmed: [],
-    hasOlderPdf: false,
   };
   const { summary, checklist } = createChecklist({ ...progress, report }, now, inEnglish);
   assert.equal(summary, "ready to hand in");

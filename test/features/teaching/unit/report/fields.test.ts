@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { fieldHtml } from "../../../../../src/features/teaching/report/page/fields.ts";
 import { typedIn } from "../../../../../src/features/teaching/report/index.ts";
 import {
   sanitizeReportBody,
@@ -54,4 +55,8 @@ test("of somebody's report only what can neither run nor load anything is shown"
     assert.match(body, /<img src="data:image\/svg\+xml;base64,/);
     assert.deepEqual(typedIn(html), typedIn(released));
   }
+});
+
+test("a browser cannot type into a field, because it could not save the text", () => {
+  assert.doesNotMatch(fieldHtml("Name", "Ann"), /contenteditable/);
 });

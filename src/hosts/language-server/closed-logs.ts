@@ -77,6 +77,8 @@ export class ClosedLogTracker {
   readonly #changed = new Set<string>();
   /** The files that were not looked at, because there are too many. */
   readonly #unseen = new Set<string>();
+  /** How surely the folder of each log below belongs to the others. */
+  #below: ReadonlyMap<string, Pick<LabLog, "folderGroup">> = new Map();
   /** The last notices, as text. */
   #reportedNoticesKey = "[null,[]]";
   #isListed = false;
@@ -248,7 +250,9 @@ export class ClosedLogTracker {
     const { user, system } = process.cpuUsage(began);
     this.#pause = Math.min(((user + system) / 1000) * pauseFactor, maxPauseMillis);
     this.#applyResults(read, gone);
-    if (isWhole) for (const file of await this.#logsBelow()) this.#changed.add(file);
+    if (!isWhole) return;
+    this.#below = await this.#logsBelow();
+    for (const file of this.#below.keys()) this.#changed.add(file);
   }
 
   async #scan(): Promise<readonly string[]> {
@@ -279,10 +283,10 @@ export class ClosedLogTracker {
   }
 
   /** The logs of a cluster whose nodes each have a folder in this one, as `raft-lab check` finds them. */
-  async #logsBelow(): Promise<readonly string[]> {
+  async #logsBelow(): ReturnType<typeof logsOfNodeFolders> {
     if (!this.#host.isChecked() || this.#folder.files.some((file) => !file.includes("/")))
-      return [];
-    return logsOfNodeFolders(this.#path, this.#folder.forms).catch(() => []);
+      return new Map();
+    return logsOfNodeFolders(this.#path, this.#folder.forms).catch(() => new Map());
   }
 
   /**
@@ -337,7 +341,7 @@ export class ClosedLogTracker {
       this.#scannedFiles.set(file, { kind, bytes, statements: 0, isSkipped });
       return null;
     }
-    const document = { ...found.document, file };
+    const document = { ...found.document, file, ...this.#below.get(file) };
     const others = () => this.#folder.view().labLogs.filter((log) => log.file !== file);
     const isOfRun =
       !mayBeOfEarlierRun(document) ||

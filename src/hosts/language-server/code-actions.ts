@@ -66,7 +66,12 @@ function compareActions(
   { lab, file, folder }: DocumentInLab,
   all: readonly Diagnostic[],
 ): CodeAction[] {
-  const diagnostics = all.filter(({ code }) => code === "several-clusters");
+  const notes = lab.folder
+    .problems(file)
+    .filter(({ rule, isUndecided }) => rule === "several-clusters" || isUndecided);
+  const diagnostics = all.filter(({ code, range }) =>
+    notes.some((note) => note.code === code && note.at.range.start.line === range.start.line),
+  );
   const title = compareFolderTitle;
   if (
     diagnostics.length === 0 ||

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { fileKindOfName, findNodeInPath, mayNameNode } from "../../sources/file-text/index.ts";
+import { fileKindOfName, findNodeInPath } from "../../sources/file-text/index.ts";
 
 /** The folder of a document, and the document's file name in that folder. */
 export interface DocumentPath {
@@ -16,17 +16,16 @@ export function splitDocumentUri(uri: string): DocumentPath {
   return { folder: isAlone ? uri : uri.slice(0, slash), file };
 }
 
-/**
- * A log in the folder of its node belongs to the folder that holds all nodes. Its `file` then has slashes. With
- * `mayGuess`, a folder such as `data1` counts as a node's.
- */
-export function splitLogUri(uri: string, mayGuess = false): DocumentPath {
+/** A log in the folder of its node belongs to the folder that holds all nodes. Its `file` then has slashes. */
+export function splitLogUri(uri: string): DocumentPath {
   const path = splitDocumentUri(uri);
   if (fileKindOfName(path.file) === "log") return path;
-  const isGuessed =
-    mayGuess && !mayNameNode(path.file) && mayNameNode(splitDocumentUri(path.folder).file);
-  const depth = findNodeInPath(decoded(uri))?.depth ?? Number(isGuessed);
-  return pathsFromAbove(uri, depth).at(-1) ?? path;
+  return pathsFromAbove(uri, findNodeInPath(decoded(uri))?.depth ?? 0).at(-1) ?? path;
+}
+
+/** True if both name the same file, perhaps from different folders. */
+export function isSameDocument(one: DocumentPath, other: DocumentPath): boolean {
+  return `${decoded(one.folder)}/${one.file}` === `${decoded(other.folder)}/${other.file}`;
 }
 
 /** The document as it is named from each of the folders above its own, the nearest first. */

@@ -1,22 +1,20 @@
-import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import {
+  entryLogsIn,
   entryLogsOfNodeFolders,
   examineFile,
-  maxLabFiles,
+  hasOwnCluster,
 } from "../../sources/node-files/node/index.ts";
-import {
-  fileKindOfName,
-  formatDetectionBytes,
-  mayBeEntryLog,
-} from "../../sources/file-text/index.ts";
+import { fileKindOfName, formatDetectionBytes } from "../../sources/file-text/index.ts";
 import { QuietFiles, type QuietTiming } from "./quiet-files.ts";
 
-/** Finds the logs of entries in a folder by their text. The folder may be /var/log, so each file is opened rarely. */
+/** What a look at a file has shown. A short file `mayBecomeLog`, so a change is worth another look. */
+type Examined = "log" | "mayBecomeLog" | "other";
+
+/** Repeats the search of `check` for logs of entries. The folder may be /var/log, so each file is opened rarely. */
 export class EntryLogSearch {
   readonly #path: string;
-  /** For each file that was opened, whether a change is worth another look. */
-  readonly #examined = new Map<string, boolean>();
+  readonly #examined = new Map<string, Examined>();
   /** The files that have changed since they were opened. */
   readonly #changed = new Set<string>();
   readonly #quiet: QuietFiles;
@@ -27,36 +25,37 @@ export class EntryLogSearch {
     this.#quiet = new QuietFiles(path, timing);
   }
 
-  /** The logs that have appeared since the last call. Never rejects. */
-  async next(isOneCluster: boolean): Promise<readonly string[]> {
-    const names = (await readdir(this.#path).catch(() => []))
-      .filter(
-        (name) =>
-          !this.#examined.has(name) && mayBeEntryLog(name) && fileKindOfName(name) !== "log",
-      )
-      .toSorted()
-      .slice(0, Math.max(0, maxLabFiles - this.#examined.size));
-    const logs: string[] = [];
-    for (const name of names) {
-      if (this.#changed.has(name) && (await this.#quiet.waitMillis(name)) > 0) continue;
-      this.#changed.delete(name);
-      const found = await examineFile(join(this.#path, name), isOneCluster).catch(() => null);
-      // An empty file is opened again even if its event is lost.
-      if (found?.start.length === 0) continue;
-      const mayBecomeLog =
-        found === null || (!found.isLog && found.start.length < formatDetectionBytes);
-      this.#examined.set(name, mayBecomeLog);
-      if (found?.isLog === true) logs.push(name);
-    }
-    const takesAnyFolder = isOneCluster && this.#isFirstLook && logs.length === 0;
+  /** The logs that lie there now. Subfolders are searched again only for an open log in one of them. Never rejects. */
+  async next(isOneCluster: boolean, open: readonly string[]): Promise<readonly string[]> {
+    const isLog = async (file: string) =>
+      open.includes(file) || (await this.#examine(file, isOneCluster)) === "log";
+    const own = await entryLogsIn(this.#path, "", isLog);
+    const searchesBelow =
+      open.some((file) => file.includes("/")) || (this.#isFirstLook && !hasOwnCluster(own));
     this.#isFirstLook = false;
-    return takesAnyFolder ? entryLogsOfNodeFolders(this.#path, true) : logs;
+    if (!searchesBelow) return own;
+    const takesAnyFolder = isOneCluster && own.length === 0;
+    return [...own, ...(await entryLogsOfNodeFolders(this.#path, takesAnyFolder, isLog))];
   }
 
-  changed(name: string): void {
-    if (this.#examined.get(name) !== true) return;
-    this.#examined.delete(name);
-    this.#changed.add(name);
+  async #examine(file: string, isOneCluster: boolean): Promise<Examined | undefined> {
+    const known = this.#examined.get(file);
+    if (known !== undefined || fileKindOfName(basename(file)) === "log") return known;
+    if (this.#changed.has(file) && (await this.#quiet.waitMillis(file)) > 0) return undefined;
+    this.#changed.delete(file);
+    const found = await examineFile(join(this.#path, file), isOneCluster).catch(() => null);
+    // An empty file is opened again even if its event is lost.
+    if (found?.start.length === 0) return undefined;
+    const isShort = found === null || found.start.length < formatDetectionBytes;
+    const examined = found?.isLog === true ? "log" : isShort ? "mayBecomeLog" : "other";
+    this.#examined.set(file, examined);
+    return examined;
+  }
+
+  changed(file: string): void {
+    if (this.#examined.get(file) !== "mayBecomeLog") return;
+    this.#examined.delete(file);
+    this.#changed.add(file);
   }
 
   reset(): void {

@@ -1,7 +1,6 @@
 import { fileKindOfName } from "../../sources/file-text/index.ts";
 import { walStemsOf } from "../../sources/node-files/index.ts";
 import {
-  entryLogsOfNodeFolders,
   FileVersions,
   timeResolutionMillis,
   isLabFileName,
@@ -10,7 +9,6 @@ import {
 } from "../../sources/node-files/node/index.ts";
 import { EntryLogSearch } from "./entry-log-search.ts";
 import type { LabTiming } from "./lab-timing.ts";
-import { neighbourLogsOf } from "./neighbour-logs.ts";
 
 /** What `FileScanner` must know about the lab. */
 export interface FileScannerHost {
@@ -86,13 +84,11 @@ export class FileScanner {
     this.#search?.reset();
   }
 
-  /** Searches the whole folder for logs of entries. If it has none, searches the nodes' folders in it. */
+  /** Searches for logs of entries as `check` does. */
   async findAllEntryLogs(): Promise<void> {
     if (this.#path === null) return;
     this.resetSearch();
     await this.#findEntryLogs();
-    if (this.#entryLogs.size === 0)
-      for (const file of await entryLogsOfNodeFolders(this.#path)) this.#entryLogs.add(file);
   }
 
   /** Notes the files of nodes that have changed on disk since the last scan. */
@@ -103,10 +99,6 @@ export class FileScanner {
       await this.#findEntryLogs();
     const changed = await this.#versions?.scan((names) => {
       const open = this.#host.openFiles();
-      for (const log of open.filter((file) => this.#entryLogs.has(file))) {
-        for (const file of neighbourLogsOf(log, names).slice(0, maxLabFiles))
-          this.#entryLogs.add(file);
-      }
       const named = names.filter(isLabFileName).toSorted().slice(0, maxLabFiles);
       const wals = Array.from(walStemsOf(named), (stem) => `${stem}.wal`);
       return [...named, ...wals, ...this.#entryLogs, ...this.#host.closedFiles(), ...open];
@@ -117,7 +109,8 @@ export class FileScanner {
 
   /** The other logs of entries in the folder are read, too, so that a caption can say which ones were left out. */
   async #findEntryLogs(): Promise<void> {
-    for (const file of (await this.#search?.next(this.#host.isOneCluster())) ?? []) {
+    const open = this.#host.openFiles().filter((file) => this.#entryLogs.has(file));
+    for (const file of (await this.#search?.next(this.#host.isOneCluster(), open)) ?? []) {
       if (!this.#entryLogs.has(file)) this.#changed.add(file);
       this.#entryLogs.add(file);
     }

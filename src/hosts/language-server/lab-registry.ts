@@ -5,11 +5,12 @@ import {
   fileUriInFolder,
   folderPathOnDisk,
   folderUri,
+  isSameDocument,
   splitDocumentUri,
   splitLogUri,
   type DocumentPath,
 } from "./document-path.ts";
-import { findLabOfLog, findLogsNearby, type LogsNearby } from "./node-folder.ts";
+import { findLabOfLog } from "./node-folder.ts";
 import type { LabTiming } from "./lab-timing.ts";
 import { WatchedLab } from "./watched-lab.ts";
 import {
@@ -62,7 +63,6 @@ interface SyncedDocument {
   readonly isDetected: boolean;
   /** Its lab, and its name there. */
   path: DocumentPath;
-  nearby?: Promise<LogsNearby | undefined>;
 }
 
 function mayBeLog({ kind, path, text }: SyncedDocument): boolean {
@@ -101,7 +101,7 @@ export class LabRegistry {
     }
     const isDetected = this.#detected.delete(uri);
     const document = { text, kind, isDetected, path: splitDocumentUri(uri) };
-    if (mayBeLog(document)) document.path = splitLogUri(uri, this.#mayGuess(uri, document));
+    if (mayBeLog(document)) document.path = splitLogUri(uri);
     this.#documents.set(uri, document);
     this.#open(uri, document);
     this.#relocate(uri, document);
@@ -122,14 +122,6 @@ export class LabRegistry {
     this.#releaseIfUnused(folder);
   }
 
-  /** A guess never leads out of the workspace. */
-  #mayGuess(uri: string, { kind, isDetected }: SyncedDocument): boolean {
-    return (
-      this.#isInWorkspace(splitDocumentUri(splitDocumentUri(uri).folder).folder) &&
-      (isDetected || kind !== "log")
-    );
-  }
-
   #isInWorkspace(folder: string): boolean {
     return this.#editor.roots.some((root) => `${folder}/`.startsWith(`${folderUri(root)}/`));
   }
@@ -138,7 +130,11 @@ export class LabRegistry {
   #relocate(uri: string, document: SyncedDocument): void {
     if (!mayBeLog(document)) return;
     const oneClusters = this.#oneClusters;
-    findLabOfLog(uri, this.#mayGuess(uri, document), oneClusters)
+    const { kind, isDetected } = document;
+    // A guess never leads out of the workspace, nor away from the folder of a log that the user has declared.
+    const mayGuess = (folder: string) =>
+      this.#isInWorkspace(folder) && (isDetected || kind !== "log");
+    findLabOfLog(uri, mayGuess, oneClusters)
       .then((path) => {
         const isCurrent =
           this.#documents.get(uri) === document && oneClusters === this.#oneClusters;
@@ -148,13 +144,6 @@ export class LabRegistry {
         this.#open(uri, document);
       })
       .catch((error: unknown) => this.#editor.failed(error));
-  }
-
-  /** The logs in neighbouring folders that the user can have compared with an open log. */
-  logsNearby(uri: string): Promise<LogsNearby | undefined> {
-    const document = this.#documents.get(uri);
-    if (document === undefined) return Promise.resolve(undefined);
-    return (document.nearby ??= findLogsNearby(uri, (folder) => this.#isInWorkspace(folder)));
   }
 
   setOneClusterFolders(folders: readonly string[]): void {
@@ -246,7 +235,7 @@ export class LabRegistry {
       checked: (file, problems, notice) => {
         const diagnostics = problems.map((problem) => toDiagnostic(problem, uriOf));
         if (notice !== null) diagnostics.push(noticeToDiagnostic(notice));
-        if (this.#isCheckedAbove(folder, file)) return;
+        if (this.#isShownElsewhere({ folder, file })) return;
         this.#editor.publish(uriOf(file), diagnostics);
       },
       checkedAll: () => this.#editor.checkedAll(),
@@ -283,11 +272,23 @@ export class LabRegistry {
     this.#entries.delete(folder);
     entry.unwatch();
     for (const file of entry.lab.close()) {
-      if (!this.#isCheckedAbove(folder, file)) this.#editor.publish(entry.uriOf(file), []);
+      if (!this.#isShownElsewhere({ folder, file })) this.#editor.publish(entry.uriOf(file), []);
     }
   }
 
-  /** A log in the folder of its node may be checked with those of the other nodes. These problems stay shown. */
+  /**
+   * Two labs may have a file. The one that the user has checked shows its problems, or else the one in which it is open,
+   * or else the one with the other nodes.
+   */
+  #isShownElsewhere(path: DocumentPath): boolean {
+    const { folder, file } = path;
+    const isAbove = this.#isCheckedAbove(folder, file);
+    if (isAbove && this.#checked.includes(splitDocumentUri(folder).folder)) return true;
+    if (file.includes("/") && this.#checked.includes(folder)) return false;
+    const open = [...this.#documents.values()].find((each) => isSameDocument(each.path, path));
+    return open === undefined ? isAbove : open.path.folder !== folder;
+  }
+
   #isCheckedAbove(folder: string, file: string): boolean {
     const { folder: above, file: name } = splitDocumentUri(folder);
     return this.#entries.get(above)?.lab.folder.files.includes(`${name}/${file}`) === true;

@@ -20,14 +20,12 @@ import {
 import { TextDocument } from "vscode-languageserver-textdocument";
 import {
   captionsOf,
-  captionsOfLogsNearby,
   checkFolderRequest,
   detectedLogNotification,
   dirtyStateNotification,
   firstLookRequest,
   highlightsChangedNotification,
   highlightsRequest,
-  isLoneLog,
   oneClusterFoldersNotification,
   staleDocumentNotification,
   type DirtyState,
@@ -307,11 +305,7 @@ async function lensesOf(
   // A status is that of the file on disk, and would be read as that of the edited text.
   const isEdited = hasChangedBelowEdits(lab.freshnessOf(file));
   const shown = isEdited ? captions.filter(({ isStatus }) => isStatus !== true) : captions;
-  const lenses = shown.map((caption) => toCodeLens(caption, found));
-  const nearby = isLoneLog(file, lab.folder.analysis()) ? await labs.logsNearby(uri) : undefined;
-  if (nearby === undefined) return lenses;
-  const above = { ...found, folder: nearby.folder };
-  return [...lenses, ...captionsOfLogsNearby(nearby.logs).map((each) => toCodeLens(each, above))];
+  return shown.map((caption) => toCodeLens(caption, found));
 }
 
 function wholeLine(line: number): Range {

@@ -1,5 +1,4 @@
 import {
-  identifyFile,
   maxProblemsPerFile,
   type Problem,
   type RelatedLocation,
@@ -20,15 +19,13 @@ import {
  * - A problem that a line of an open log helps to prove. It is shown at that line.
  * - A broken rule that only several logs show, such as two leaders. It is shown in its own file.
  *
- * A file that only has the name of a node's log gets no problem. Nor does a closed log of entries that was compared with
- * no open one.
+ * A closed log of entries that was compared with no open one gets no problem.
  */
 export function shownProblems(
   all: ProblemsByFile,
   analysis: FolderAnalysis,
   isOpen: (file: string) => boolean,
 ): ProblemsByFile {
-  const { view } = analysis;
   const logs = printedFilesOf(analysis);
   const isClosedLog = (file: string): boolean => logs.has(file) && !isOpen(file);
   const shown = new Map<string, readonly Problem[]>();
@@ -48,11 +45,9 @@ export function shownProblems(
       }
     }
   }
-  for (const { file, node, text } of view.logs) {
-    const isOfNode = isOpen(file) || view.storageOf.has(node) || view.stateOf.has(node);
-    if (!isOfNode && identifyFile(file, text).basis === "nameOnly") shown.delete(file);
-  }
-  const groups = groupsOfAnalysis(analysis).map((group) => group.view.logs);
+  const groups = [...groupsOfAnalysis(analysis), ...(analysis.groups?.together ?? [])].map(
+    (group) => group.view.logs,
+  );
   const related = new Set(
     groups
       .filter((group) => group.map(realFileOf).some(isOpen))

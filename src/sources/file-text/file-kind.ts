@@ -18,13 +18,14 @@ export function isNamedAfterAddress(fileName: string): boolean {
   return fileKindOfName(fileName) === "log" && !/\.raft\b/i.test(fileName);
 }
 
-/** True if a log is named after an address, as a web server's may be, but its start has no trace of Raft. */
-export function isLogInNameOnly(fileName: string, start: string): boolean {
-  const hasWholeLine = /[\r\n]/.test(start.trimStart());
-  // In MessagePack, a byte that is no ASCII comes before each key.
-  const hasKey = /["'\u0080-\u00ff\ufffd](?:term|command)\b/.test(start);
-  return isNamedAfterAddress(fileName) && hasWholeLine && !hasKey;
+/** True if a file is named like a log of entries, as a web server's may be, but has text without any trace of one. */
+export function isLogInNameOnly(fileName: string, text: string): boolean {
+  return fileKindOfName(fileName) === "log" && /[^\s\0]/.test(text) && !traceOfEntry.test(text);
 }
+
+/** A term with its number, in JSON, Python or MessagePack, or a first line that is torn before that. */
+const traceOfEntry =
+  /["'“][tT]erm["'”] ?: ?"?-?\d|[\u0080-\u00ff\ufffd]term|^\W{0,3}\{[^\n]{0,20}$/;
 
 /** The file names that Raft Lab looks for, in the form that a user is shown. */
 export const exampleFileNames: readonly string[] = [

@@ -52,7 +52,7 @@ export function findEntries(text: string): FoundEntries | undefined {
  * further down, because a long output has a term and an index in many lines.
  */
 export function beginsWithEntrySeries(start: string, isExpected: boolean): boolean {
-  const first = start.search(/^[ \t]{0,9}\{.{0,2000}"[tT]erm"/m);
+  const first = start.search(/^[ \t]{0,9}\{.*"[tT]erm"/m);
   if (first === -1 || start.startsWith("#!")) return false;
   const lines = start.slice(first).split("\n");
   const records = lines.map((line) => recordOfLine(line.trim()) ?? {});

@@ -12,8 +12,8 @@ import {
   isPrintedEvent,
   lastLineBefore,
 } from "./find-entries.ts";
-import { readJsonBlock } from "./json-blocks.ts";
-import { withLineFeeds } from "./lines.ts";
+import { endOfLine, readJsonBlock } from "./json-blocks.ts";
+import { withLineFeeds, withPlainSpaces } from "./lines.ts";
 import { expectsLogIn } from "./log-names.ts";
 import { findNodeInPath } from "./node-in-path.ts";
 import { readPartHeading } from "./part-heading.ts";
@@ -31,7 +31,7 @@ export interface FileIdentity {
    * - `series`: numbered records without a command.
    * - `excerpt`: some lines among commands or events, as in a copy of a terminal.
    * - `name`: the text cannot tell, as in an empty or damaged file. Other programs use such names, too.
-   * - `nameOnly`: the log is named after an address, as a web server's may be, but has no trace of Raft.
+   * - `nameOnly`: the file is named like a log of entries, as a web server's may be, but has no trace of one.
    */
   readonly basis: "text" | "array" | "series" | "excerpt" | "name" | "nameOnly";
 }
@@ -50,11 +50,11 @@ export function identifyFile(name: string, text: string): FileIdentity {
     return { kind: named, basis: "name" };
   if (named === "log") return { kind: "log", basis: basisOfNamedLog(name, startOf(text)) };
   if (isArrayOfEntries(text, expectsLogIn(name))) return { kind: "log", basis: "array" };
-  const entries = findEntries(withLineFeeds(text));
+  const entries = findEntries(withPlainSpaces(withLineFeeds(text)));
   // A report quotes the logs of its nodes.
   if (detectReportFormat(text) !== null) return identifyOutput(name, text);
   if (entries === undefined) {
-    const start = withLineFeeds(text.slice(0, formatDetectionBytes));
+    const start = withLineFeeds(startWithTwoRecords(text));
     return beginsWithEntrySeries(start, expectsLogIn(name) || findNodeInPath(name) !== undefined)
       ? { kind: "log", basis: "series" }
       : identifyOutput(name, text);
@@ -101,8 +101,16 @@ function identifyOutput(name: string, text: string): FileIdentity {
 function isArrayOfEntries(text: string, expectsLog: boolean): boolean {
   return (
     text.startsWith("[") &&
-    readJsonBlock(text.slice(0, maxCharacters), 0, expectsLog).entries !== undefined
+    readJsonBlock(text.slice(0, maxSampleLength), 0, expectsLog).entries !== undefined
   );
+}
+
+/** Entries without a command are recognised by two of them, which must lie within this length. */
+export const maxSampleLength = 256 * 1024;
+
+function startWithTwoRecords(text: string): string {
+  const end = text.startsWith("{") ? endOfLine(text, endOfLine(text, 0) + 1) + 1 : 0;
+  return text.slice(0, Math.min(maxSampleLength, Math.max(formatDetectionBytes, end)));
 }
 
 function startOf(text: string): string {
@@ -141,9 +149,9 @@ export function isLogByText(name: string, text: string, isOfOneCluster = false):
 }
 
 function basisOfNamedLog(name: string, start: string): FileIdentity["basis"] {
+  if (isLogInNameOnly(name, start)) return "nameOnly";
   if (/"command"\s{0,9}:/.test(start.slice(0, 2_000))) return "text";
-  if (!isNamedAfterAddress(name) && looksLikeStoredEntries(start)) return "text";
-  return isLogInNameOnly(name, start) ? "nameOnly" : "name";
+  return !isNamedAfterAddress(name) && looksLikeStoredEntries(start) ? "text" : "name";
 }
 
 /** True for JSON in any form that has terms, but no printed events. */

@@ -21,6 +21,7 @@ export {
   identifyFile,
   isLogByText,
   looksLikeStoredEntries,
+  maxSampleLength,
   mayBeProgramOutput,
 } from "./identify-file.ts";
 export { findNodeInPath, maxNodeFolderDepth, nodeInName } from "./node-in-path.ts";
@@ -31,6 +32,7 @@ export {
   noLines,
   readLines,
   withLineFeeds,
+  withPlainSpaces,
   type ParsedLines,
 } from "./lines.ts";
 export {
@@ -84,14 +86,8 @@ export {
   sanitizeForDisplay,
   toTerminalSafeJson,
 } from "./display-text.ts";
-export {
-  groupLogs,
-  labelsIn,
-  mayNameNode,
-  possibleNeighbours,
-  type LogGroup,
-  namesOtherSeries,
-} from "./log-groups.ts";
+export { groupLogs, mayNameNode, withoutLabels, type LogGroup } from "./log-groups.ts";
+export { isNamedAsBackup, possibleRuns, runNamesIn } from "./run-names.ts";
 export { isDeletedWith } from "./shell-command.ts";
 export {
   grepPrefix,
@@ -117,7 +113,7 @@ export {
   type StatedProgress,
 } from "./json-blocks.ts";
 export { nameInTitle, readPartHeading, unknownOutput, type PartHeading } from "./part-heading.ts";
-export { clusterFolderOf, enterFolder, firstFolder, pathInFolder } from "./working-folder.ts";
+export { folderAtPrompt, resolvePath, withoutCommonFolder } from "./working-folder.ts";
 export { findUndecodedBytes, type UndecodedBytes } from "./undecoded-bytes.ts";
 export { recordIn } from "./entry-record.ts";
 export { isEmptyStore, mayHoldEntriesOfNode, mayHoldStoredEntries } from "./stored-content.ts";

@@ -72,6 +72,11 @@ export function withLineFeeds(text: string): string {
   return text.includes("\n") ? text : text.replaceAll("\r", "\n");
 }
 
+/** A web page or a chat may have replaced the spaces in pasted JSON. No position changes. */
+export function withPlainSpaces(text: string): string {
+  return text.includes('":\u00a0') ? text.replaceAll("\u00a0", " ") : text;
+}
+
 /** The column at which the content of a line begins: 1 after a UTF-8 mark (BOM), otherwise 0. */
 export function firstColumn(text: string, line: number): number {
   return line === 0 && text.charCodeAt(0) === 0xfeff ? 1 : 0;

@@ -1,6 +1,7 @@
 import { groupBy } from "../../platform/index.ts";
 import { findNodeInPath, nodeInName } from "./node-in-path.ts";
 import { findDuplicateCopies } from "./original-name.ts";
+import { namesOtherSeries, runNamesIn } from "./run-names.ts";
 
 /** Logs of entries that are compared with each other, or one log that is alone. */
 export interface LogGroup<Log> {
@@ -32,18 +33,6 @@ export function groupLogs<Log>(
   return groups.toSorted((one, other) => other.logs.length - one.logs.length);
 }
 
-/** The paths that `groupLogs` could join with this one. The editor reads only these. */
-export function possibleNeighbours(log: string, paths: readonly string[]): readonly string[] {
-  const [pattern, unlabelled] = [findNodeInPath(log)?.pattern, withoutLabels(log)];
-  const named =
-    pattern === undefined ? [] : paths.filter((path) => findNodeInPath(path)?.pattern === pattern);
-  const guessed =
-    unlabelled === log
-      ? []
-      : paths.filter((path) => withoutLabels(path) === unlabelled && mayBeNodes([log, path]));
-  return [...new Set([...named, ...guessed])];
-}
-
 /** By the node in the path, then by a label within one folder, and then by a label across folders. */
 const groupings: readonly { keyOf: (path: string) => string; isGuess: boolean }[] = [
   { keyOf: (path) => findNodeInPath(path)?.pattern ?? path, isGuess: false },
@@ -54,11 +43,11 @@ const groupings: readonly { keyOf: (path: string) => string; isGuess: boolean }[
 /** A number, or a letter that stands by itself, as in `raft-1`, `log_a` and `nodeA`. */
 const label = /\d+|(?<![A-Za-z])[a-z](?![A-Za-z\d])|(?<![A-Z])[A-Z](?![A-Za-z\d])/g;
 
-function withoutLabels(path: string): string {
+export function withoutLabels(path: string): string {
   return path.replace(label, "*");
 }
 
-export function labelsIn(path: string): readonly string[] {
+function labelsIn(path: string): readonly string[] {
   return path.match(label) ?? [];
 }
 
@@ -78,7 +67,8 @@ function mayBeNodes(paths: readonly string[]): boolean {
     return nodes.size === 1 && !nodes.has(undefined);
   });
   const differing = names.filter(({ size }) => size > 1).flatMap((column) => [...column]);
-  return labelsAreUnique && !areOfOneNode && differing.every(mayNameNode);
+  const areOfOneRun = new Set(paths.map((path) => runNamesIn(path).join())).size === 1;
+  return labelsAreUnique && areOfOneRun && !areOfOneNode && differing.every(mayNameNode);
 }
 
 /** The different values in each column. */
@@ -90,19 +80,3 @@ function columnsOf(rows: readonly (readonly string[])[]): readonly ReadonlySet<s
 export function mayNameNode(name: string): boolean {
   return labelsIn(name).length > 0 && !namesOtherSeries(name);
 }
-
-/** True if the name speaks of runs, tests, students, dates or backups. */
-export function namesOtherSeries(name: string): boolean {
-  const words = name.replaceAll(/(?<=[a-z])(?=[A-Z])|[\d_]/g, " ");
-  return otherSeries.some((pattern) => pattern.test(words)) || dateOrStudentNumber.test(name);
-}
-
-const otherSeries: readonly RegExp[] = [
-  /runs?\b|\b(?:try|trial|attempt|round|seed|session|exp|experiment|iter|iteration|cluster|shard)s?\b/i,
-  /\btest|\b(?:case|scenario|example|sample|fig|figure|task|step|part|question|q)s?\b/i,
-  /\b(?:student|user|team|group|submission|answer|note|lab|hw|homework|assignment|project)s?\b/i,
-  /\b(?:day|week|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\b/i,
-  /\b(?:backup|bak|old|copy|v|version|snapshot|segment|term)s?\b/i,
-];
-
-const dateOrStudentNumber = /(?<!\d)(?:20\d\d|\d\d-\d\d)(?!\d)|\d{6}|^s[ _-]?\d\d/i;

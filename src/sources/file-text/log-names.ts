@@ -44,7 +44,9 @@ export function mayBeEntryLog(name: string): boolean {
  * A school or a bank has an `entries.json`, too, so that word counts only with a number or a letter for the node.
  */
 export function expectsLogIn(name: string): boolean {
-  const base = (name.split(/[\\/]/).at(-1) ?? name).replace(/raft(?=log)/i, "raft_");
+  const file = name.split(/[\\/]/).at(-1) ?? name;
+  // Any program has a `.log`.
+  const base = file.replace(/\.log$/i, "").replace(/raft(?=log)/i, "raft_");
   const word = /(?:^|[^a-z])(?:raft|logs?|wal)(?![a-z])/i;
   return word.test(base) || (/(?:^|[^a-z])entries(?![a-z])/i.test(base) && mayNameNode(name));
 }

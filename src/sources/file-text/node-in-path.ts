@@ -1,8 +1,8 @@
 import { originalName } from "./original-name.ts";
 
-/** `s1` may be a server, but `s17` is rather a student or a seed. */
+/** `s1` may be a server, but `s17` is rather a student or a seed. An address is one label. */
 export const nodeInName =
-  /((?:node|server|peer|replica|member|host|instance|machine|^[ns](?![ _-]?\d\d))[ _-]?)(?:\d{1,5}|(?<=[ _-])[a-z]$)/i;
+  /((?:node|server|peer|replica|member|host|instance|machine|^[ns](?![ _-]?\d\d))[ _-]?)(?:(?:\d{1,3}\.){3}\d{1,3}(?:[_-]\d{1,5})?|\d{1,5}|(?<=[ _-])[a-z]$)/i;
 
 /** The logs of a node may lie as deep as in `node1/var/log`. */
 export const maxNodeFolderDepth = 3;

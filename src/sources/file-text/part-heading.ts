@@ -8,12 +8,14 @@ import {
   pathsDeletedBy,
   printCommand,
 } from "./shell-command.ts";
-import { foldersEnteredBy } from "./working-folder.ts";
+import { folderInPrompt, foldersEnteredBy } from "./working-folder.ts";
 
 /** What a prompt or a heading says about the lines that follow it. */
 export interface PartHeading {
   /** The files that they are from, in order. Empty if that is unknown. */
   readonly names: readonly string[];
+  /** The pattern or the words with which a command chooses what it prints, if `names` is empty. */
+  readonly source?: string;
   /** The node that a command without a file names, as `./dump node1` does. */
   readonly node?: string;
   /**
@@ -35,6 +37,12 @@ export interface PartHeading {
     readonly mayChangeFiles: boolean;
     readonly deletes: readonly string[];
     readonly hasPrompt: boolean;
+    /** The folder that the prompt shows; empty if it shows none. */
+    readonly folder: string;
+    /** The words that may say where it runs: the prompt's host, and `ssh node2` in `ssh node2 cat raft.log`. */
+    readonly computer: readonly string[];
+    /** The word among them, or among its arguments, that is named like a node. */
+    readonly host: string | undefined;
     /** The folders that it enters with `cd`, before and after it prints a file. */
     readonly entersBefore: readonly string[];
     readonly entersAfter: readonly string[];
@@ -64,8 +72,6 @@ export function readPartHeading(text: string): PartHeading | undefined {
 
 const nodeFileEnding = /\.(?:log|txt|jsonl?|ndjson|wal|dat|storage|state_machine)$/i;
 const maxHeadingWords = 3;
-/** In the prompt `~/Lab 4$`, the number belongs to the folder's name, and names no node. A clock does not. */
-const spaceBeforeLabel = /(?<=[a-z]) (?=\d{1,3}(?![\d:.])|[a-z](?![a-z\d]))/gi;
 
 function headingOfCommand(text: string, start: number): PartHeading {
   // A shell may show a second prompt on the right: `❯ cat n1.log        base  10:42:01`.
@@ -76,6 +82,12 @@ function headingOfCommand(text: string, start: number): PartHeading {
   const line = expandBraces(typed);
   const prompt = text.slice(0, start);
   const printStart = printCommand.exec(line)?.index ?? line.length;
+  const prints = line.split(/;|&&|\|\|/).filter((each) => printCommand.test(each));
+  const [print = ""] = prints;
+  const computer = [
+    /@([\w.-]{1,80})/.exec(prompt)?.[1] ?? "",
+    ...filesIn(print.slice(0, print.search(printCommand))),
+  ];
   const command = {
     text: typed,
     mayChangeFiles: mayChangeFiles(line),
@@ -83,10 +95,12 @@ function headingOfCommand(text: string, start: number): PartHeading {
     deletes: foldersEnteredBy(line).length > 1 ? [] : pathsDeletedBy(line),
     // PowerShell shows `>>` before each further line of one input.
     hasPrompt: start > 0 && prompt !== ">>",
+    folder: folderInPrompt(prompt),
+    computer,
+    host: hostIn(print === "" ? [...computer, ...filesIn(line)] : computer),
     entersBefore: foldersEnteredBy(line.slice(0, printStart)),
     entersAfter: foldersEnteredBy(line.slice(printStart)),
   };
-  const prints = line.split(/;|&&|\|\|/).filter((each) => printCommand.test(each));
   const coverage = (prints.length > 0 ? prints : [line]).some(isFilter)
     ? "filtered"
     : coverageOf(prints[0]);
@@ -100,25 +114,18 @@ function headingOfCommand(text: string, start: number): PartHeading {
     const [node, ...others] = new Set(filesIn(line).flatMap((word) => nodeIn(word) ?? []));
     const isOfNode = isNamed && file === undefined && node !== undefined && others.length === 0;
     const names = isInOrder ? files : [];
-    return { names, ...(isOfNode && { node }), coverage: ofAll, isJoined: true, command };
+    // Options and filters do not change what is printed.
+    const words = command.deletes.length > 0 ? [] : filesIn(line.split("|")[0] ?? "");
+    const source = (prints.length > 0 && files.length === 1 ? files : words).join(" ");
+    return { names, source, ...(isOfNode && { node }), coverage: ofAll, isJoined: true, command };
   }
-  // In `~/node2$ cat raft.log` and `ssh node2 cat raft.log`, the file's name does not tell the node.
-  const joined = prompt.replaceAll(spaceBeforeLabel, "");
-  const whole = joined + text.slice(start);
-  const before = wordsOf(whole.slice(0, whole.search(printCommand) + 1) || joined);
-  const around = prints.length > 0 ? before : wordsOf(whole.replace(file, ""));
-  const node = around.findLast((word) => nodeInName.test(word)) ?? before.findLast(mayNameNode);
-  const name =
-    node === undefined || mayNameNode(file)
-      ? file
-      : `${ownStepOf(node, command.entersBefore)}/${file}`;
-  return { names: [name], coverage, isJoined: false, command };
+  return { names: [file], coverage, isJoined: false, command };
 }
 
-/** The working folder has the other steps of `cd data/node1` already. */
-function ownStepOf(node: string, entered: readonly string[]): string {
-  const isEntered = entered.some((folder) => folder.replace(/^[.\\/]*\.[\\/]/, "") === node);
-  return (isEntered ? node.split(/[\\/]/).findLast(mayNameNode) : undefined) ?? node;
+function hostIn(words: readonly string[]): string | undefined {
+  const names = words.flatMap((word) => /^(?:\w{1,40}@)?([\w.-]{1,80})$/.exec(word)?.[1] ?? []);
+  const hosts = names.filter((name) => !isNodeFile(name));
+  return hosts.findLast((name) => nodeInName.test(name)) ?? hosts.findLast(mayNameNode);
 }
 
 function coverageOf(print: string | undefined): PartHeading["coverage"] {

@@ -5,7 +5,7 @@ import { explainedFact, maxProblemsPerFile, type Problem, type Severity } from "
 /** What the problems that a detector finds in the same way have in common. */
 export interface ProblemKind extends Pick<
   Problem,
-  "rule" | "severity" | "isBesideCommand" | "costsNoPoints"
+  "rule" | "severity" | "isBesideCommand" | "costsNoPoints" | "isUndecided"
 > {
   /** `proved` by default. */
   readonly certainty?: Certainty;
@@ -78,15 +78,13 @@ export class ProblemCollector {
 
 function problemOf(
   file: string,
-  { rule, severity, certainty = "proved", isBesideCommand, costsNoPoints }: ProblemKind,
+  { rule, certainty = "proved", ...traits }: ProblemKind,
   { range, fact, summary: short, explanation, because = [] }: ProblemDetails,
 ): Problem {
   return {
     ...citeRule("files", rule),
-    severity,
+    ...traits,
     certainty,
-    ...(isBesideCommand && { isBesideCommand }),
-    ...(costsNoPoints && { costsNoPoints }),
     ...explainedFact(fact, explanation),
     ...(short !== undefined && { summary: short }),
     at: { file, range },

@@ -18,6 +18,8 @@ export interface Problem extends Finding<TextLocation, RelatedLocation> {
   readonly isBesideCommand?: true;
   /** True if the problem rests on so much interpretation that it never decides a mark. */
   readonly costsNoPoints?: true;
+  /** True if the input cannot tell whether its lines are of one run. */
+  readonly isUndecided?: true;
   /** Only in a cause that stands for other problems: the problems that it replaces. */
   readonly consequences?: readonly Problem[];
 }

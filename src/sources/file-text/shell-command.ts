@@ -54,14 +54,10 @@ export function pathsDeletedBy(line: string): readonly string[] {
   });
 }
 
-/** True if a deleted path is this file or one of its folders. A paste may show only a part of either path. */
+/** True if a deleted path is this file or one of its folders. Both paths are resolved. */
 export function isDeletedWith(pattern: string, file: string): boolean {
-  const stepsOf = (path: string) => path.split(/[\\/]/).filter((step) => !/^\.{0,2}$/.test(step));
-  const [deleted, steps] = [stepsOf(pattern), stepsOf(file)];
-  return (
-    deleted.length > 0 &&
-    steps.some((_, from) => deleted.every((step, at) => matchesWildcards(step, steps[from + at])))
-  );
+  const steps = file.split("/");
+  return pattern.split("/").every((step, at) => matchesWildcards(step, steps[at]));
 }
 
 function matchesWildcards(pattern: string, name: string | undefined): boolean {

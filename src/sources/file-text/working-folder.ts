@@ -1,17 +1,5 @@
-import { mayNameNode } from "./log-groups.ts";
-import { nodeInName } from "./node-in-path.ts";
-
-/** Where a shell is, as far as the `cd` commands in a copy of its terminal show. */
-export interface WorkingFolder {
-  /** The names below the folder in which the copy begins, or below the last absolute path. */
-  readonly names: readonly string[];
-  /** False above that folder. The shell may then return to it by a name that we do not know. */
-  readonly isKnown: boolean;
-  /** All names that the commands show, also those of an absolute path. */
-  readonly path: readonly string[];
-}
-
-export const firstFolder: WorkingFolder = { names: [], isKnown: true, path: [] };
+// A copy of a terminal has one working folder. A prompt sets it, and `cd` changes it. A path has slashes, and is relative
+// to the folder in which the copy begins, unless a prompt or a command shows more.
 
 /** The arguments of the `cd` commands in a line. */
 export function foldersEnteredBy(line: string): readonly string[] {
@@ -21,42 +9,35 @@ export function foldersEnteredBy(line: string): readonly string[] {
   });
 }
 
-export function enterFolder(from: WorkingFolder, target: string): WorkingFolder {
-  const steps = target.split(/[\\/]/).filter((step) => step !== "" && step !== ".");
-  const isAbsolute = /^(?:[~$%\\/]|[a-z]:)/i.test(target);
-  const path = steps.reduce(stepInto, isAbsolute ? ["/"] : from.path);
-  if (isAbsolute || target.startsWith("-"))
-    return { names: steps.slice(-1).filter(isNodeFolder), isKnown: target !== "-", path };
-  let { names, isKnown } = from;
-  for (const step of steps) {
-    if (step === ".." && names.length === 0) isKnown = false;
-    names = stepInto(names, step);
-  }
-  return { names, isKnown, path };
+/** The folder that a prompt shows: a whole path, or only its last name. Empty if it shows none. */
+export function folderInPrompt(prompt: string): string {
+  const bare = prompt.replace(/^\([\w.-]{1,40}\) ?/, "").replace(/ (?:git:)?\(.{0,100}$/, "");
+  const path = /(?:^|[ :])((?:[~/]|[A-Z]:\\)[^$%#>❯➜λ\]]{0,200})/.exec(bare);
+  const name = /^(?:\[?[\w.-]{1,40}@[\w.-]{1,80}|➜) {1,2}([^$%#>\]]{1,200})/.exec(bare);
+  return (path ?? name)?.[1]?.trim() ?? "";
 }
 
-function stepInto(names: readonly string[], step: string): readonly string[] {
-  return step === ".." ? names.slice(0, -1) : [...names.slice(-maxDepth), step];
-}
-
-/** The path without the folders of nodes. Files that are printed from two such paths may be of two runs. */
-export function clusterFolderOf({ path }: WorkingFolder): string {
-  return path.filter((name) => !isNodeFolder(name)).join("/");
-}
-
-/**
- * The path by which a printed file is grouped with the others. `mon/node1.log` and `tue/node2.log` are of two
- * clusters, and `n1/raft.log` and `n2/raft.log` of one.
- */
-export function pathInFolder({ names, isKnown }: WorkingFolder, file: string): string {
-  if (/^(?:[~\\/]|\.\.|[a-z]:)/i.test(file)) return file;
-  // If the file's own path tells the node, the node's folder adds nothing.
-  const isTelling = (name: string) => (isNodeFolder(name) ? !mayNameNode(file) : isKnown);
-  return [...names.filter(isTelling), file].join("/");
+/** The working folder at a prompt that shows `shown`. */
+export function folderAtPrompt(folder: string, shown: string): string {
+  return shown === "" || `/${folder}`.endsWith(`/${shown}`) ? folder : resolvePath("", shown);
 }
 
 const maxDepth = 20;
 
-function isNodeFolder(name: string): boolean {
-  return nodeInName.test(name);
+export function resolvePath(folder: string, path: string): string {
+  const isAbsolute = /^(?:[~$%\\/-]|[a-z]:)/i.test(path);
+  const steps: string[] = [];
+  for (const step of `${isAbsolute ? "" : folder}/${path}`.split(/[\\/]/)) {
+    if (step === ".." && (steps.at(-1) ?? "..") !== "..") steps.pop();
+    else if (step !== "" && step !== ".") steps.push(step);
+  }
+  return steps.slice(-maxDepth).join("/");
+}
+
+/** Returns a function that names each of these files from the folder that holds them all. */
+export function withoutCommonFolder(paths: readonly string[]): (path: string) => string {
+  let common = paths[0] ?? "";
+  do common = common.slice(0, common.slice(0, -1).lastIndexOf("/") + 1);
+  while (!paths.every((path) => path.startsWith(common)));
+  return (path) => path.slice(common.length);
 }

@@ -4,7 +4,8 @@ import type { Problem } from "../file-text/index.ts";
 import { endIndexOf } from "./documents/log-shape.ts";
 import { isProof } from "./rules/commitment.ts";
 import { comparisonScopesOf } from "./rules/comparison-scope.ts";
-import { groupsOfAnalysis, type FolderAnalysis } from "./rules/folder-analysis.ts";
+import { comparisonDoubtsAbout } from "./rules/doubts.ts";
+import type { FolderAnalysis } from "./rules/folder-analysis.ts";
 
 /** What the files show about one rule. */
 export interface FileVerdict extends Pick<BookRule, "claim" | "section"> {
@@ -76,7 +77,7 @@ const isExercised: ByRule<(analysis: FolderAnalysis) => boolean> = {
   "election-safety": hasOutputOfEachNode,
   "log-matching": (analysis) =>
     comparisonScopesOf(analysis).some(({ entries }) => entries !== undefined) &&
-    groupsOfAnalysis(analysis).every(({ view }) => view.logs.every(({ shape }) => shape.isWhole)),
+    comparisonDoubtsAbout(analysis).length === 0,
   "state-machine-safety": (analysis) => hasWitnessOfEachLog(analysis, "stateMachine"),
   "commits-agree": (analysis) =>
     hasWitnessOfEachLog(analysis, "stateMachine") ||

@@ -29,9 +29,7 @@ export { PrintedLineHighlighter } from "./editor/printed-line-highlighter.ts";
 export { winMarksOf, type WinMark } from "./editor/win-marks.ts";
 export {
   captionsOf,
-  captionsOfLogsNearby,
   compareFolderTitle,
-  isLoneLog,
   logFooterOf,
   type Caption,
 } from "./editor/log-captions.ts";
@@ -60,11 +58,12 @@ export {
 export { groupsOfAnalysis, printedFilesOf, type FolderAnalysis } from "./rules/folder-analysis.ts";
 export { printedFilesIn } from "./documents/printed-files.ts";
 export { realFileOf } from "./documents/part-origin.ts";
+export { doubtsAbout } from "./rules/doubts.ts";
 export { verdictsOfFiles, type FileVerdict } from "./file-verdicts.ts";
 export { accountsOf, type FileAccount, type LineOutcome } from "./rules/line-account.ts";
 export { formatSkippedLines } from "./rules/skipped-lines-text.ts";
 export { quickFixesAt } from "./editor/quick-fix.ts";
-export { findRoleWords, hasTermsAndRoles } from "./editor/raft-words.ts";
+export { findRoleWords, hasRaftWords, hasTermsAndRoles } from "./editor/raft-words.ts";
 export {
   comparisonScopesOf,
   type ComparisonScope,

@@ -5,8 +5,11 @@ import {
   fileKindOfName,
   findDuplicateCopies,
   isLogByText,
+  isLogInNameOnly,
+  isNamedAfterAddress,
   mayBeProgramOutput,
   originalName,
+  withPlainSpaces,
   type FileKind,
   type Fold,
   type Hover,
@@ -147,8 +150,9 @@ export class LabFolder {
       isOfOneCluster: this.isOneCluster,
       ...(undecoded && { undecoded }),
     };
-    const syntax = logSyntaxOf({ file, text, ...about });
-    const read = yield* readLogDocument({ file, node, text }, before, syntax);
+    const json = about.isDetected ? withPlainSpaces(text) : text;
+    const syntax = logSyntaxOf({ file, text: json, ...about });
+    const read = yield* readLogDocument({ file, node, text: json }, before, syntax);
     const log = yield* withLogParts({ ...read, ...about }, forms);
     return found === "entriesOnly" ? log : yield* withOwnEvents(log, before, forms);
   }
@@ -189,7 +193,9 @@ export class LabFolder {
    * lines in them.
    */
   get checked(): readonly string[] {
-    return [...this.#documents.values()].filter(isCheckable).map(({ file }) => file);
+    return withoutLogsInNameOnly([...this.#documents.values()])
+      .filter(isCheckable)
+      .map(({ file }) => file);
   }
 
   /**
@@ -246,7 +252,7 @@ export class LabFolder {
     if (this.#analysis !== undefined) return;
     this.#nameCopies();
     const documents = [...this.#documents.values()];
-    const checking = analyseFolder(documents, this.#before);
+    const checking = analyseFolder(withoutLogsInNameOnly(documents), this.#before);
     for (;;) {
       const step = checking.next();
       if (step.done === true) {
@@ -339,7 +345,7 @@ export class LabFolder {
   #currentAnalysis(): FolderAnalysis {
     this.#nameCopies();
     return (this.#analysis ??= resultOf(
-      analyseFolder([...this.#documents.values()], this.#before),
+      analyseFolder(withoutLogsInNameOnly([...this.#documents.values()]), this.#before),
     ));
   }
 
@@ -396,6 +402,20 @@ function kindOfOutput(file: string, text: string, forms: readonly LineForm[]): F
   const kind = fileKindOfName(file);
   const isOurs = kind !== null && !mayBeProgramOutput(file, text);
   return !isOurs && looksLikeRaftLog(text, forms) ? "labLog" : kind;
+}
+
+/** A name alone creates no finding. Beside the files of nodes, such a log is a damaged one. */
+function withoutLogsInNameOnly(documents: readonly Document[]): readonly Document[] {
+  const isInNameOnly = (each: Document) =>
+    each.kind === "log" && each.wal === undefined && isLogInNameOnly(each.file, each.text);
+  const isOfNode = (each: Document) =>
+    each.kind === "log"
+      ? isNamedAfterAddress(each.file) && each.text !== "" && !isInNameOnly(each)
+      : ["storage", "stateMachine", "members"].includes(each.kind);
+  if (documents.some(isOfNode)) return documents;
+  return documents.map((each) =>
+    isInNameOnly(each) ? { kind: "other", file: each.file, text: "" } : each,
+  );
 }
 
 function isCheckable(document: Document): boolean {

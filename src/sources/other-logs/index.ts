@@ -102,7 +102,13 @@ export {
   type LabLog,
 } from "./runs/lab-log.ts";
 export { findLogsOfEarlierRuns, mayBeOfEarlierRun } from "./runs/rotated-logs.ts";
-export { groupNodeFolders, hasNumberedSibling, mayHoldOneNode } from "./runs/node-folders.ts";
+export {
+  groupNodeFolders,
+  logsOfNodeGroup,
+  possiblyOneCluster,
+  hasNumberedSibling,
+  mayHoldOneNode,
+} from "./runs/node-folders.ts";
 export {
   computeReadStatistics,
   emptyReadStatistics,

@@ -71,7 +71,7 @@ test("a cluster.json with a comma too many is told, with what it hides", async (
   const { code, findings, out } = await checked("cluster-json-with-a-comma-too-many");
   assert.deepEqual(findings, ["cluster.json:7 warning malformed-file"]);
   assert.match(out, /not valid JSON at line 7\. .* not compared/);
-  assert.equal(code, 0);
+  assert.equal(code, 3);
 });
 
 test("files in which no line is known are named, and are not counted as checked", async () => {

@@ -125,15 +125,16 @@ test("folders that each hold one node are one cluster", async (t) => {
 });
 
 test("folders of runs or of students are not one cluster, though another node speaks in each", async (t) => {
-  for (const [one, other] of [
-    ["run1", "run2"],
-    ["ann", "bob"],
-    ["run1/node1", "run2/node2"],
-  ]) {
+  for (const [one, other, exitCode] of [
+    ["run1", "run2", 0],
+    ["run1/node1", "run2/node2", 0],
+    ["ann", "bob", 3],
+  ] as const) {
     const files = { [`${one}/out.log`]: wins(1, 1), [`${other}/out.log`]: wins(2, 1) };
     const { code, out } = await ranDescribed(t, files, "check @ -r");
-    assert.match(out, /^Read 2 logs: 2 runs /);
-    assert.equal(code, 0);
+    assert.match(out, /^Read 2 logs: 2 runs /m);
+    assert.equal(out.includes("information election-safety"), exitCode === 3);
+    assert.equal(code, exitCode);
   }
 });
 
@@ -185,12 +186,13 @@ test("check says what it has read, between the findings and the summary", async 
     "",
   ].join("\n");
   const result = "Leaders: S1 and S2, guessed from the wording. There may be more.\n";
+  const undecided = "Undecided: a file was not read, or only in part.\n";
   assert.equal(
     (await ran(t, files, "check @")).out,
-    `${said.replace("\n", `\n${result}`)}1 file in 1 folder: 0 errors, 0 warnings.\n`,
+    `${said.replace("\n", `\n${result}`)}1 file in 1 folder: 0 errors, 0 warnings. ${undecided}`,
   );
   const json = await ran(t, files, "check @ --format json");
-  assert.deepEqual([json.out, json.err], ["[]\n", said]);
+  assert.deepEqual([json.out, json.err], ["[]\n", said + undecided]);
   assert((await ran(t, files, "leaders @")).out.endsWith(`\n\n${said}`));
 });
 
@@ -286,8 +288,8 @@ test("the folders of nodes are one cluster, whether their lines name other nodes
 test("folders such as s17 and s18 are not the nodes of one cluster", async (t) => {
   const files = { "s17/raft.log": wins(1, 1), "s18/raft.log": wins(2, 1) };
   const { code, out } = await ranDescribed(t, files, "check @ --recursive");
-  assert.match(out, /Read 2 logs: 2 runs/);
-  assert.equal(code, 0);
+  assert.match(out, /Read 2 logs: 2 runs[^]*0 errors, 0 warnings/);
+  assert.equal(code, 3);
 });
 
 test("check and leaders both read a node1.log in which one line is understood", async (t) => {
@@ -364,7 +366,7 @@ test("two leaders that may be of two runs are no error, and leaders says where t
   const { out } = await ran(t, files, "leaders @");
   assert.match(out, /^Leaders: .*certainty: the boundaries of a run are uncertain\.$/m);
   assert.match(out, /Another run may begin at @\/out\.log:4\./);
-  assert.equal((await ran(t, files, "check @")).code, 0);
+  assert.equal((await ran(t, files, "check @")).code, 3);
 });
 
 test("the pieces of a log without a clock and without terms are said to be perhaps of one run", async (t) => {

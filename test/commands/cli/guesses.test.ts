@@ -87,6 +87,7 @@ test("following the advice of a note changes the result", async (t) => {
       filesAt((name) => name.replace(".log", ".db")),
       pasteWith((name) => `$ ${wordsOf(random, 4)}\n$ cat ${name}`),
       pasteWith(() => `$ cat node1.log\n${logOf(2, true)}$ cat node1.log`),
+      { "t.txt": `$ cat n1.log\n${logOf(1, false)}$ tail -1 n2.log\n${logOf(2, false)}` },
       pasteWith((name) => `$ rm *.log\n$ cat ${name}`),
       pasteWith(() => `$ ${wordsOf(random, 1)}`),
       pasteWith((name) => `$ ./dump run${names.indexOf(name)}`),

@@ -116,7 +116,11 @@ for (const [files, ...lines] of [
     "Not compared: n2.log from line 3.",
     "Skipped 1 line of other text, such as at n2.log:1.",
   ],
-  [filesIn("raft-#.log", [right, log("1:7")]), none, "Checked alone: raft-1.log and raft-2.log."],
+  [filesIn("run#.log", [right, log("1:7")]), none, "Checked alone: run1.log and run2.log."],
+  [
+    filesIn("raft-#.log", [right, log("1:7")]),
+    "Compared entry 1 of raft-1.log and raft-2.log, by term and command, assuming that they are of one cluster.",
+  ],
   [
     { "old/a.log": right, "raft.log.bak": right, "raft.log.differs": right, "raft.wal.cut": right },
     none,
@@ -302,11 +306,12 @@ test("a terminal whose entries were all skipped is not called checked", async (t
   );
 });
 
-test("logs that are alone in their folders are told how to be compared", async (t) => {
+test("logs that are alone in their folders get a note, which says how to have them compared", async (t) => {
   const root = await folderWith(t, { "oak/raft.log": right, "elm/raft.log": forged });
   assert.match(
     await outputOf("check", root, "--recursive"),
-    /use --one-cluster instead of --recursive/,
+    /information log-matching .*--one-cluster/,
   );
-  assert.match(await outputOf("check", root, "--one-cluster"), /error log-matching/);
+  for (const more of [[], ["--recursive"]])
+    assert.match(await outputOf("check", root, "--one-cluster", ...more), /error log-matching/);
 });

@@ -2,22 +2,25 @@ import { join, posix } from "node:path";
 import {
   accountsOf,
   comparisonScopesOf,
+  doubtsAbout,
   findRootCauses,
   isErrorOrWarning,
   type LabFolder,
 } from "../../../sources/node-files/index.ts";
 import type { LeaderAnalysis } from "../../../sources/other-logs/index.ts";
-import type { Problem, Severity } from "../../../sources/file-text/index.ts";
+import { mayNameNode, type Problem, type Severity } from "../../../sources/file-text/index.ts";
 import {
   fileNoticeText,
   findInFolder,
   formatProblemMessage,
+  isHarmlessNotice,
   linesFileName,
   linesProblemCode,
   noticeCodes,
   oneLine,
   type FileNotice,
   type FoundFiles,
+  type SkippedFile,
 } from "../../../sources/node-files/node/index.ts";
 import type { FolderComparison } from "./comparison-summary.ts";
 import type { LogReadSummary } from "./read-summary.ts";
@@ -50,6 +53,8 @@ export interface FolderCheckResult extends LogReadSummary {
   /** The lines from which the findings follow. Empty if the findings are at these lines already. */
   readonly causes: readonly PrintedFinding[];
   readonly comparison: FolderComparison;
+  /** All that could change the result. */
+  readonly doubts: readonly string[];
   /** Finds the leaders in the printed logs. `folder` is put before the names of files. */
   readonly analysesIn: (folder: string) => readonly LeaderAnalysis[];
 }
@@ -103,9 +108,38 @@ export function checkFoundFiles(
       usedWals: found.wals.size,
       unusedWals: found.unusedWals,
     },
+    doubts: [...doubtsAbout(lab.analysis()), ...(hasUnreadFile(found, lab) ? [unreadFile] : [])],
     read,
     skipped: found.skipped,
   };
+}
+
+export const unreadFile = "a file was not read, or only in part";
+
+/** A file without a line about Raft could change nothing. Nor could the `.txt` with what a script of the lab has printed. */
+function hasUnreadFile(
+  { notices, skipped }: Pick<FoundFiles, "notices" | "skipped">,
+  lab: LabFolder,
+) {
+  const checked = new Set(lab.checked);
+  const isUnknown = ({ rule }: Problem) => rule === "unknown-lines";
+  return (
+    notices.some(({ notice }) => !isHarmlessNotice(notice)) ||
+    skipped.some(hasUnknownWording) ||
+    lab.files.some(
+      (file) => !checked.has(file) && !isTextFile(file) && lab.problems(file).some(isUnknown),
+    )
+  );
+}
+
+function isTextFile(file: string): boolean {
+  return /\.txt$/i.test(file);
+}
+
+/** A `.txt` that names no node is rather somebody's notes. */
+function hasUnknownWording({ file, missed, isSupported, mayBeStored }: SkippedFile): boolean {
+  const mayBeOfNode = !isTextFile(file) || mayNameNode(file);
+  return missed > 0 && !isSupported && mayBeStored !== true && mayBeOfNode;
 }
 
 /** A finding in the log of another program is never condensed, so it is not printed twice. */

@@ -8,6 +8,7 @@ import {
 import { toTerminalSafeJson, type Severity } from "../../../sources/file-text/index.ts";
 import { oneLine } from "../../../sources/node-files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
+import { formatUndecided, type CheckAccount } from "./exit-code.ts";
 import { foldFindings } from "./fold-findings.ts";
 import { formatReadSummary, type LogReadSummary } from "./read-summary.ts";
 
@@ -21,6 +22,8 @@ export interface CheckReport extends LogReadSummary {
   /** The lines that say which logs of entries were compared. */
   readonly compared?: string;
   readonly files: number;
+  /** All that could change the result. */
+  readonly doubts: readonly string[];
   /** Undefined if the user named files. */
   readonly folders?: number;
 }
@@ -37,6 +40,7 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
     .join(", ");
   // "0 errors" would read as if all were well.
   const totals = files === 0 ? "nothing was checked" : counts;
+  const undecided = files === 0 ? "" : formatUndecided(accountOf(report));
   const looked = `${counted(files, "file")}${folders === undefined ? "" : ` in ${counted(folders, "folder")}`}`;
   // Programs read the first line, which says what was read if there is no finding. So the result follows it.
   const readSummary = formatReadSummary(report);
@@ -44,7 +48,14 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   const summary = `${readSummary.slice(0, end)}${resultText(analyses)}${readSummary.slice(end)}`;
   const shown = isWhole ? report : foldFindings(report);
   const list = findingsText(shown.causes, folder, "cause") + findingsText(shown.findings, folder);
-  return `${list}${summary}${report.compared ?? ""}${looked}: ${totals}.\n`;
+  return `${list}${summary}${report.compared ?? ""}${looked}: ${totals}.${undecided && ` ${undecided}`}\n`;
+}
+
+export function accountOf({ findings, files, doubts }: CheckReport): CheckAccount {
+  return {
+    hasError: files > 0 && countBySeverity(findings, "error") > 0,
+    doubts: files === 0 ? ["nothing was checked"] : [...new Set(doubts)],
+  };
 }
 
 function resultText(analyses: readonly LeaderAnalysis[]): string {
@@ -79,6 +90,6 @@ export function jsonReport({ findings }: CheckReport): string {
   return toTerminalSafeJson(list);
 }
 
-export function countBySeverity(findings: readonly PrintedFinding[], severity: Severity): number {
+function countBySeverity(findings: readonly PrintedFinding[], severity: Severity): number {
   return findings.filter((finding) => finding.severity === severity).length;
 }

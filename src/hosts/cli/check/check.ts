@@ -22,6 +22,9 @@ import {
   entryFormAdvice,
   exampleFileNames,
   fileKindOfName,
+  isNamedAsBackup,
+  possibleRuns,
+  runNamesIn,
 } from "../../../sources/file-text/index.ts";
 import {
   fail,
@@ -33,8 +36,14 @@ import {
 import { labFoldersBelow, listFoldersRecursively } from "../folders.ts";
 import { isJsonFormat, requireSinglePath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
-import { checkFoundFiles, withPathPrefix, type PrintedFinding } from "./check-folder.ts";
-import { countBySeverity, jsonReport, textReport, type CheckReport } from "./check-report.ts";
+import {
+  checkFoundFiles,
+  unreadFile,
+  withPathPrefix,
+  type PrintedFinding,
+} from "./check-folder.ts";
+import { exitCodeOf, formatUndecided } from "./exit-code.ts";
+import { accountOf, jsonReport, textReport, type CheckReport } from "./check-report.ts";
 import { formatComparisonSummary, type FolderComparison } from "./comparison-summary.ts";
 import { emptyReadSummary, formatReadSummary, mergeReadSummaries } from "./read-summary.ts";
 
@@ -61,15 +70,16 @@ count all findings, also those that are not printed.
 A log of entries may have any name. Each entry is JSON with a "term", a "command"
 and perhaps an "index", on a line of its own or in an array. Logs are compared if
 their paths differ only in the node. If they differ in another number or letter,
-a conflict is a warning. The lines before the totals say what was compared, and
-what was left out.
+a conflict is a warning. Under any other names it gets a note, unless they name
+two runs. The lines before the totals say what was compared, and what was not.
 These names are known, too, also as "127.0.0.1_8000 (1).log":
   ${exampleFileNames.join(", ")}
 
-The exit code is 0 if no finding is an error, and 1 if one is. It is 2 if the
-command is wrong, a path does not exist, a folder cannot be read, or the input
-is too large. It is 3 if there is no node file of up to 50 MB, and no log with
-a line of a node that check understands.
+The exit code is 0 if all was checked and no rule is broken, and 1 if a finding
+is an error. It is 2 if the command is wrong, a path does not exist, a folder
+cannot be read, or the input is too large. It is 3 if the result is undecided: a
+rule may be broken, a log was not read or not compared, or nothing was checked.
+The last line says why.
 `;
 
 export const checkOptions = {
@@ -155,13 +165,14 @@ async function checkNamed(
     ...found,
     skipped: withoutUnread(found.skipped, unread, ""),
     compared: formatComparisonSummary([found.comparison], unread),
+    doubts: [...found.doubts, ...unreadDoubts(unread, [found.comparison])],
     analyses: form === "json" ? [] : found.analysesIn(""),
   };
   print(checked, "", form, terminal);
   if (budget.isExceeded) return fail(terminal, tooManyLinesText);
   const isRefused = named.notices.some(({ notice }) => isLimitExceededNotice(notice));
   if (isRefused && checked.files === 0) return fail(terminal, limitExceededText);
-  return exitCodeOf(checked, [], terminal);
+  return finish(checked, [], terminal);
 }
 
 async function checkFolders(
@@ -196,11 +207,13 @@ async function checkFolders(
   let [files, logs] = [0, emptyReadSummary];
   const comparisons: FolderComparison[] = [];
   const paths: CheckedPaths[] = [];
+  const doubts: string[] = [];
   let isRefused = false;
   for await (const found of all) {
     isRefused ||= found.notices.some(({ notice }) => isLimitExceededNotice(notice));
     const checked = checkFoundFiles(found);
     files += checked.files;
+    doubts.push(...checked.doubts);
     comparisons.push(checked.comparison);
     paths.push(checkedPathsOf(found));
     causes.push(checked.causes.map((each) => withPathPrefix(each, found.below)));
@@ -222,8 +235,15 @@ async function checkFolders(
   const unread = await (budget.isExceeded
     ? classifyUnreadFiles(folder, [], checkedPaths)
     : findUnreadLogs(folder, checkedPaths, recursive));
+  const checkedFolders = new Set([".", ...checkedPaths.logs.map((path) => posix.dirname(path))]);
+  const isAskedFor = (path: string) => recursive || checkedFolders.has(posix.dirname(path));
   const report = {
     ...logs,
+    doubts: [
+      ...doubts,
+      ...unreadDoubts(unread, comparisons, isAskedFor),
+      ...loneLogDoubts(comparisons),
+    ],
     skipped: withoutUnread(logs.skipped, unread, folder),
     compared: formatComparisonSummary(comparisons, unread),
     analyses: analyses.flat(),
@@ -234,7 +254,7 @@ async function checkFolders(
   };
   print(report, folder, form, terminal);
   if (failures.length > 0) return fail(terminal, ...failures);
-  return exitCodeOf(report, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
+  return finish(report, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
 }
 
 function checkedPathsOf(found: FoundFiles): CheckedPaths {
@@ -282,13 +302,41 @@ function print(
   { out, err }: Terminal,
 ): void {
   out(form === "json" ? jsonReport(report) : textReport(report, folder, form === "whole"));
-  if (form === "json") err(formatReadSummary(report) + (report.compared ?? ""));
+  if (form !== "json") return;
+  const undecided = report.files === 0 ? "" : formatUndecided(accountOf(report));
+  err(`${formatReadSummary(report)}${report.compared ?? ""}${undecided && `${undecided}\n`}`);
 }
 
-function exitCodeOf(report: CheckReport, below: readonly string[], { err }: Terminal): number {
-  if (report.files > 0) return countBySeverity(report.findings, "error") > 0 ? 1 : 0;
-  err(`raft-lab: ${nothingChecked(report, below)}\n`);
-  return 3;
+function finish(report: CheckReport, below: readonly string[], { err }: Terminal): number {
+  if (report.files === 0) err(`raft-lab: ${nothingChecked(report, below)}\n`);
+  return exitCodeOf(accountOf(report));
+}
+
+/** Backups are of another moment, and subfolders that nobody has asked for do not count. */
+function unreadDoubts(
+  { misnamed, ofUnknownForm }: UnreadLogs,
+  comparisons: readonly FolderComparison[],
+  isAskedFor: (path: string) => boolean = () => true,
+): readonly string[] {
+  const others = comparisons.flatMap(({ uncompared }) =>
+    uncompared.flatMap(({ file, line }) => (line === undefined ? file : [])),
+  );
+  const unread = [...misnamed, ...ofUnknownForm].filter(isAskedFor);
+  return [...unread, ...others].every(isNamedAsBackup) ? [] : [unreadFile];
+}
+
+/** Each folder is checked by itself. But a folder's only log may belong to the cluster of another folder. */
+function loneLogDoubts(comparisons: readonly FolderComparison[]): readonly string[] {
+  const folders = comparisons.flatMap(({ below, scopes }) => {
+    const logs = scopes.flatMap(({ compared, alone }) => [...compared, ...alone]);
+    return logs.slice(0, 1).map(({ file }) => {
+      return { path: posix.join(below, file), isLone: logs.length === 1 };
+    });
+  });
+  const isDoubtful = possibleRuns(folders, ({ path }) => runNamesIn(path)).some(
+    (run) => run.length > 1 && run.some(({ isLone }) => isLone),
+  );
+  return isDoubtful ? ["a log was compared with none of the others"] : [];
 }
 
 /** Why nothing was checked, and what to do about it. */

@@ -5,6 +5,7 @@ import {
   type LineForm,
 } from "../../../sources/other-logs/index.ts";
 import { findLinesFile, type FoundLinesFile } from "../../../sources/node-files/node/index.ts";
+import { hasRaftWords } from "../../../sources/node-files/index.ts";
 import { notify } from "../ui/notifications.ts";
 
 /**
@@ -45,5 +46,6 @@ export async function wordingOfLog(
   if (texts.some((text) => unsupportedProgramOfLog(text) !== null)) return null;
   const forms = (await findLinesFileForUri(uri))?.forms;
   if (!texts.some((text) => looksLikeRaftLog(text, forms))) return null;
-  return texts.some((text) => looksLikeRaftLog(text, forms, false)) ? "known" : "guessed";
+  if (texts.some((text) => looksLikeRaftLog(text, forms, false))) return "known";
+  return texts.some(hasRaftWords) ? "guessed" : null;
 }

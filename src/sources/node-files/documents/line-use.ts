@@ -2,15 +2,17 @@ import type { PartHeading } from "../../file-text/index.ts";
 
 /** The lines between two prompts or headings. */
 export interface TextPart {
-  /** Undefined above the first heading. */
-  readonly heading: PartHeading | undefined;
+  /** Undefined above the first heading. Its files are named from the folder that holds all printed files. */
+  heading: PartHeading | undefined;
   /** The first line, and the line after the last one. */
   readonly from: number;
   to: number;
-  /** The same for two parts if no command between them may have changed the files, or has left their folder. */
-  readonly epoch: string;
-  /** The working folder, without the folders of nodes. */
-  readonly folder: string;
+  /** How many commands above it may have changed the files. */
+  readonly epoch: number;
+  /** The files that its heading names, or else the pattern for them. Each path begins with its computer. */
+  readonly files: readonly string[];
+  /** The paths that its command deletes, in the same form. */
+  readonly deleted: readonly string[];
   hasEvents: boolean;
   hasIndexes: boolean;
 }

@@ -5,6 +5,7 @@ import { findMisspeltKey } from "./misspelt-key.ts";
 import { JsonScanner, notBlank, type ScannedMember } from "./json-scanner.ts";
 import {
   fileKindOfName,
+  findEntries,
   isComment,
   isNamedAfterAddress,
   isPrompt,
@@ -97,7 +98,9 @@ export function logSyntaxOf(log: {
   readonly isOfOneCluster?: boolean;
 }): LogSyntax {
   const { file, text, isOfOneCluster = false } = log;
-  if (isNamedAfterAddress(file)) return "strict";
+  // Another program may name its logs after addresses, too.
+  const isOfRaftos = () => /"command" ?: ?\{/.test(text) || findEntries(text) === undefined;
+  if (isNamedAfterAddress(file) && isOfRaftos()) return "strict";
   const hasCommands = /"[cC]ommand" ?:/.test(text);
   if (!hasCommands && /'[cC]ommand':/.test(text)) return "python";
   return fileKindOfName(file) === "log" || (isOfOneCluster && !hasCommands) ? "declared" : "any";
@@ -289,7 +292,7 @@ const capitalKeys: ReadonlyMap<Hash, Hash> = new Map([
 
 /** These fields differ between the copies of one entry. */
 export const perNodeKeys: ReadonlySet<Hash> = new Set(
-  ["Timestamp", "Time", "Committed", "Applied"]
+  ["Timestamp", "Time", "Committed", "Applied", "Status"]
     .flatMap((key) => [key, key.toLowerCase()])
     .map(hashOfString),
 );

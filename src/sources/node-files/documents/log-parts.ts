@@ -20,7 +20,7 @@ import { findLogSections, mayBeNotes } from "./log-sections.ts";
 import { computeLogShape } from "./log-shape.ts";
 import { nodeNameOfPart } from "./node-name.ts";
 import { onOneLine, type PartOrigin } from "./part-origin.ts";
-import { deletionsOf, printingCommandsOf } from "./printing-commands.ts";
+import { pathsOfNameless, runsOf } from "./printing-commands.ts";
 import { replayIndexes } from "./replay-indexes.ts";
 import { cutIntoParts, linesPerStep } from "./text-parts.ts";
 
@@ -51,16 +51,17 @@ export function* withLogParts(
     first.name = `line ${(first.lines[0] ?? 0) + 1}`;
   const named = sections.filter((section) => nameOf(section) !== "");
   const isOfOneFile = new Set(named.map(nameOf)).size === 1;
-  const commands = printingCommandsOf(sections.filter((section) => nameOf(section) === ""));
+  const commands = pathsOfNameless(sections.filter((section) => nameOf(section) === ""));
   const isAboveNames = first !== undefined && nameOf(first) === "" && !commands.has(first);
   const ofFile = isAboveNames ? first : isOfOneFile ? bestCopyOf(named) : undefined;
-  const deleting = cut.parts.filter(({ heading }) => heading?.command?.deletes.length);
+  // The user's word that all logs belong together counts more than a deletion.
+  const runs = log.isOfOneCluster === true ? [] : runsOf(sections, cut.parts);
   const numbers = [...commands.keys()];
   const parts: LogDocument[] = [];
-  for (const section of sections) {
+  for (const [at, section] of sections.entries()) {
     const { part, replaced } = yield* partOf(log, section, {
       isOfFile: section === ofFile,
-      deletions: deletionsOf(nameOf(section) || undefined, deleting),
+      run: runs[at] ?? 0,
       printedBy: commands.get(section),
       number: numbers.indexOf(section) + 1,
     });
@@ -99,8 +100,9 @@ function bestCopyOf(copies: readonly EntrySection[]): EntrySection | undefined {
 }
 
 /** What the other parts of a file say about one. */
-interface PartContext extends Pick<PartOrigin, "isOfFile" | "deletions"> {
-  readonly printedBy: PartOrigin["printedBy"];
+interface PartContext extends Pick<PartOrigin, "isOfFile" | "run"> {
+  /** The path of a log that only a command tells from the others. */
+  readonly printedBy: string | undefined;
   /** Counts the logs that have `printedBy`, from 1. */
   readonly number: number;
 }
@@ -109,7 +111,7 @@ interface PartContext extends Pick<PartOrigin, "isOfFile" | "deletions"> {
 function* partOf(
   log: LogDocument,
   section: EntrySection,
-  { isOfFile, deletions, printedBy, number }: PartContext,
+  { isOfFile, run, printedBy, number }: PartContext,
 ): Generator<void, { part: LogDocument; replaced: readonly number[] }> {
   const { coverage, title, interruption, form, snapshot, stated } = section;
   const name = nameOf(section) || undefined;
@@ -125,11 +127,10 @@ function* partOf(
     ...(form !== "lines" && {
       spans: { source: log.lines, from: keep(section.from), to: keep(section.to) },
     }),
-    name,
-    ...(printedBy && { printedBy }),
-    deletions,
+    name: name ?? printedBy,
+    isNameless: name === undefined,
+    run,
     isOfFile,
-    copy: coverage === "filtered" ? section.part.from : (section.lines[0] ?? section.part.from),
     coverage: coverage ?? (isQuoted ? "unknown" : "whole"),
     interruption: replayed?.kept.filter((at) => at < interruption).length ?? interruption,
     snapshot,

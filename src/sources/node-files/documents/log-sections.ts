@@ -358,8 +358,9 @@ class SectionFinder {
       const continues = entry.index !== null && entry.index - 1 === last.index;
       const [name, nameBefore] = [nameInTitle(title), nameInTitle(before)];
       // "The log of node 1:", and then "The log of node 2:"
-      const isNextNode =
-        [name, nameBefore].every((each) => nodeInName.test(each)) && name !== nameBefore;
+      const followsOtherLog =
+        nodeInName.test(nameBefore) || (this.#part.heading !== undefined && title.endsWith(":"));
+      const isNextNode = nodeInName.test(name) && followsOtherLog && name !== nameBefore;
       // "Before the crash, it had:"
       const beginsQuote =
         isProse && (mayBeNotes(this.#log.file) || (title.endsWith(":") && entry.term < last.term));

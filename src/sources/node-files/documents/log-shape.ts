@@ -101,3 +101,8 @@ export function entryOf(shape: LogShape, index: number): StoredEntryLine | undef
 export function endIndexOf({ firstIndex, entries }: LogShape): number {
   return firstIndex + entries.length;
 }
+
+/** True if both logs have an entry at some index. */
+export function overlap(one: LogShape, other: LogShape): boolean {
+  return Math.max(one.firstIndex, other.firstIndex) < Math.min(endIndexOf(one), endIndexOf(other));
+}

@@ -12,6 +12,5 @@ export function nodeNameOfPart(path: string): string {
 }
 
 export function withoutEnding(file: string): string {
-  const dot = file.lastIndexOf(".");
-  return dot <= 0 ? file : file.slice(0, dot);
+  return file.replace(/(?<=.)\.[a-z]\w{0,19}$/i, "");
 }

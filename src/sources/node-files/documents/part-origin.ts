@@ -20,16 +20,12 @@ export interface TextOrigin {
 
 /** The same for a log, with what the text around it says. */
 export interface PartOrigin extends TextOrigin {
-  /** The name by which the part is grouped with the other parts; undefined if nothing names its file or node. */
+  /** The path by which the part is grouped with the other parts; undefined if nothing names or prints it. */
   readonly name: string | undefined;
-  /** Only for one of several logs without a name that commands have printed. */
-  readonly printedBy?: PrintingCommand;
-  /** The lines of the real file whose commands delete the part's file. Without a name, any file counts. */
-  readonly deletions: readonly number[];
+  /** True if the path is made of the command that has printed the part, such as `curl`. */
+  readonly isNameless: boolean;
   /** True for the part that is compared with other files. A file has at most one. */
   readonly isOfFile: boolean;
-  /** The same for the parts of one printed copy of a file. Only a filter makes several. */
-  readonly copy: number;
   readonly coverage: PartHeading["coverage"];
   /** The first line of the part that follows unknown text. That text may have been an entry. */
   readonly interruption: number;
@@ -37,20 +33,15 @@ export interface PartOrigin extends TextOrigin {
   readonly snapshot: SnapshotEnd | undefined;
   readonly stated: StatedProgress | undefined;
   /** The files may have changed between two parts of different epochs. */
-  readonly epoch: string;
+  readonly epoch: number;
+  /** How often all files were deleted above the part. */
+  readonly run: number;
   /** True if this is the part once more, for a further comparison. */
   readonly isRepeat?: boolean;
   /** The lines of the part that have replaced an entry, because their index came again. */
   readonly replacing: readonly number[];
   /** True if any index came again. */
   readonly isReplayed: boolean;
-}
-
-export interface PrintingCommand {
-  /** The command, and the position of the log in its output. A later copy of the log has the same key. */
-  readonly key: string;
-  /** Logs of different series are not compared, as those in `run1` and `run2`. */
-  readonly series: string;
 }
 
 export interface LogOrPart {

@@ -1,47 +1,48 @@
 import { groupBy } from "../../../platform/index.ts";
-import { isDeletedWith, namesOtherSeries } from "../../file-text/index.ts";
+import { isDeletedWith } from "../../file-text/index.ts";
 import type { EntrySection } from "./entry-section.ts";
 import type { TextPart } from "./line-use.ts";
-import type { PrintingCommand } from "./part-origin.ts";
 
 /**
- * Tells logs without a name apart by the commands that have printed them. Empty unless there are several. Logs that no
- * command has printed are left out: a program may append its own log to a file again and again.
+ * Gives the logs without a name a path, from the command that has printed them: the second log of `cat run*.log` is
+ * `run2.log`. Empty unless there are several. A log that no command has printed gets none.
  */
-export function printingCommandsOf(
+export function pathsOfNameless(
   nameless: readonly EntrySection[],
-): ReadonlyMap<EntrySection, PrintingCommand> {
+): ReadonlyMap<EntrySection, string> {
   const printed = nameless.filter(
     ({ part, coverage }) => part.heading?.command !== undefined && coverage !== "filtered",
   );
   if (printed.length < 2) return new Map();
   return new Map(
-    [...groupBy(printed, ({ part }) => part)].flatMap(([{ heading, folder }, sections]) => {
-      const text = heading?.command?.text ?? "";
-      // Options and filters do not change what is printed.
-      const source = (text.split("|")[0] ?? "")
-        .split(" ")
-        .filter((word) => !/^(?:-[a-z-]{1,20})?$/i.test(word))
-        .join(" ");
-      const words = text.split(/[ \\/]/).filter(namesOtherSeries);
-      // Each log of `cat run*.log` is of another run.
-      const isEachApart = words.some((word) => /[*?[$]/.test(word));
-      return sections.map((section, at) => {
-        const series = [folder, ...words, isEachApart ? at : ""].join(" ");
-        return [section, { key: `${source} ${at}`, series }] as const;
-      });
+    [...groupBy(printed, ({ part }) => part)].flatMap(([{ files }, sections]) => {
+      const source = files.join(" ").replace(/^\//, "");
+      const pattern = wildcard.test(source) ? source : `${source} *`;
+      return sections.map((each, at) => [each, pattern.replace(wildcard, `${at + 1}`)] as const);
     }),
   );
 }
 
-/** The lines whose commands delete this file. Without a name, any file counts. */
-export function deletionsOf(
-  name: string | undefined,
+const wildcard = /[*?]|\[[\w-]{1,20}\]|\$\{?\w{1,20}\}?/;
+
+/**
+ * Numbers the runs of these logs. A new run begins where the commands between two logs delete all printed files. A node
+ * that alone loses its file stays in its run. Empty if a file is unknown.
+ */
+export function runsOf(
+  sections: readonly EntrySection[],
   parts: readonly TextPart[],
 ): readonly number[] {
-  return parts.flatMap(({ heading, from }) =>
-    heading?.command?.deletes.some((path) => name === undefined || isDeletedWith(path, name))
-      ? from - 1
-      : [],
-  );
+  const files = [...new Set(sections.flatMap(({ part }) => part.files))];
+  if (sections.some(({ part }) => part.heading === undefined)) return [];
+  const deleting = parts.filter(({ deleted }) => deleted.length > 0);
+  let run = 0;
+  return sections.map(({ part }, at) => {
+    const after = sections[at - 1]?.part.from ?? Infinity;
+    const deleted = deleting
+      .filter(({ from }) => after < from && from <= part.from)
+      .flatMap((each) => each.deleted);
+    const isDeleted = (file: string) => deleted.some((path) => isDeletedWith(path, file));
+    return deleted.length > 0 && files.every(isDeleted) ? ++run : run;
+  });
 }

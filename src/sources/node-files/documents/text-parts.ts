@@ -1,17 +1,18 @@
 import { countWhile } from "../../../platform/index.ts";
 import { readStatement, type LineForm } from "../../other-logs/index.ts";
 import {
-  clusterFolderOf,
-  enterFolder,
   expectsLogIn,
-  firstFolder,
+  folderAtPrompt,
   isComment,
   isEntryText,
   isPrintedEvent,
   isRecordOfLines,
   lineBoundsOf,
   maxPastedTextLength,
-  pathInFolder,
+  mayNameNode,
+  findNodeInPath,
+  resolvePath,
+  withoutCommonFolder,
   quotesEntry,
   readJsonBlock,
   readPartHeading,
@@ -72,6 +73,9 @@ export function* cutIntoParts(
     cutter.takeNext();
     if (turn % linesPerStep === 0) yield;
   }
+  const nameOf = withoutCommonFolder(cutter.parts.flatMap(({ heading }) => heading?.names ?? []));
+  for (const part of cutter.parts)
+    part.heading &&= { ...part.heading, names: part.heading.names.map(nameOf) };
   return cutter;
 }
 
@@ -87,7 +91,7 @@ const unknownCommand =
 const unknownFolder = /\bcd: |cannot find (?:the )?path/i;
 
 class TextCutter implements CutText {
-  #part = newPart(undefined, 0, 0, "");
+  #part = newPart(0, { heading: undefined, epoch: 0, files: [], deleted: [] });
   readonly parts = [this.#part];
   readonly kinds: LineKind[] = [];
   readonly records = new Map<number, RecordInText>();
@@ -97,7 +101,8 @@ class TextCutter implements CutText {
   readonly #pythonReader = new LogLineReader("python");
   /** Up to this offset, the text was read as JSON in vain. A second try would take the square of its length. */
   #searched = 0;
-  #folder = firstFolder;
+  #folder = "";
+  #computer = "";
   /** How many commands may have changed the files. */
   #changes = 0;
 
@@ -202,14 +207,14 @@ class TextCutter implements CutText {
     const { command } = given;
     const output = textOfLine(this.#log, before.to).slice(0, maxPastedTextLength);
     const moves = unknownFolder.test(output) ? undefined : command;
-    const folder = (moves?.entersBefore ?? []).reduce(enterFolder, this.#folder);
-    this.#folder = (moves?.entersAfter ?? []).reduce(enterFolder, folder);
-    const inFolder = (paths: readonly string[]) => paths.map((path) => pathInFolder(folder, path));
-    const heading = {
-      ...given,
-      names: inFolder(given.names),
-      ...(command && { command: { ...command, deletes: inFolder(command.deletes) } }),
-    };
+    const atPrompt = folderAtPrompt(this.#folder, command?.folder ?? "");
+    const folder = (moves?.entersBefore ?? []).reduce(resolvePath, atPrompt);
+    this.#folder = (moves?.entersAfter ?? []).reduce(resolvePath, folder);
+    const nameOf = (file: string) => withHost(resolvePath(folder, file), command?.host);
+    // A heading of `tail` is about the computer of the command above it.
+    if (command !== undefined) this.#computer = command.computer.join(" ");
+    const pathOf = (file: string) => `${this.#computer}/${resolvePath(folder, file)}`;
+    const heading = { ...given, names: given.names.map(nameOf) };
     const isOneInput =
       command?.hasPrompt === false &&
       before.heading?.command !== undefined &&
@@ -222,7 +227,12 @@ class TextCutter implements CutText {
       ? { ...unknownOutput, names, command }
       : { ...heading, ...(isFiltered && { coverage: "filtered" }) };
     if (command?.mayChangeFiles === true && !unknownCommand.test(output)) this.#changes++;
-    this.#part = newPart(meant, before.to, this.#changes, clusterFolderOf(folder));
+    this.#part = newPart(before.to, {
+      heading: meant,
+      epoch: this.#changes,
+      files: (given.names.length > 0 ? given.names : [given.source ?? ""]).map(pathOf),
+      deleted: (command?.deletes ?? []).map(pathOf),
+    });
     this.parts.push(this.#part);
   }
 }
@@ -232,12 +242,18 @@ function mayHaveEvents({ isDetected }: LogDocument, { heading }: TextPart): bool
   return isDetected === true || heading !== undefined;
 }
 
+/** After `ssh node2 cat raft.log`, only the computer tells the node. It then counts as the file's folder. */
+function withHost(path: string, host: string | undefined): string {
+  const start = path.lastIndexOf("/") + 1;
+  const tellsNode = mayNameNode(path.slice(start)) || findNodeInPath(path) !== undefined;
+  return host === undefined || tellsNode
+    ? path
+    : `${path.slice(0, start)}${host}/${path.slice(start)}`;
+}
+
 function newPart(
-  heading: PartHeading | undefined,
   from: number,
-  changes: number,
-  folder: string,
+  about: Omit<TextPart, "from" | "to" | "hasEvents" | "hasIndexes">,
 ): TextPart {
-  const epoch = `${changes} ${folder}`;
-  return { heading, from, to: from, epoch, folder, hasEvents: false, hasIndexes: false };
+  return { ...about, from, to: from, hasEvents: false, hasIndexes: false };
 }

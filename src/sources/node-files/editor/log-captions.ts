@@ -11,8 +11,8 @@ import {
 } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { endIndexOf, entryOf } from "../documents/log-shape.ts";
-import { isShownLog, isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
-import { isGroupedByPath } from "../rules/file-groups.ts";
+import { isShownLog, lineInFile, realFileOf } from "../documents/part-origin.ts";
+import { isGroupedByPath, isPasted } from "../rules/file-groups.ts";
 import { accountsOf } from "../rules/line-account.ts";
 import { formatSkippedLines } from "../rules/skipped-lines-text.ts";
 import { commonPrefixEnd } from "../rules/log-comparison.ts";
@@ -99,54 +99,26 @@ export const compareFolderTitle = "Compare with the Other Logs in This Folder";
 function companyOf({ log, analysis }: CheckedLog, whole: FolderAnalysis): readonly Caption[] {
   if (log.isOfOneCluster === true && log.isDetected === true)
     return [{ text: "Stop Comparing All Logs in This Folder", setsOneCluster: false }];
-  const left = logsLeftOut({ log, analysis }, whole);
-  if (left.length === 0) return [];
+  if (!isGroupedByPath(log)) return [];
+  const isOther = ({ file }: LogDocument) => !analysis.view.logs.some((own) => own.file === file);
+  const logsOf = ({ view }: FolderAnalysis) => view.logs.filter(isShownLog);
+  const run = whole.groups?.together.find(({ problems }) => problems.has(log.file));
+  const isOfFolder = (other: LogDocument) => ![log, other].some(isPasted);
+  const others = (run ? logsOf(run) : groupsOfAnalysis(whole).flatMap(logsOf).filter(isOfFolder))
+    .filter(isOther)
+    .map((other) => nameBeside(log, other))
+    .filter((name) => name !== log.node);
+  if (others.length === 0) return [];
+  const names = formatLimitedList([...new Set(others)].toSorted());
   return [
-    { text: `not compared with ${formatLimitedList(left)}` },
+    { text: run ? `may be of one run with ${names}` : `not compared with ${names}` },
     { text: compareFolderTitle, setsOneCluster: true },
   ];
 }
 
-/** True if the file holds the only log of its folder, and its name does not say what it belongs to. */
-export function isLoneLog(file: string, whole: FolderAnalysis): boolean {
-  const [log, ...others] = groupsOfAnalysis(whole).flatMap(({ view }) =>
-    view.logs.filter(isShownLog),
-  );
-  return (
-    log !== undefined && others.length === 0 && realFileOf(log) === file && isGroupedByPath(log)
-  );
-}
-
-/** For a lone log. The link is about the folder that holds all these logs. */
-export function captionsOfLogsNearby(logs: readonly string[]): readonly Caption[] {
-  return [
-    { text: `not compared with ${formatLimitedList(logs)}` },
-    { text: "Compare with These Logs", setsOneCluster: true },
-  ];
-}
-
-/** The files, or the pasted logs in the same file, that the user can have compared with this log. */
-function logsLeftOut({ log, analysis }: CheckedLog, whole: FolderAnalysis): readonly string[] {
-  const isPasted = ({ origin }: LogDocument) => origin?.isOfFile === false;
-  const isPlaced = (part: LogDocument) =>
-    !isPasted(part) || (part.origin?.name !== undefined && !isUnplacedExcerpt(part));
-  // An earlier copy of a file that this log was compared with is not left out.
-  const names = new Set(analysis.view.logs.filter(isPasted).map(({ origin }) => origin?.name));
-  const isOtherCopy = ({ origin }: LogDocument) =>
-    origin?.name !== undefined && (origin.name === log.origin?.name || names.has(origin.name));
-  const canJoin = (other: LogDocument) =>
-    realFileOf(other) === realFileOf(log)
-      ? [log, other].every(isPlaced) && !isOtherCopy(other)
-      : ![log, other].some(isPasted);
-  const nameOf = (other: LogDocument) => {
-    if (isPasted(other)) return other.node;
-    return isPasted(log) ? `line ${lineInFile(other, 0) + 1}` : realFileOf(other);
-  };
-  if (!isGroupedByPath(log)) return [];
-  const left = groupsOfAnalysis(whole).flatMap(({ view }) =>
-    view === analysis.view ? [] : view.logs.filter(isShownLog).filter(canJoin),
-  );
-  return [...new Set(left.map(nameOf))].toSorted();
+function nameBeside(log: LogDocument, other: LogDocument): string {
+  if (realFileOf(other) !== realFileOf(log)) return realFileOf(other);
+  return isPasted(other) ? other.node : `line ${lineInFile(other, 0) + 1}`;
 }
 
 /** Other text has no entries, so it needs no caption. */

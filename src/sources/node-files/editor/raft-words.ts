@@ -42,3 +42,8 @@ export function hasTermsAndRoles(text: string): boolean {
     )
   );
 }
+
+/** True if the text has a term, or one of Raft's own words. Other programs elect leaders, too. */
+export function hasRaftWords(text: string): boolean {
+  return /\bT\d/.test(text) || /term\b|term ?\d|raft|candidate|vote|append_?entries/i.test(text);
+}

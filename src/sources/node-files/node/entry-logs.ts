@@ -1,12 +1,16 @@
 import { join, posix } from "node:path";
+import { groupBy } from "../../../platform/index.ts";
 import { listFolder } from "../../../platform/node/index.ts";
 import {
+  fileKindOfName,
   findNodeInPath,
   groupLogs,
   isIgnoredName,
   maxNodeFolderDepth,
   mayBeEntryLog,
   mayNameNode,
+  runNamesIn,
+  withoutLabels,
 } from "../../file-text/index.ts";
 import { examineFile } from "./examine-file.ts";
 import { maxLabFiles } from "./lab-files.ts";
@@ -14,69 +18,123 @@ import { maxLabFiles } from "./lab-files.ts";
 /** A folder with more folders than this is not taken for one cluster. */
 export const maxNodeFolders = 32;
 
+/** Says whether the file at a path from the searched folder is a log of entries. Never rejects. */
+export type EntryLogTest = (path: string) => Promise<boolean>;
+
+export function entryLogTest(root: string, isOneCluster = false): EntryLogTest {
+  return async (path) =>
+    (await examineFile(join(root, path), isOneCluster).catch(() => null))?.isLog === true;
+}
+
 /** The paths from `root` of the logs in one folder that only their text shows to be logs of entries. */
 export async function entryLogsIn(
   root: string,
-  below = "",
-  isOneCluster = false,
+  below: string,
+  isLog: EntryLogTest,
 ): Promise<readonly string[]> {
-  const entries = await listFolder(join(root, below)).catch(() => []);
-  const names = entries
-    .map(({ name }) => name)
-    .filter(mayBeEntryLog)
-    .toSorted();
   const logs: string[] = [];
-  for (const name of names.slice(0, maxLabFiles)) {
-    if (await holdsEntries(join(root, below, name), isOneCluster))
-      logs.push(posix.join(below, name));
-  }
+  for (const path of await candidatesIn(root, below)) if (await isLog(path)) logs.push(path);
   return logs;
 }
 
+/** True if these files of a folder are a cluster by themselves. Its subfolders are then not searched. */
+export function hasOwnCluster(names: readonly string[]): boolean {
+  return (
+    names.some((name) => fileKindOfName(name) === "log") ||
+    groupLogs(names, (name) => name).some(({ logs, isGuess }) => logs.length > 1 && !isGuess)
+  );
+}
+
 /**
- * The same for folders that each hold one node. They may lie in a lone subfolder, such as `data`. In one cluster, any
- * folder may be a node's.
+ * The search for the logs of folders that each hold one node, for the editor and `check`. The folders may lie in a
+ * lone subfolder, such as `data`. Files are opened only in a folder that is named after a node, or has a file like
+ * that of another folder, unless the search `takesAnyFolder`.
  */
 export async function entryLogsOfNodeFolders(
   root: string,
-  isOneCluster = false,
+  takesAnyFolder = false,
+  isLog = entryLogTest(root, takesAnyFolder),
 ): Promise<readonly string[]> {
   const foldersBelow = async (paths: readonly string[]) =>
     (await Promise.all(paths.map((path) => foldersIn(root, path).catch(() => [])))).flat();
   let level = await foldersBelow([""]);
   for (let depth = 1; depth < maxNodeFolderDepth && level.length === 1; depth++)
     level = await foldersBelow(level);
-  const named = level.filter((path) => findNodeInPath(`${path}/log`)?.depth === 1);
-  if (!isOneCluster)
-    level = named.length > 0 ? named : level.filter((path) => mayNameNode(posix.basename(path)));
-  for (
-    let depth = 1;
-    depth <= maxNodeFolderDepth && level.length <= depth * maxNodeFolders;
-    depth++
-  ) {
-    const logs = (
-      await Promise.all(level.map((path) => entryLogsIn(root, path, isOneCluster)))
-    ).flat();
-    const ofNodes = isOneCluster ? logs : groupsAcrossFolders(logs).flat();
+  const named = level.filter((path) => mayNameNode(posix.basename(path)));
+  for (let depth = 1; depth <= maxNodeFolderDepth; depth++) {
+    const isNamed = (path: string) => named.some((node) => `${path}/`.startsWith(`${node}/`));
+    if (level.length > depth * maxNodeFolders) level = level.filter(isNamed);
+    if (level.length > depth * maxNodeFolders) break;
+    const files = (await Promise.all(level.map((path) => candidatesIn(root, path)))).flat();
+    const folders = takesAnyFolder ? level : foldersOfNodes(files, depth);
+    const logs = await Promise.all(folders.map((path) => entryLogsIn(root, path, isLog)));
+    const ofNodes = takesAnyFolder
+      ? logs.flat()
+      : groupAcrossFolders(logs.flatMap(logsOfOneNode))
+          .filter((set) => set.length > 1 || set.some(isInNodeFolder))
+          .flat();
     if (ofNodes.length > 0) return ofNodes;
     level = await foldersBelow(level);
   }
   return [];
 }
 
-/** The groups among these paths in which each node has a folder of its own. */
-export function groupsAcrossFolders(paths: readonly string[]): readonly (readonly string[])[] {
-  const isInNodeFolder = (path: string) => (findNodeInPath(path)?.depth ?? 0) > 0;
-  return groupLogs(paths, (path) => path)
-    .map(({ logs }) => logs)
-    .filter(
-      (logs) =>
-        logs.some(isInNodeFolder) || new Set(logs.map((path) => posix.dirname(path))).size > 1,
-    );
+/** The node's folder is `depth` levels above each file. Its name may recur, as in `oak/oak.json`. */
+function foldersOfNodes(files: readonly string[], depth: number): readonly string[] {
+  const alike = groupBy(files, (path) => {
+    const node = path.split("/").at(-1 - depth) ?? "";
+    const below = path.split("/").slice(-depth).join("/");
+    return [runNamesIn(path), withoutLabels(below.replaceAll(`${node}.`, "*."))].join();
+  });
+  const ofNodes = [...alike.values()].flatMap((paths) => {
+    const folders = new Set(paths.map((path) => posix.dirname(path)));
+    return folders.size > 1 || paths.some(isInNodeFolder) ? [...folders] : [];
+  });
+  return [...new Set(ofNodes)].toSorted();
 }
 
-async function holdsEntries(path: string, isOneCluster = false): Promise<boolean> {
-  return (await examineFile(path, isOneCluster).catch(() => null))?.isLog === true;
+/** Those among the logs of one folder whose neighbours may lie in other folders. */
+export function logsOfOneNode(paths: readonly string[]): readonly string[] {
+  const isNamed = (path: string) =>
+    path.split("/").slice(0, -1).slice(-maxNodeFolderDepth).some(mayNameNode);
+  return groupLogs(paths, (path) => path).flatMap(({ logs }) =>
+    logs.filter(
+      (path) => isInNodeFolder(path) || paths.length === 1 || (logs.length === 1 && isNamed(path)),
+    ),
+  );
+}
+
+/** Sorts such logs into the sets that are checked together: those of neighbouring folders, unless names say runs. */
+export function groupAcrossFolders(paths: readonly string[]): readonly (readonly string[])[] {
+  const groups = groupLogs(paths, (path) => path).map(({ logs }) => logs);
+  const sets = groupBy(groups, (logs) => {
+    const [first = ""] = logs;
+    let above = posix.dirname(posix.dirname(first));
+    while (above !== "." && !logs.every((path) => path.startsWith(`${above}/`)))
+      above = posix.dirname(above);
+    return [above, runNamesIn(first)].join();
+  });
+  // A log without a neighbour may lie deeper in its node's folder, as in `oak/data/raft.log`.
+  const joined = groupBy(sets.values(), (set) =>
+    set.flat().length > 1 ? set : runNamesIn(set.flat().join()).join(),
+  );
+  return [...joined.values()]
+    .map((each) => each.flat())
+    .flatMap((set) => (set.length > maxNodeFolders ? set : [set.flat()]));
+}
+
+export function isInNodeFolder(path: string): boolean {
+  return (findNodeInPath(path)?.depth ?? 0) > 0;
+}
+
+async function candidatesIn(root: string, below: string): Promise<readonly string[]> {
+  const entries = await listFolder(join(root, below)).catch(() => []);
+  const names = entries.flatMap((entry) => (entry.isDirectory() ? [] : entry.name));
+  return names
+    .filter(mayBeEntryLog)
+    .toSorted()
+    .slice(0, maxLabFiles)
+    .map((name) => posix.join(below, name));
 }
 
 /** The paths from `root` of the folders in one folder. */

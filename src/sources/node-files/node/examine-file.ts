@@ -7,6 +7,7 @@ import {
   findEntryMarker,
   formatDetectionBytes,
   isLogByText,
+  maxSampleLength,
   withLineFeeds,
 } from "../../file-text/index.ts";
 import { maxLabFileBytes, openFlags, readLabFile } from "./lab-files.ts";
@@ -34,14 +35,15 @@ export async function examineFile(
   if (!found.isFile()) return null;
   const name = basename(path);
   const searched = found.size > maxLabFileBytes ? formatDetectionBytes : found.size;
-  const { start, hasMarker } = await searchMarker(path, searched);
-  // Entries without a command have no marker. They are recognised by the start of their file.
-  const hasTerms = Buffer.from(start).includes('erm"');
-  const isArray = start[0] === "[".charCodeAt(0);
-  if (!hasMarker && !hasTerms && !isArray && !isOneCluster) return { start, isLog: false };
-  let text = textOfBytes(start);
+  const { sample, hasMarker } = await searchMarker(path, searched);
+  const start = new Uint8Array(sample.subarray(0, formatDetectionBytes));
+  // Entries without a command have no marker. They are recognised by the first two in their file.
+  const isJson = /^[[{]/.test(String.fromCharCode(start[0] ?? 0));
+  const head = isJson ? sample : sample.subarray(0, formatDetectionBytes);
+  if (!hasMarker && !head.includes('erm"') && !isOneCluster) return { start, isLog: false };
+  let text = textOfBytes(head);
   if (isLogByText(name, text, isOneCluster)) return { start, isLog: true };
-  if (hasMarker && searched > start.length) {
+  if (hasMarker && searched > head.length) {
     const read = await readLabFile(path);
     if (read.kind === "text") text = read.text;
     if (isLogByText(name, text)) return { start, isLog: true };
@@ -52,7 +54,6 @@ export async function examineFile(
   return { start, isLog: false, printedLine: text.slice(0, printed.offset).split("\n").length };
 }
 
-const chunkBytes = 256 * 1024;
 /** No marker is longer. */
 const overlapBytes = 32;
 
@@ -60,17 +61,19 @@ const overlapBytes = 32;
 async function searchMarker(path: string, bytes: number) {
   const file = await retryRead(path, () => open(path, openFlags));
   try {
-    const buffer = Buffer.allocUnsafe(Math.max(formatDetectionBytes, Math.min(bytes, chunkBytes)));
-    let start: Uint8Array | undefined;
+    const buffer = Buffer.allocUnsafe(
+      Math.max(formatDetectionBytes, Math.min(bytes, maxSampleLength)),
+    );
+    let sample: Buffer | undefined;
     for (let at = 0; ; at += buffer.length - overlapBytes) {
       const chunk = buffer.subarray(0, (await file.read(buffer, 0, buffer.length, at)).bytesRead);
-      start ??= new Uint8Array(chunk.subarray(0, formatDetectionBytes));
+      sample ??= Buffer.from(chunk);
       const hasMarker =
-        encodingOf(start) !== "utf-8" ||
+        encodingOf(sample.subarray(0, formatDetectionBytes)) !== "utf-8" ||
         ((chunk.includes("ommand") || chunk.includes('erm"')) &&
           findEntryMarker(chunk.toString()) < Infinity);
       if (hasMarker || chunk.length < buffer.length || at + chunk.length >= bytes)
-        return { start, hasMarker };
+        return { sample, hasMarker };
     }
   } finally {
     await file.close();

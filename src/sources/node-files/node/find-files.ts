@@ -1,21 +1,16 @@
 import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 import { runFoldersIn } from "../../../platform/node/index.ts";
-import { hasNumberedSibling, type LineForm } from "../../other-logs/index.ts";
-import {
-  fileKindOfName,
-  findNodeInPath,
-  groupLogs,
-  maxNodeFolderDepth,
-  mayNameNode,
-  type UndecodedBytes,
-} from "../../file-text/index.ts";
+import { hasNumberedSibling, type LabLog, type LineForm } from "../../other-logs/index.ts";
+import { fileKindOfName, maxNodeFolderDepth, type UndecodedBytes } from "../../file-text/index.ts";
 import {
   entryLogsOfNodeFolders,
   foldersIn,
-  groupsAcrossFolders,
+  groupAcrossFolders,
+  hasOwnCluster,
+  isInNodeFolder,
+  logsOfOneNode,
   maxNodeFolders,
 } from "./entry-logs.ts";
 import { isLabFileName } from "./lab-files.ts";
@@ -45,11 +40,8 @@ import { readFolder } from "./read-one-folder.ts";
 export async function findInFolder(folder: string, given: FindOptions = {}): Promise<FoundFiles> {
   const options = withBudget(given);
   const found = await readFolder(folder, "", options);
-  const hasCluster =
-    groupLogs([...found.entryLogs.keys()], (name) => name).some(
-      ({ logs, isGuess }) => logs.length > 1 && !isGuess,
-    ) || [...found.texts.keys()].some((name) => fileKindOfName(name) === "log");
-  if (!hasCluster && options.onlyLogs !== true) {
+  const ofOwnNodes = [...found.texts.keys()].filter((name) => fileKindOfName(name) === "log");
+  if (!hasOwnCluster([...found.entryLogs.keys(), ...ofOwnNodes]) && options.onlyLogs !== true) {
     const takesAnyFolder = found.isOneCluster && found.entryLogs.size === 0;
     for (const path of await entryLogsOfNodeFolders(folder, takesAnyFolder))
       await readEntryLog(found, path, join(folder, path), options);
@@ -68,14 +60,14 @@ export async function folderWithFiles(folder: string): Promise<string> {
   return (await readdir(folder).catch(() => [])).some(isLabFileName) ? folder : newest;
 }
 
-/** The paths of the logs in the folders that each hold one node of a cluster, from the folder above them. */
+/** The logs in the folders that each hold one node of a cluster, by their paths from the folder above them. */
 export async function logsOfNodeFolders(
   folder: string,
   forms: readonly LineForm[],
-): Promise<readonly string[]> {
+): Promise<ReadonlyMap<string, Pick<LabLog, "folderGroup">>> {
   const found = new FoundFiles("", null);
   await addNodeFolders(found, folder, withBudget<FindOptions>({ forms }));
-  return found.logs.map(({ file }) => file);
+  return new Map(found.logs.map(({ file, folderGroup }) => [file, { folderGroup }]));
 }
 
 /** Adds what `findInFolders` finds below a folder, if that is one cluster with a folder for each node. */
@@ -136,11 +128,9 @@ export function findInFolders(
       for (const log of logsFromAbove(found)) onDisk.set(markOf(log), log.file);
       yield found;
     }
-    const groups = groupsAcrossFolders([...lone.keys()]);
-    const grouped = new Set(groups.flat());
-    const rest = [...lone.keys()].filter((path) => !grouped.has(path));
-    for (const paths of [...groups, ...groupBy(rest, (path) => posix.dirname(path)).values()]) {
+    for (const paths of groupAcrossFolders([...lone.keys()])) {
       const found = new FoundFiles("", null);
+      found.isOneCluster = options.isOneCluster === true;
       for (const path of paths) {
         const text = lone.get(path) ?? "";
         if (fitsInHeap(found, path, text, options)) found.entryLogs.set(path, text);
@@ -155,20 +145,21 @@ export function findInFolders(
 }
 
 /** Takes out the logs of entries whose neighbours may lie in other folders, and adds them to `lone` by their paths. */
-function moveLoneLogs({ below, texts, entryLogs }: FoundFiles, lone: Map<string, string>): void {
-  const isInNodeFolder = (name: string) => (findNodeInPath(pathBelow(below, name))?.depth ?? 0) > 0;
-  const mayBeNodeFolder =
-    texts.size === 0 && below.split("/").slice(-maxNodeFolderDepth).some(mayNameNode);
+function moveLoneLogs(found: FoundFiles, lone: Map<string, string>): void {
+  const { below, texts, entryLogs, logs } = found;
+  const ofOneNode = logsOfOneNode(Array.from(entryLogs.keys(), (name) => pathBelow(below, name)));
   const move = (from: Map<string, string>, name: string) => {
     lone.set(pathBelow(below, name), from.get(name) ?? "");
     from.delete(name);
   };
-  for (const { logs } of groupLogs([...entryLogs.keys()], (name) => name)) {
-    for (const name of logs)
-      if (isInNodeFolder(name) || (mayBeNodeFolder && logs.length === 1)) move(entryLogs, name);
+  for (const name of entryLogs.keys()) {
+    const path = pathBelow(below, name);
+    // The other files of a cluster, and the events of a paste, stay in this folder.
+    const isNeededHere = texts.size > 0 || logs.some(({ file }) => file === name);
+    if (isInNodeFolder(path) || (ofOneNode.includes(path) && !isNeededHere)) move(entryLogs, name);
   }
   const [only = ""] = texts.size === 1 ? texts.keys() : [];
-  if (only.endsWith(".raft.log") && isInNodeFolder(only)) move(texts, only);
+  if (only.endsWith(".raft.log") && isInNodeFolder(pathBelow(below, only))) move(texts, only);
 }
 
 async function* eachFolder(

@@ -1,6 +1,7 @@
 import { sep } from "node:path";
 import {
   groupNodeFolders,
+  logsOfNodeGroup,
   mayHoldOneNode,
   type InputDoubt,
   type LabLog,
@@ -11,7 +12,7 @@ import { FoundFiles, type Search, logsFromAbove } from "./found-files.ts";
 /** Passes the folders on, but holds back the logs of those that each hold one node. These come last, a cluster at a time. */
 export async function* withNodesTogether(
   folders: AsyncIterable<FoundFiles>,
-  { budget }: Search,
+  { budget, isOneCluster }: Search,
 ): AsyncGenerator<FoundFiles> {
   const held: { path: string; logs: readonly LabLog[] }[] = [];
   /** A folder of which no log could be read may be that of another node. */
@@ -29,9 +30,10 @@ export async function* withNodesTogether(
     yield found;
   }
   if (budget.isExceeded) return;
-  for (const group of groupNodeFolders(held)) {
+  for (const group of groupNodeFolders(held, isOneCluster)) {
     const found = new FoundFiles("", null);
-    found.logs = group.flatMap(({ logs }) => logs).map((log) => withInputDoubts(log, unread));
+    const logs = isOneCluster ? group.flatMap((each) => each.logs) : logsOfNodeGroup(group);
+    found.logs = logs.map((log) => withInputDoubts(log, unread));
     yield found;
   }
 }

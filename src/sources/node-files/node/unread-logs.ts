@@ -12,7 +12,6 @@ import {
   mayBeEntryLog,
   mayHoldEntriesOfNode,
   mayHoldStoredEntries,
-  possibleNeighbours,
 } from "../../file-text/index.ts";
 import { examineFile } from "./examine-file.ts";
 import { maxLabFiles, readFileStart } from "./lab-files.ts";
@@ -42,6 +41,7 @@ export interface CheckedPaths {
 
 /** Mere advice must not keep the user waiting. Each folder and each opened file is a step. */
 const maxSearchSteps = 150;
+const packedEnding = /\.(?:gz|bz2|xz|zst)$/i;
 
 /** Looks in a folder and below it for stored entries that a check has passed over. */
 export async function findUnreadLogs(
@@ -57,7 +57,9 @@ export async function findUnreadLogs(
     for (const entry of entries.filter(({ name }) => !isIgnoredName(name))) {
       const { name } = entry;
       const path = posix.join(folder, name);
-      const mayBeStored = mayBeEntryLog(name) || /\.(?:db|bin|pkl|pickle|gob|[ct]sv)$/i.test(name);
+      const mayBeStored =
+        mayBeEntryLog(name.replace(packedEnding, "")) ||
+        /\.(?:db|bin|pkl|pickle|gob|[ct]sv)$/i.test(name);
       if (entry.isDirectory()) queue.push(path);
       if (entry.isDirectory() || !mayBeStored || checked.known.has(path)) continue;
       const needsLook = folder !== "" && !wasRecursive && folders.at(-1) !== folder;
@@ -84,9 +86,13 @@ export async function classifyUnreadFiles(
   paths: readonly string[],
   { logs, stored }: CheckedPaths,
 ): Promise<UnreadLogs> {
-  const clusters = groupLogs(logs, (path) => path).slice(0, maxSearchSteps);
+  const checked = new Set(logs);
   const fitting = new Set(
-    clusters.flatMap(({ logs: [log = ""] }) => possibleNeighbours(log, paths)),
+    groupLogs([...logs, ...paths], (path) => path.replace(packedEnding, "")).flatMap((group) =>
+      group.logs.some((path) => checked.has(path))
+        ? group.logs.filter((path) => !checked.has(path))
+        : [],
+    ),
   );
   const ofNodes = groupLogs(
     paths.filter((path) => findNodeInPath(path) !== undefined),

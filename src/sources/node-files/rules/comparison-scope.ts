@@ -1,6 +1,6 @@
 import type { LogDocument } from "../documents/documents.ts";
 import { hasCommandKey } from "../documents/log-line.ts";
-import { endIndexOf, entryOf } from "../documents/log-shape.ts";
+import { endIndexOf, entryOf, overlap } from "../documents/log-shape.ts";
 import { isShownLog, lineInFile, realFileOf } from "../documents/part-origin.ts";
 import { groupsOfAnalysis, type FolderAnalysis } from "./folder-analysis.ts";
 
@@ -30,7 +30,10 @@ export interface ComparisonScope {
 }
 
 export function comparisonScopesOf(whole: FolderAnalysis): readonly ComparisonScope[] {
-  return groupsOfAnalysis(whole)
+  const together = whole.groups?.together ?? [];
+  const assumed = new Set(together.flatMap(({ view }) => view.logs.map(({ file }) => file)));
+  const isOwn = ({ view }: FolderAnalysis) => !view.logs.every(({ file }) => assumed.has(file));
+  return [...groupsOfAnalysis(whole).filter(isOwn), ...together]
     .filter(({ view }) => view.logs.some(isShownLog))
     .map(({ view: { logs }, fields }) => ({
       compared: logs.filter((log) => overlapsAny(log, logs)).map(nameOf),
@@ -39,7 +42,7 @@ export function comparisonScopesOf(whole: FolderAnalysis): readonly ComparisonSc
         .map(nameOf),
       empty: logs.filter(isEmpty).map(nameOf),
       entries: sharedRange(logs),
-      isGuess: logs.some(({ file }) => whole.groups?.guessed.has(file)),
+      isGuess: logs.some(({ file }) => assumed.has(file) || whole.groups?.guessed.has(file)),
       hasCommands: logs.some(({ shape }) => shape.entries.some(hasCommandKey)),
       ignoredFields: fields.ignored,
       stops: logs
@@ -60,11 +63,7 @@ function isEmpty({ lines }: LogDocument): boolean {
 }
 
 function overlapsAny({ shape }: LogDocument, logs: readonly LogDocument[]): boolean {
-  return logs.some(
-    ({ shape: other }) =>
-      other !== shape &&
-      Math.max(shape.firstIndex, other.firstIndex) < Math.min(endIndexOf(shape), endIndexOf(other)),
-  );
+  return logs.some(({ shape: other }) => other !== shape && overlap(shape, other));
 }
 
 function sharedRange(logs: readonly LogDocument[]): ComparisonScope["entries"] {

@@ -104,8 +104,8 @@ function nameOf(copy: EntryOfNode, key: Hash): string {
 }
 
 /** A follower sets these fields later than its leader, so they may agree in all but the last entries. */
-export function isProgressField({ name }: FieldTally): boolean {
-  return /committed|applied|timestamp|^"time"$/i.test(name);
+export function isProgressField(name: string): boolean {
+  return /committed|applied|timestamp|^"(?:time|status)"$/i.test(name);
 }
 
 /**
@@ -120,9 +120,9 @@ export function withSharedContent(
   const hasCommands = logs.some(({ shape }) => shape.entries.some(hasCommandKey));
   const hasContent =
     hasCommands ||
-    [...tallies.values()].some((tally) => tally.agrees > 0 && !isProgressField(tally));
+    [...tallies.values()].some((tally) => tally.agrees > 0 && !isProgressField(tally.name));
   const isOwn = (tally: FieldTally) =>
-    isProgressField(tally) || (hasContent && tally.agrees === 0 && tally.differs > 1);
+    isProgressField(tally.name) || (hasContent && tally.agrees === 0 && tally.differs > 1);
   const ignored = new Set([
     ...perNodeKeys,
     ...[...tallies].flatMap(([key, tally]) => (isOwn(tally) ? key : [])),

@@ -23,7 +23,6 @@ import {
 } from "./entry-difference.ts";
 import {
   findField,
-  isProgressField,
   valueOf,
   visitSharedEntries,
   type EntryOfNode,
@@ -35,6 +34,8 @@ import { fieldPatternOf } from "./field-pattern.ts";
 export interface FieldComparison {
   /** The keys of the fields that differ between entries which count as equal. */
   readonly ignored: readonly string[];
+  /** True if nothing shows that one of them is each node's own. */
+  readonly hasDoubtfulField: boolean;
   /** For each log with a finding, the index of its first one. */
   readonly firstDifferences: ReadonlyMap<string, number>;
 }
@@ -62,10 +63,12 @@ export function* checkOtherFields(
 ): Generator<void, FieldComparison> {
   const differing = [...tallies].filter(([, tally]) => tally.differs > 0);
   const [replicated, ofOutlier, reported] = [new Set<Hash>(), new Set<Hash>(), new Set<Hash>()];
+  const ofEachNode = new Set<Hash>();
+  let hasDoubtfulField = false;
   for (const [key, tally] of differing) {
-    if (isProgressField(tally)) continue;
     const pattern = yield* fieldPatternOf(view.logs, key, tally);
-    if (tally.agrees >= tally.differs && pattern !== "laggingFlag") replicated.add(key);
+    if (pattern === "own") ofEachNode.add(key);
+    else if (tally.agrees >= tally.differs && pattern !== "laggingFlag") replicated.add(key);
     else if (pattern === "outlier") ofOutlier.add(key);
   }
   const [ignored, firstDifferences] = [new Set<string>(), new Map<string, number>()];
@@ -91,7 +94,8 @@ export function* checkOtherFields(
     }
   };
   const hasBytes = view.logs.filter(({ undecoded }) => undecoded !== undefined).length > 1;
-  if (differing.length === 0 && !hasBytes) return { ignored: [], firstDifferences };
+  if (differing.length === 0 && !hasBytes)
+    return { ignored: [], hasDoubtfulField, firstDifferences };
   yield* visitSharedEntries(view.logs, (copies) => {
     // The fields that stand for a missing command have been compared like one.
     if (!copies.every(({ entry }) => isSameStoredEntry(entry, copies[0]?.entry))) return;
@@ -119,10 +123,13 @@ export function* checkOtherFields(
         );
       } else if (replicated.has(key) && copies.every(({ entry }) => hasCommandKey(entry)))
         report(sides(), describe);
-      else ignored.add(tally.name);
+      else {
+        ignored.add(tally.name);
+        hasDoubtfulField ||= !ofEachNode.has(key);
+      }
     }
   });
-  return { ignored: [...ignored], firstDifferences };
+  return { ignored: [...ignored], hasDoubtfulField, firstDifferences };
 }
 
 /** The largest side comes first. */

@@ -4,18 +4,24 @@ import {
   explainedFact,
   fileKindOfName,
   groupLogs,
+  possibleRuns,
   rangeInLine,
+  runNamesIn,
   type LogGroup,
   type Problem,
 } from "../../file-text/index.ts";
-import type { Document, LogDocument, PastedState } from "../documents/documents.ts";
-import { isSameStoredEntry, type StoredEntryLine } from "../documents/log-line.ts";
+import { possiblyOneCluster } from "../../other-logs/index.ts";
+import {
+  textOfLine,
+  type Document,
+  type LogDocument,
+  type PastedState,
+} from "../documents/documents.ts";
+import { isSameStoredEntry } from "../documents/log-line.ts";
 import { isDotLog } from "../documents/log-sections.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { isShownLog, isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
-import { copiedFileOf, sortIntoRounds, withLogOfState } from "./paste-rounds.ts";
-import { findReplacedEntries } from "./replaced-entries.ts";
-import { groupByCommands } from "./shared-commands.ts";
+import { isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
+import { sortIntoRounds, withLogOfState } from "./paste-rounds.ts";
 import { splitIntoTwoRuns } from "./two-runs.ts";
 
 /** The parts of a folder that are checked apart, because they may be of different clusters or runs. */
@@ -23,10 +29,14 @@ export interface FileGroups<Files> {
   /** The group that a report shows. It has all files that are no logs of entries. */
   readonly main: Files;
   readonly others: readonly Files[];
-  /** They tell the user what was not compared, and what only the comparison of two groups shows. */
+  /** The groups of which the input cannot tell whether they are of one run. */
+  readonly possibleRuns: readonly PossibleRun[];
+  /** They tell the user what was not compared, and where the groups of a possible run differ. */
   readonly notes: readonly Problem[];
   /** The logs and states that are parts of files with other text, by their `file`. */
   readonly parts: ReadonlyMap<string, LogDocument | PastedState>;
+  /** True if an excerpt could not be compared with the other logs. */
+  readonly hasUnplaced: boolean;
   /** The logs that are only assumed to be of one cluster. */
   readonly guessed: ReadonlySet<string>;
   /** The texts that lie beside a cluster's own files, and belong to no other file. They may be somebody's notes. */
@@ -35,27 +45,34 @@ export interface FileGroups<Files> {
   readonly strays: ReadonlySet<string>;
 }
 
+/** Several groups of logs. Those of a paste are in its order. */
+export type PossibleRun = readonly (readonly Document[])[];
+
 interface Group extends LogGroup<LogDocument> {
-  /** Why the other logs of its paste are left out, if their names do not explain it. */
+  /** Set if its log cannot be compared with any other. */
   readonly reason?: keyof typeof reasonTexts;
 }
 
 /** Logs that are known only by their text are grouped by their paths. All other files are of one cluster. */
 export function groupFiles(files: readonly Document[]): FileGroups<readonly Document[]> {
-  const documents = files.flatMap(partsOf);
-  const logs = documents.filter((each) => each.kind === "log");
-  const ofFiles = logs.filter((log) => !isPasted(log));
-  const clusters = [...groupBy(logs.filter(isPasted), ({ origin }) => origin?.file).values()]
-    .flatMap(groupParts)
-    .map(splitIntoRounds);
-  const pasted = clusters.flatMap(({ groups }) => groups);
+  const ofEachFile = files.map(partsOf);
+  const documents = ofEachFile.flat();
+  const logs = documents.filter(isLog);
+  // The order in which the editor has opened the files must not move a note.
+  const ofFiles = logs
+    .filter((log) => !isPasted(log))
+    .toSorted((one, other) => (one.file < other.file ? -1 : 1));
+  const pastes = ofEachFile.map((parts) => parts.filter(isLog)).filter((all) => all.some(isPasted));
+  const ofRuns = pastes.flatMap((parts) =>
+    Array.from(groupBy(parts, ({ origin }) => origin?.run).values(), groupParts),
+  );
   const byPath = groupDetected(ofFiles);
   const detected = byPath.flatMap(withoutUnrelated);
   const isAllDetected = detected.flatMap((group) => group.logs).length === ofFiles.length;
   const main = isAllDetected ? onlyLargest(detected) : undefined;
   const apart = [
     ...detected.filter((group) => group !== main),
-    ...pasted.flatMap(withoutUnrelated),
+    ...ofRuns.flat().filter((group) => group.logs.every(isPasted)),
   ];
 
   const apartLogs = new Set<Document>(apart.flatMap((group) => group.logs));
@@ -66,9 +83,14 @@ export function groupFiles(files: readonly Document[]): FileGroups<readonly Docu
   );
   const rest = documents.filter((each) => !apartLogs.has(each));
   const runs = splitIntoTwoRuns(rest);
+  const declared = { logs: (runs?.main ?? rest).filter(isLog), isGuess: false };
+  const undecided = [
+    ...possibleRunsAmong(main === undefined ? [declared, ...detected] : detected, realFileOf),
+    ...ofRuns.flatMap((groups) => possibleRunsAmong(groups, pathInPaste)),
+  ];
+  const compared = new Set(undecided.flat(2));
   const hasOwnFiles = ofFiles.some((log) => fileKindOfName(realFileOf(log)) === "log");
   const isOneText = (group: Group) => group.logs.length === 1 || group.logs.some(isPasted);
-  const hadNeighbours = filesOf([...byPath, ...pasted].filter((group) => group.logs.length > 1));
   // A further copy of a file's only log needs no note, because no advice would change its result.
   const isCopyOfOwnLog = (log: LogDocument) =>
     isPasted(log) &&
@@ -76,25 +98,29 @@ export function groupFiles(files: readonly Document[]): FileGroups<readonly Docu
     ofFiles.some(
       ({ origin }) => origin?.file === log.origin?.file && origin?.name === log.origin?.name,
     );
+  const placed = logs.length - apart.filter(({ reason }) => reason !== undefined).length;
   const notes = apart
-    .filter(
-      (group) =>
-        group.logs.some(isShownLog) &&
-        group.logs.length < logs.length &&
-        !group.logs.every(isCopyOfOwnLog),
-    )
-    .flatMap((group) => noteAbout(group, hadNeighbours) ?? []);
+    .filter((group) => group.logs.length < (group.reason === undefined ? placed : logs.length))
+    .filter((group) => !group.logs.every((log) => compared.has(log) || isCopyOfOwnLog(log)))
+    .flatMap((group) => noteAbout(group) ?? []);
   return {
     main: runs?.main ?? rest,
     others: [...(runs ? [runs.other] : []), ...apart.map((group) => group.logs), ...states],
-    notes: [...(runs ? [runs.note] : []), ...notes, ...clusters.flatMap(({ lost }) => lost)],
-    parts: new Map(
-      [...logs, ...apartLogs, ...states.flat()].filter(isPart).map((part) => [part.file, part]),
-    ),
+    possibleRuns: [
+      ...undecided,
+      ...possiblyOneCluster(rest.filter((each) => each.kind === "labLog")),
+    ],
+    notes: [...(runs ? [runs.note] : []), ...notes],
+    parts: new Map([...logs, ...states.flat()].filter(isPart).map((part) => [part.file, part])),
+    hasUnplaced: logs.length > 1 && apart.some(({ reason }) => reason === "unplaced"),
     guessed: filesOf(apart.filter(({ isGuess }) => isGuess)),
     bystanders: filesOf(hasOwnFiles ? apart.filter(isOneText) : []),
     strays: filesOf(byPath.filter((group) => byPath.length > 1 && isStray(group))),
   };
+}
+
+function isLog(document: Document): document is LogDocument {
+  return document.kind === "log";
 }
 
 function isPart(document: Document): document is LogDocument | PastedState {
@@ -117,55 +143,37 @@ function partsOf(file: Document): readonly Document[] {
 }
 
 /** True for one of several logs in a file. */
-function isPasted({ origin }: LogDocument): boolean {
+export function isPasted({ origin }: LogDocument): boolean {
   return origin?.isOfFile === false;
 }
 
-/** The parts of one file are grouped like the files of a folder. Without names, only their commands can join them. */
-function groupParts(parts: readonly LogDocument[]): readonly Group[] {
-  const nameOf = ({ origin }: LogDocument) => origin?.name ?? "";
-  const names = [...new Set(parts.map(nameOf))].filter((name) => name !== "");
-  const isOneCluster = parts.some(({ isOfOneCluster }) => isOfOneCluster);
-  const ofNames = groupNames(names, isOneCluster).map(({ logs: own, isGuess }) => ({
-    logs: parts.filter((part) => own.includes(nameOf(part))),
-    isGuess,
-  }));
-  const nameless = parts.filter((part) => nameOf(part) === "");
-  const series = groupBy(nameless, (part) => part.origin?.printedBy?.series ?? part);
-  const ofCommands = [...series.values()].flatMap((all) =>
-    groupByCommands(all).map((logs): Group => {
-      const isLeftOut = logs.length === 1 && all.length > 1 && !logs.some(isUnplacedExcerpt);
-      return { logs, isGuess: logs.length > 1, ...(isLeftOut && { reason: "unrelated" }) };
-    }),
-  );
-  return [...ofNames, ...ofCommands];
+function pathInPaste({ origin }: LogDocument): string {
+  return origin?.name ?? "";
 }
 
-/** `lost` are the entries that one round has, and the next one has replaced. */
-function splitIntoRounds(cluster: Group): { groups: readonly Group[]; lost: readonly Problem[] } {
-  if (cluster.logs.length === 1) return { groups: [cluster], lost: [] };
-  const { rounds, redundant, moments } = sortIntoRounds(cluster.logs);
-  const groups = rounds.map((logs, at): Group => {
-    const isCopy = (log: LogDocument) => copiedFileOf([log]) === copiedFileOf(logs);
-    const hasLaterCopy = rounds.slice(at + 1).some((round) => round.some(isCopy));
-    const hasOtherFiles = !cluster.logs.every(isCopy);
-    const reason = hasLaterCopy ? "otherCopy" : hasOtherFiles ? "otherRun" : undefined;
-    return {
-      logs,
-      isGuess: cluster.isGuess && logs.length > 1,
-      ...(logs.length === 1 && reason && { reason }),
-    };
+/** The logs of each round are grouped like the files of a folder. The file's own log is grouped with other files. */
+function groupParts(parts: readonly LogDocument[]): readonly Group[] {
+  const { rounds, redundant } = sortIntoRounds(parts);
+  const groups = rounds.flatMap((round) => {
+    const named = round.filter((log) => isPasted(log) && pathInPaste(log) !== "");
+    const isOneCluster = named.some(({ isOfOneCluster }) => isOfOneCluster);
+    const ofNames = groupNames([...new Set(named.map(pathInPaste))], isOneCluster).map((names) => {
+      const logs = named.filter((log) => names.logs.includes(pathInPaste(log)));
+      const isNameless = !isOneCluster && logs.some(({ origin }) => origin?.isNameless);
+      return { logs, isGuess: names.isGuess || (isNameless && logs.length > 1) };
+    });
+    return [...round.filter((log) => !named.includes(log)).map(alone), ...ofNames];
   });
-  return {
-    groups: [...groups, ...redundant.map((log): Group => ({ ...alone(log), reason: "otherCopy" }))],
-    lost: findReplacedEntries(moments),
-  };
+  return [
+    ...groups.flatMap(withoutUnrelated),
+    ...redundant.map((log): Group => ({ ...alone(log), reason: "otherCopy" })),
+  ];
 }
 
 function groupNames(names: readonly string[], isOneCluster: boolean): readonly LogGroup<string>[] {
-  if (isOneCluster) return names.length === 0 ? [] : [{ logs: names, isGuess: false }];
-  const folderOf = (name: string) => name.split(/[\\/]/).slice(0, -1).join("/");
-  const isDeclared = (name: string) => fileKindOfName(name.split(/[\\/]/).at(-1) ?? "") === "log";
+  if (isOneCluster) return [{ logs: names, isGuess: false }];
+  const folderOf = (name: string) => name.split("/").slice(0, -1).join("/");
+  const isDeclared = (name: string) => fileKindOfName(name.split("/").at(-1) ?? "") === "log";
   const declared = [...groupBy(names.filter(isDeclared), folderOf).values()].filter(
     ({ length }) => length > 1,
   );
@@ -194,32 +202,48 @@ export function isGroupedByPath({ isDetected, isOfOneCluster }: LogDocument): bo
   return isDetected === true && isOfOneCluster !== true;
 }
 
-/** If the cluster or the first index of a log is in doubt, only a common entry shows that it can be compared. */
-function withoutUnrelated(group: Group): readonly Group[] {
-  const { logs, isGuess } = group;
-  // Every run begins with the same no-op. So that entry shows where a log begins, but not of which cluster it is.
-  const isEvidence = ({ writes }: StoredEntryLine) => !isGuess || writes.length > 0;
-  const isUnrelated = (log: LogDocument) =>
-    (isGuess || isUnplacedExcerpt(log)) &&
-    !logs.some((other) => other !== log && shareEntry(log, other, isEvidence));
-  const unrelated = new Set(logs.filter(isUnrelated));
-  const related = logs.filter((log) => !unrelated.has(log));
-  return [
-    ...(related.length > 0 ? [{ ...group, logs: related }] : []),
-    ...[...unrelated].filter(isShownLog).map(alone),
-  ];
+/** Only the user's names keep two groups from being compared. */
+function possibleRunsAmong(
+  groups: readonly Group[],
+  pathOf: (log: LogDocument) => string,
+): readonly PossibleRun[] {
+  const placed = groups.filter(({ logs, reason }) => logs.length > 0 && reason === undefined);
+  if (placed.length < 2) return [];
+  const sharedNames = ({ logs }: Group) =>
+    logs
+      .map((log) => (log.isOfOneCluster === true ? [] : runNamesIn(pathOf(log))))
+      .reduce((shared, names) => shared.filter((name) => names.includes(name)));
+  return possibleRuns(placed, sharedNames)
+    .filter((run) => run.length > 1)
+    .map((run) => run.map(({ logs }) => logs));
 }
 
-function shareEntry(
-  { shape }: LogDocument,
-  other: LogDocument,
-  isEvidence: (entry: StoredEntryLine) => boolean,
-): boolean {
-  return shape.entries.some(
-    (entry, line) =>
-      isEvidence(entry) && isSameStoredEntry(entry, entryOf(other.shape, shape.firstIndex + line)),
-  );
+/** If the cluster or the first index of a log is in doubt, only a common entry keeps it with another log. */
+function withoutUnrelated({ logs, isGuess }: Group): readonly Group[] {
+  const areRelated = (log: LogDocument, other: LogDocument) =>
+    !(isGuess || [log, other].some(isUnplacedExcerpt)) || shareEntry(log, other, isGuess);
+  let groups: (readonly LogDocument[])[] = [];
+  for (const log of logs) {
+    const related = groups.filter((group) => group.some((other) => areRelated(log, other)));
+    groups = [...groups.filter((group) => !related.includes(group)), [...related.flat(), log]];
+  }
+  return groups.map((group) => ({
+    logs: logs.filter((log) => group.includes(log)),
+    isGuess: isGuess && group.length > 1,
+    ...(group.length === 1 && group.some(isUnplacedExcerpt) && { reason: "unplaced" }),
+  }));
 }
+
+/** Every run begins with the same no-op or configuration. That shows where a log begins, but not of which cluster it is. */
+function shareEntry(log: LogDocument, other: LogDocument, needsCommand: boolean): boolean {
+  return log.shape.entries.some((entry, line) => {
+    if (!isSameStoredEntry(entry, entryOf(other.shape, log.shape.firstIndex + line))) return false;
+    const command = textOfLine(log, line).slice(entry.commandStart, entry.commandEnd);
+    return !needsCommand || (entry.writes.length > 0 && !noOp.test(command));
+  });
+}
+
+const noOp = /["']_{0,2}(?:no[ _-]?op|conf(?:ig(?:uration)?)?)_{0,2}["']/i;
 
 /** Reports and points never rest on a guess. */
 function onlyLargest(groups: readonly Group[]): Group | undefined {
@@ -238,35 +262,30 @@ function filesOf(groups: readonly Group[]): ReadonlySet<string> {
 }
 
 const reasonTexts = {
-  otherCopy: "another copy of its file counts",
-  otherRun: "it seems to be of another run",
-  unplaced: "it may be an excerpt, and its entries have no index",
-  unrelated: "it shares no command with the others at the same index",
+  otherCopy: ["This log was checked alone, because another copy of its file counts."],
+  unplaced: [
+    "This log was checked alone, because it may be an excerpt, and its entries have no index.",
+    'To compare logs in one file, paste each one whole, below a line such as "# node1.log".',
+  ],
 } as const;
 
-function noteAbout(
-  { logs: [log, ...others], reason: given }: Group,
-  hadNeighbours: ReadonlySet<string>,
-): Problem | undefined {
+function noteAbout({ logs: [log, ...others], reason }: Group): Problem | undefined {
   if (log === undefined || (isPasted(log) && others.length > 0)) return undefined;
-  const ofEntries = isUnplacedExcerpt(log) ? "unplaced" : "unrelated";
-  const reason = given ?? (hadNeighbours.has(log.file) ? ofEntries : undefined);
-  const why = reason === undefined ? "" : `, because ${reasonTexts[reason]}`;
+  const [fact, advice] =
+    reason !== undefined
+      ? reasonTexts[reason]
+      : [
+          others.length === 0
+            ? "This log was checked alone."
+            : "This log was compared only with those that are named like it.",
+          'If the logs in this folder are of one cluster, use the quick fix or "raft-lab check --one-cluster" to compare them all.',
+        ];
   return {
     ...citeRule("files", "several-clusters"),
     severity: "information",
     certainty: "likely",
     at: { file: log.file, range: rangeInLine(0, 0, 0) },
     because: [],
-    ...(reason === "otherCopy"
-      ? explainedFact(`This log was checked alone${why}.`)
-      : explainedFact(
-          others.length === 0
-            ? `This log was checked alone${why}.`
-            : "This log was compared only with those that are named like it.",
-          isPasted(log) && (log.origin?.name === undefined || isUnplacedExcerpt(log))
-            ? 'To compare logs in one file, paste each one whole, below a line such as "# node1.log".'
-            : 'If the logs in this folder are of one cluster, use the quick fix or "raft-lab check --one-cluster" to compare them all.',
-        )),
+    ...explainedFact(fact, advice),
   };
 }

@@ -4,7 +4,7 @@ import { checkCommittedEntries } from "./committed-rule.ts";
 import { compareLogs, type LogDifference, type LogFilesComparison } from "./log-comparison.ts";
 import { checkLabLogs, clustersInSteps, type LabLogs } from "../../other-logs/index.ts";
 import type { Document } from "../documents/documents.ts";
-import { ProblemCollector, type Problem } from "../../file-text/index.ts";
+import { ProblemCollector, type Problem, type TextLocation } from "../../file-text/index.ts";
 import { createFolderView, nodeNameOfFile, type FolderView } from "../documents/folder-view.ts";
 import { tallyFields, withSharedContent } from "./entry-fields.ts";
 import { checkOtherFields, type FieldComparison } from "./fields-rule.ts";
@@ -21,6 +21,7 @@ import {
 } from "./state-rule.ts";
 import { groupFiles, type FileGroups } from "./file-groups.ts";
 import { mergeProblemsOfGroups } from "./merged-problems.ts";
+import { undecidedNoteOf } from "./undecided-note.ts";
 import { weakenIfFormIsDoubtful } from "./doubtful-forms.ts";
 
 /** All that the present files of a folder show. */
@@ -37,7 +38,10 @@ export interface FolderAnalysis {
   readonly walDifferences: WalDifferences;
   readonly problems: ReadonlyMap<string, readonly Problem[]>;
   /** If the folder has several groups, `problems` has those of all, and the other fields are about the main one. */
-  readonly groups?: FileGroups<FolderAnalysis>;
+  readonly groups?: FileGroups<FolderAnalysis> & {
+    /** The analysis of each possible run, as if it were one. Only a note rests on it. */
+    readonly together: readonly FolderAnalysis[];
+  };
 }
 
 /**
@@ -50,16 +54,51 @@ export function* analyseFolder(
 ): Generator<void, FolderAnalysis> {
   const groups = groupFiles(documents);
   const main = yield* checkRun(groups.main, before);
-  if (groups.others.length === 0 && groups.parts.size === 0) return { ...main, files: documents };
+  if (groups.others.length + groups.parts.size + groups.possibleRuns.length === 0)
+    return { ...main, files: documents };
   const others: FolderAnalysis[] = [];
   for (const [at, other] of groups.others.entries())
     others.push(yield* checkRun(other, before?.groups?.others[at]));
+  const reported = new Set(
+    [main, ...others]
+      .flatMap(problemsIn)
+      .filter(isConflict)
+      .map(({ at }) => lineKeyOf(at)),
+  );
+  const [together, notes] = [new Array<FolderAnalysis>(), [...groups.notes]];
+  for (const run of groups.possibleRuns) {
+    const analysis = yield* checkRun(run.flat(), undefined);
+    const note = undecidedNoteOf(run, problemsIn(analysis), (at) => reported.has(lineKeyOf(at)));
+    together.push(analysis);
+    if (note === undefined) continue;
+    notes.push(note);
+    reported.add(lineKeyOf(note.at));
+  }
   const problems = mergeProblemsOfGroups({
     ...groups,
+    notes,
     main: main.problems,
     others: others.map((each) => each.problems),
   });
-  return { ...main, files: documents, problems, groups: { ...groups, main, others } };
+  return {
+    ...main,
+    files: documents,
+    problems,
+    groups: { ...groups, notes, main, others, together },
+  };
+}
+
+function problemsIn({ problems }: FolderAnalysis): readonly Problem[] {
+  return [...problems.values()].flat();
+}
+
+/** Raft allows logs to diverge, so that warning stands for no broken rule. */
+function isConflict({ rule, severity, section }: Problem): boolean {
+  return severity !== "information" && section !== "" && rule !== "logs-diverge";
+}
+
+function lineKeyOf({ file, range }: TextLocation): string {
+  return `${range.start.line} ${file}`;
 }
 
 /** The analysis of each group, the main one first. */

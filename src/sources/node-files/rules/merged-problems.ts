@@ -41,7 +41,8 @@ export function mergeProblemsOfGroups(groups: FileGroups<Problems>): Problems {
 
 function shownProblem(problem: Problem, groups: FileGroups<unknown>): Problem {
   const { at, because, severity, text } = problem;
-  const doubt = severity === "information" ? undefined : doubtAbout(problem, groups);
+  const doubt =
+    severity === "information" || problem.isUndecided ? undefined : doubtAbout(problem, groups);
   if (doubt === undefined && ![at, ...because].some(({ file }) => groups.parts.has(file)))
     return problem;
   const consequences = problem.consequences?.map((each) => shownProblem(each, groups));
@@ -72,7 +73,7 @@ function doubtAbout(
   if ([at, ...because].some(({ file }) => (parts.get(file)?.kind ?? "log") !== "log"))
     return others.length === 0 ? "" : "This assumes that the printed files are of the same moment.";
   if (guessed.has(at.file) && others.length > 0)
-    return own?.printedBy === undefined
+    return own?.isNameless !== true
       ? "This assumes that the logs are of one cluster, because their names differ only in a number or a letter."
       : "This assumes that the logs are of one cluster, because they share a command.";
   const isInExcerpt = (location: TextLocation) => {
@@ -89,11 +90,9 @@ function doubtAbout(
   const doubts = others.map((location) => {
     const other = originOf(location, groups);
     if (own === undefined || other?.file !== own.file) return undefined;
-    if (other.epoch !== own.epoch)
-      return "A command between these logs may have changed the files.";
-    return own.isRepeat === true || other.isRepeat === true
-      ? "One of these files is printed again below, so they may be of two runs."
-      : undefined;
+    return other.epoch === own.epoch
+      ? undefined
+      : "A command between these logs may have changed the files.";
   });
   if (doubts.length > 0 && !doubts.includes(undefined)) return doubts[0];
   return bystanders.has(at.file) || (rule === "index-gap" && strays.has(at.file)) ? "" : undefined;

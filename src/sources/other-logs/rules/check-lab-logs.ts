@@ -8,7 +8,7 @@ import { checkElections } from "./elections.ts";
 import { checkGuessedTerms } from "./guessed-terms.ts";
 import { checkLeaders } from "./leaders.ts";
 import { checkLostEntries } from "./lost-entries.ts";
-import { reportSeveralClusters } from "./several-clusters.ts";
+import { reportSeveralClusters, reportTermWonAgain } from "./several-clusters.ts";
 import { checkSlowness } from "./slowness.ts";
 import { checkTerms } from "./terms.ts";
 import { LogViolationReporter } from "./violation-reporter.ts";
@@ -42,6 +42,7 @@ export function* checkLabLogs(
     }));
   }
   reportSeveralClusters(clusters, found);
+  reportTermWonAgain(clusters, found);
   const reporter = new LogViolationReporter(found, clusters);
   for (const cluster of clusters) {
     for (const check of weighedRules) {

@@ -39,3 +39,40 @@ export function reportSeveralClusters(
     });
   }
 }
+
+const wonAgain: ProblemKind = {
+  rule: "terms-never-go-back",
+  severity: "information",
+  certainty: "likely",
+  isUndecided: true,
+};
+
+/** A new run and a cluster that has lost its terms print the same lines. So that is told once. */
+export function reportTermWonAgain(
+  clusters: readonly LoggedCluster[],
+  found: ProblemCollector,
+): void {
+  const winsIn = (cluster: LoggedCluster) => {
+    const wins = new Map<number, NodeStatement>();
+    visitLines(cluster, (at, term) => {
+      if (at.said.kind === "leads" && term !== null && !wins.has(term)) wins.set(term, at);
+    });
+    return wins;
+  };
+  for (const [position, cluster] of clusters.entries()) {
+    const before = clusters[position - 1];
+    if (cluster.followsRun !== true || before === undefined) continue;
+    const earlier = winsIn(before);
+    for (const [term, at] of winsIn(cluster)) {
+      const other = earlier.get(term);
+      if (other === undefined) continue;
+      return found.add(at.log.file, wonAgain, () => ({
+        range: locationOfLogLine(at).range,
+        fact: `Term ${term} is won twice: this is a new run, or the nodes have lost their term.`,
+        explanation:
+          "If it is a new run, give each run a file of its own. Otherwise, save currentTerm before a node replies.",
+        because: [relatedLogLocation(other, `${other.node} leads in term ${term}, too.`)],
+      }));
+    }
+  }
+}

@@ -72,6 +72,8 @@ export interface LoggedCluster {
    * term may then be right, so a contradiction between lines is a hint, and not an error.
    */
   readonly mayBeSeveralRuns: boolean;
+  /** True if only its terms show that this is a new run of a student's program, and not the cluster before it. */
+  readonly followsRun?: boolean;
   /** What the lines leave open about where the run begins or ends, as a sentence. */
   readonly doubt?: string | undefined;
   /** The statements that a node of an earlier test may have printed, as well as a node of this one. */
@@ -161,7 +163,8 @@ export function* clustersInSteps(
   for (const cluster of [...clusters, ...ofTests].flat()) {
     const log = cluster.statements[0]?.log;
     const contradiction = cluster.contradiction ?? (yield* findContradiction(cluster.statements));
-    const isUnsure = contradiction !== undefined || (log !== undefined && nameless.has(log));
+    const isOfGuess = log !== undefined && (nameless.has(log) || log.folderGroup?.isGuess === true);
+    const isUnsure = contradiction !== undefined || isOfGuess;
     all.push(isUnsure ? { ...cluster, contradiction, mayBeSeveralRuns: true } : cluster);
   }
   return logs.length < 2 ? all : flagPossiblySameRuns(all, undecided);
@@ -248,7 +251,8 @@ function* clustersOfLogs(
     // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
     const isUnsure = logs.length > spelt.length && !logs.every(hasDate);
     const runs = yield* runsOfStudent(yield* reinterpretContradictedFields(logs), isUnsure);
-    return named(runs, { name, isApart: false, wrongClocks: unexplained, ...clocks });
+    const all = named(runs, { name, isApart: false, wrongClocks: unexplained, ...clocks });
+    return all.map((run, at) => (at === 0 ? run : { ...run, followsRun: true }));
   }
   const ordered = withoutFalseSuccessors(
     yield* resolveStatementsInContext(yield* mergeLogsInOrder(logs)),

@@ -51,6 +51,8 @@ export interface LabLog {
   readonly winsOfNobody?: readonly StatementAtLine[];
   /** The rotated parts of this log that have only health warnings. */
   readonly quietParts?: readonly LabLog[];
+  /** Set if its folder was joined with others. Folders of different numbers have unrelated names, and are checked apart. */
+  readonly folderGroup?: { readonly number: number; readonly isGuess: boolean } | undefined;
   /** Set if this log, or a file that was found with it, was not read whole. */
   readonly inputDoubts?: readonly InputDoubt[];
 }

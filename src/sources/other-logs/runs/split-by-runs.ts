@@ -1,5 +1,5 @@
 import { groupBy } from "../../../platform/index.ts";
-import { nodeInName } from "../../file-text/index.ts";
+import { nodeInName, runNamesIn } from "../../file-text/index.ts";
 import { hasTermWonTwice } from "./new-runs.ts";
 import { isGloballyUniqueName, NameUnionFind } from "./split-by-members.ts";
 import { hasDate } from "./merge-logs.ts";
@@ -34,7 +34,11 @@ export function splitByRuns(
     );
     return { statements, speakers, recurringNames: new Set(showsRun ? recurringNames : []) };
   });
-  const runs = splitByPrograms(withNodes).flatMap(splitByNamedRuns).flatMap(splitByNodes);
+  const ofFolders = groupBy(withNodes, ({ statements }) => statements[0]?.log.folderGroup?.number);
+  const runs = [...ofFolders.values()]
+    .flatMap(splitByPrograms)
+    .flatMap(splitByNamedRuns)
+    .flatMap(splitByNodes);
   return runs.map((run) => run.map(({ statements }) => statements));
 }
 
@@ -57,9 +61,9 @@ function splitByPrograms(logs: readonly LogWithNodes[]): readonly (readonly LogW
 function splitByNamedRuns(logs: readonly LogWithNodes[]): readonly (readonly LogWithNodes[])[] {
   const runs = groupBy(logs, ({ statements }) => {
     const name = statements[0]?.log.file.split("/").at(-1) ?? "";
-    return nodeInName.test(name) ? runInName.exec(name)?.[1] : undefined;
+    return nodeInName.test(name) ? runNamesIn(name).join() : "";
   });
-  const isNamed = runs.size > 1 && !runs.has(undefined) && !overlapInTime([...runs.values()]);
+  const isNamed = runs.size > 1 && !runs.has("") && !overlapInTime([...runs.values()]);
   return isNamed && hasTermWonTwice(logs.flatMap(({ statements }) => statements))
     ? [...runs.values()]
     : [logs];
@@ -77,8 +81,6 @@ function overlapInTime(runs: readonly (readonly LogWithNodes[])[]): boolean {
     spans.slice(at + 1).some(({ from, to }) => one.from <= to && from <= one.to),
   );
 }
-
-const runInName = /(?:^|[^a-z])(?:run|try|trial|attempt|round)[ _-]?(\d{1,5})/i;
 
 function namingStyleOf(node: string): string | undefined {
   if (isGloballyUniqueName(node)) return /[.:]/.test(node) ? "address" : "id";

@@ -284,6 +284,20 @@ test("a checked folder with a folder for each node is one cluster, also while a 
   await folder.hasCodes("node2/output");
 });
 
+test("a checked folder gets no error from folders whose names do not tell nodes", async (t) => {
+  const folder = await Folder.with(t, {});
+  for (const [at, name] of ["ann", "bob"].entries()) {
+    await mkdir(folder.pathOf(name));
+    await folder.write(`${name}/output`, leads(at + 1));
+  }
+  const checked = await folder.editor.connection.sendRequest<CheckFolderResponse>(
+    "raftLab/checkFolder",
+    { folder: uriOf(folder.path) },
+  );
+  assert.deepEqual([checked.files, checked.errors, checked.warnings], [2, 0, 0]);
+  await folder.hasCodes("bob/output", "election-safety");
+});
+
 test("a checked folder says if all its skipped files are of supported programs", async (t) => {
   const line = '{"level":"info","logger":"raft","msg":"a1 sent MsgPreVote request to b2"}\n';
   const check = async (files: Record<string, string>) => {

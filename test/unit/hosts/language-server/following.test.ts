@@ -79,10 +79,11 @@ test("the files beside an open one are read and have their findings shown", asyn
   assert.match(lab.editor.watched.join(), /"pattern":"\*"/);
 });
 
-test("a web server's log beside the nodes' logs gets no problem, unless a node has its address", async (t) => {
-  const lab = await Lab.with(t, good, '::1 - - "GET / HTTP/1.1" 200\n', other);
-  await lab.editor.hasCodes(lab.uri(names[2] ?? ""), "log-matching");
-  assert.deepEqual(lab.editor.codes(lab.closed), []);
+test("a web server's log gets a problem only beside the files of nodes", async (t) => {
+  const access = '::1 - - "GET / HTTP/1.1" 200\n';
+  const lab = await Lab.with(t, access, access);
+  await waitUntilQuiet();
+  assert.deepEqual(lab.editor.published, []);
   await lab.write("127.0.0.1_8002.storage", '{"term": 1}');
   await lab.editor.changedOnDisk(lab.uri("127.0.0.1_8002.storage"));
   await lab.editor.hasCodes(lab.closed, "malformed-line");

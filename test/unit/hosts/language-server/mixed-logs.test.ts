@@ -12,7 +12,7 @@ import { prompts, readingCommand, terminalCopy } from "../../../logs/terminal-co
 import { caseCount } from "../../../support/case-count.ts";
 import { folderWith, runCommandOnFiles } from "../../../support/vault-logs.ts";
 import { log } from "../../sources/node-files/lab.ts";
-import { TestEditor, testTiming, until, uriOf } from "./test-editor.ts";
+import { TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 
 const [right, forged] = [log("1:1 1:2 2:3"), log("1:1 1:9 2:3")];
 
@@ -29,6 +29,18 @@ async function shown(
   await editor.connection.sendNotification(detectedLogNotification, { uri });
   await editor.show(uri, files[name] ?? "", language);
   return { editor, folder, uri };
+}
+
+/** Waits until the problems of a file have these severities. */
+function hasLevels(editor: TestEditor, uri: string, ...expected: readonly string[]) {
+  const levels = () =>
+    editor
+      .diagnostics(uri)
+      .map(({ severity = 0 }) => ["", "error", "warning", "information"][severity]);
+  return until(
+    () => levels().join() === expected.join(),
+    () => `${expected.join()} in ${uri}; it has ${levels().join()}`,
+  );
 }
 
 const entriesOf = (text: string) =>
@@ -144,12 +156,12 @@ test("closing an unsaved tab clears its problems", async (t) => {
   await editor.hasCodes("untitled:Untitled-1");
 });
 
-test("a log that is left out is named, and the user can have it compared, and take that back", async (t) => {
-  const files = { "leader.log": right, "follower1.log": right, "follower2.log": forged };
+test("a log that may be of the same run gets a note, and the user can say that it is, and take that back", async (t) => {
+  const files = { "leader.log": forged, "follower1.log": right, "follower2.log": right };
   const { editor, folder, uri } = await shown(t, files, "leader.log");
   const commands = async () =>
     (await editor.ask<CodeLens[]>("textDocument/codeLens", uri)).map(({ command }) => command);
-  await editor.hasCodes(uri, "several-clusters");
+  await hasLevels(editor, uri, "information");
   const title = "Compare with the Other Logs in This Folder";
   const compare = {
     title,
@@ -157,7 +169,7 @@ test("a log that is left out is named, and the user can have it compared, and ta
     arguments: [uriOf(folder), true],
   };
   assert.deepEqual(await commands(), [
-    { title: "not compared with follower1.log and follower2.log", command: "" },
+    { title: "may be of one run with follower1.log and follower2.log", command: "" },
     compare,
   ]);
   assert.deepEqual(
@@ -168,22 +180,33 @@ test("a log that is left out is named, and the user can have it compared, and ta
   await editor.connection.sendNotification(oneClusterFoldersNotification, {
     folders: [uriOf(folder)],
   });
-  await editor.hasCodes(uriOf(join(folder, "follower2.log")), "log-matching");
-  await editor.hasCodes(uri);
+  await hasLevels(editor, uri, "error");
   assert.deepEqual(editor.codes(uriOf(join(folder, "follower1.log"))), []);
   assert.deepEqual((await commands())[0]?.arguments, [uriOf(folder), false]);
 
   await editor.connection.sendNotification(oneClusterFoldersNotification, { folders: [] });
-  await editor.hasCodes(uri, "several-clusters");
+  await hasLevels(editor, uri, "information");
 });
 
 test("a folder with a number is a node's only if a folder like it has the same file", async (t) => {
   const ofCluster = { "try/b1/left.log": right, "try/b1/right.log": forged, "try/b2/x.log": right };
-  const cluster = await shown(t, ofCluster, "try/b1/left.log");
-  await cluster.editor.hasCodes(cluster.uri, "several-clusters");
+  const cluster = await shown(t, ofCluster, "try/b1/right.log");
+  await hasLevels(cluster.editor, cluster.uri, "information");
   const ofNodes = { "b1/raft.log": forged, "b1/out.txt": "started\n", "b2/raft.log": right };
   const node = await shown(t, ofNodes, "b1/raft.log");
-  await node.editor.hasCodes(node.uri, "log-matching");
+  await hasLevels(node.editor, node.uri, "warning");
+});
+
+test("an open log keeps its error, whichever neighbour is open", async (t) => {
+  const falling = log("2:1 1:2");
+  const files = { "data1/raft.log": right, "data2/raft.log": right, "disk1/raft.log": falling };
+  const { editor, folder } = await shown(t, files, "data1/raft.log");
+  await waitUntilQuiet();
+  const uri = uriOf(join(folder, "disk1/raft.log"));
+  await editor.connection.sendNotification(detectedLogNotification, { uri });
+  await editor.show(uri, falling);
+  await waitUntilQuiet();
+  assert.ok(editor.codes(uri).includes("term-decreases"));
 });
 
 for (const [name, nodes] of [
@@ -196,36 +219,35 @@ for (const [name, nodes] of [
     );
     const { editor, folder, uri } = await shown(
       t,
-      { [alpha]: forged, [beta]: right, [gamma]: right },
-      alpha,
+      { [alpha]: right, [beta]: right, [gamma]: forged },
+      gamma,
     );
     const commands = async () =>
       (await editor.ask<CodeLens[]>("textDocument/codeLens", uri)).map(({ command }) => command);
     const above = uriOf(join(folder, nodes));
+    await hasLevels(editor, uri, "information");
     const [note, link] = await commands();
-    assert.match(note?.title ?? "", /^not compared with beta\/\S+ and gamma\/\S+$/);
+    assert.match(note?.title ?? "", /^may be of one run with alpha\/\S+ and beta\/\S+$/);
     assert.deepEqual(link?.arguments, [above, true]);
 
     await editor.connection.sendNotification(oneClusterFoldersNotification, { folders: [above] });
-    await editor.hasCodes(uri, "log-matching");
+    await hasLevels(editor, uri, "error");
     assert.deepEqual(
       (await commands()).map((each) => each?.arguments),
       [[above, false]],
     );
 
     await editor.connection.sendNotification(oneClusterFoldersNotification, { folders: [] });
-    await editor.hasCodes(uri);
+    await hasLevels(editor, uri, "information");
     assert.deepEqual(await commands(), [note, link]);
   });
 
-test("known fault: only check joins logs whose folders and names both have the node's number", async (t) => {
+test("the editor and check join logs whose folders and names both have the node's number", async (t) => {
   const files = { "logs/data1/log1.json": right, "logs/data2/log2.json": forged };
   const { printed } = await runCommandOnFiles(t, files, "check", "logs");
-  assert.match(printed, /log-matching/);
+  assert.match(printed, /warning log-matching/);
   const { editor, uri } = await shown(t, files, "logs/data1/log1.json", "json");
-  const lenses = await editor.ask<CodeLens[]>("textDocument/codeLens", uri);
-  assert.equal(lenses[0]?.command?.title, "log1 · checked alone");
-  assert.deepEqual(editor.codes(uri), []);
+  await hasLevels(editor, uri, "warning");
 });
 
 test("the logs of a subfolder do not join a folder that has logs of its own", async (t) => {
@@ -244,13 +266,13 @@ test("the user can have the entries above the first prompt compared with those b
   const titles = (await editor.ask<CodeLens[]>("textDocument/codeLens", uri)).map(
     ({ range, command }) => `${range.start.line}: ${command?.title}`,
   );
-  assert.ok(titles.includes("0: not compared with n2 and n3"), titles.join("\n"));
+  assert.ok(titles.includes("0: may be of one run with n2 and n3"), titles.join("\n"));
   assert.ok(titles.includes("0: Compare with the Other Logs in This Folder"));
   await editor.connection.sendNotification(oneClusterFoldersNotification, {
     folders: [uriOf(folder)],
   });
-  await editor.hasCodes(uri, "log-matching");
   // Lines may be missing above, so it is only a warning.
+  await hasLevels(editor, uri, "warning");
   assert.deepEqual(
     editor.diagnostics(uri).map(({ range, severity }) => [range.start.line, severity]),
     [[1, 2]],

@@ -31,10 +31,10 @@ for (const [title, ending, severity, form] of entryForms) {
   });
 }
 
-test("the files of raftos stay strict", () => {
-  assert.deepEqual(problemLabelsOfText(linesOf({ term: 1, command: "x" }), one.log), [
-    "1 malformed-line error",
-  ]);
+test("a log that is named after an address must have the form of raftos only if one of its lines has it", () => {
+  const foreign = linesOf({ term: 1, command: "x" });
+  assert.deepEqual(problemLabelsOfText(foreign, one.log), []);
+  assert.deepEqual(problemLabelsOfText(foreign + log("1:1"), one.log), ["1 malformed-line error"]);
 });
 
 test("a falling term in raftos's form is an error under any name", () => {

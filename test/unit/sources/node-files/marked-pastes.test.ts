@@ -20,6 +20,10 @@ for (const name of visibleNamesIn(folder)) {
     }
     const pasted = lab({ "terminal.txt": lines.join("\n") });
     assert.deepEqual(pasted.checked, ["terminal.txt"]);
-    assert.deepEqual(problemLabels(findRootCauses(pasted)).toSorted(), expected.toSorted());
+    const notes = pasted.problems("terminal.txt").filter(({ isUndecided }) => isUndecided);
+    assert.deepEqual(
+      problemLabels([...findRootCauses(pasted), ...notes]).toSorted(),
+      expected.toSorted(),
+    );
   });
 }

@@ -184,7 +184,10 @@ test("cd tells the node of a printed log, and keeps two runs apart", () => {
   for (const text of [
     `$ cd n1\n$ cat raft.log\n${kept}$ cd ../n2\n$ cat raft.log\n${changed}`,
     `$ cat n1/raft.log\n${kept}$ cd n2 && cat raft.log\n${changed}`,
-    `$ cd n1\n$ cat node1.log\n${kept}$ cd ../n2\n$ cat node2.log\n${changed}`,
+    `$ cat data/n1/raft.log\n${kept}$ cd data/n2\n$ cat raft.log\n${changed}`,
+    `me@vm:~/n1$ cat raft.log\n${kept}me@vm:~/n1$ cat ../n2/raft.log\n${changed}`,
+    `me@node1:~$ cat raft.log\n${kept}me@node2:~$ cat raft.log\n${changed}`,
+    `$ ssh node1 cat /var/raft.log\n${kept}$ ssh node2 cat /var/raft.log\n${changed}`,
     `me@vm:~/n1$ cat raft.log\n${kept}me@vm:~/n1$ cd ../n2\nme@vm:~/n2$ cat raft.log\n${changed}`,
   ])
     assert.deepEqual(conflictsIn(text), conflict, text);
@@ -193,11 +196,24 @@ test("cd tells the node of a printed log, and keeps two runs apart", () => {
   assert.deepEqual(after("$ cd ../tue\n"), []);
   assert.equal(after("$ cd ../tue\nbash: cd: ../tue: No such file or directory\n").length, 2);
   assert.equal(after("$ cd ../tue\n$ cd ../mon\n").length, 2);
-  // A node's file that is alone in its folder is compared with the others, as on disk.
-  assert.deepEqual(
-    conflictsIn(`$ cat ${one.log}\n${kept}$ cd ../tue\n$ cat ${two.log}\n${changed}`),
-    ["log-matching warning", "log-matching warning"],
-  );
+  // As on disk, these paths only suggest one cluster.
+  for (const text of [
+    `$ cat ${one.log}\n${kept}$ cd ../tue\n$ cat ${two.log}\n${changed}`,
+    `$ cd n1\n$ cat node1.log\n${kept}$ cd ../n2\n$ cat node2.log\n${changed}`,
+  ])
+    assert.ok(
+      lab({ [file]: text })
+        .problems(file)
+        .some(({ certainty }) => certainty === "likely"),
+      text,
+    );
+});
+
+test("a name that the terminal has wrapped keeps its port, and non-breaking spaces are spaces", () => {
+  const text = `$ cat 127.0.0.1_8000\n.log\n${kept}$ cat 127.0.0.1_8001\n.log\n${changed}`;
+  assert.match(lab({ [file]: text }).problems(file)[0]?.text ?? "", / on 127\.0\.0\.1_8001,/);
+  const spaced = `$ cat n1.log\n${kept}$ cat n2.log\n${changed}`.replaceAll(" ", "\u00a0");
+  assert.deepEqual(conflictsIn(spaced), ["log-matching error", "log-matching error"]);
 });
 
 test("a log that the terminal has wrapped is named, and a broken line is still an error", () => {

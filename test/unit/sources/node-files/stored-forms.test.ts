@@ -69,7 +69,8 @@ test("a field counts as replicated if it agrees in at least half of the entries"
   const causesWith = (values: string) =>
     causesIn("log", ...["1111", values, "1111"].map(withValues));
   assert.deepEqual(causesWith("1122"), Array(2).fill("n2 log-matching warning"));
-  assert.deepEqual(causesWith("1222"), []);
+  // Below that, a node that alone differs gets one warning.
+  assert.deepEqual(causesWith("1222"), ["n2 log-matching warning"]);
   const folder = lab(filesOf("log", ["1111", "1121", "1111"].map(withValues)));
   assert.equal(logFooterOf("n2.log", folder.analysis())?.status, "≠ differs at 3");
 });

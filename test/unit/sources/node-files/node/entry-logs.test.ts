@@ -55,12 +55,19 @@ test("renamed and rearranged logs have the same conflicts at the same lines", as
   assert.ok(conflicts > 0);
 });
 
-test("logs whose names tell no node are checked alone, with a note", async (t) => {
-  for (const name of ["run#.log", "202#.log", "node1-try#.log"]) {
+test("logs whose names tell two runs are checked alone, and any others get one note where they differ", async (t) => {
+  const alone = Array(2).fill("This log was checked alone");
+  for (const [name, expected] of [
+    ["run#.log", alone],
+    ["node1-try#.log", alone],
+    ["server-1-2027-01-0#.log", alone],
+    ["202#.log", ["Entry 2 differs from 2021.log"]],
+    ["node1-#.log", ["Entry 2 differs from node1-1.log"]],
+  ] as const) {
     const { findings } = await checkFolder(await folderOf(t, name, [right, forged]));
     assert.deepEqual(
-      findings.map(({ message }) => message.split(".")[0]),
-      Array(2).fill("This log was checked alone"),
+      findings.map(({ message }) => message.split(". ")[0]),
+      expected,
       name,
     );
   }
@@ -80,7 +87,7 @@ test("a recursive check joins the folders of nodes, but not those of runs or stu
   for (const [name, file, expected] of [
     ["node", "raft", 2],
     ["run", "raft", 0],
-    ["s", "node1", 0],
+    ["student", "node1", 0],
   ] as const) {
     const folder = await folderOf(t, `${name}#/${file}.log`, [right, forged]);
     let count = 0;

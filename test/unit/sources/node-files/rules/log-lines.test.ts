@@ -1,7 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { maxProblemsPerFile } from "../../../../../src/sources/file-text/index.ts";
-import { lab, log, members, one, onlyProblem, problemLabels, problemLabelsOfText } from "../lab.ts";
+import {
+  lab,
+  log,
+  members,
+  one,
+  two,
+  onlyProblem,
+  problemLabels,
+  problemLabelsOfText,
+} from "../lab.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}';
 
@@ -86,7 +95,7 @@ for (const [name, line] of [
   ["what comes after", `${entry} # comment`],
 ] as const) {
   test(`a line is malformed: ${name}`, () => {
-    assert.deepEqual(problemLabelsOfText(`${line}\n`), ["1 malformed-line error"]);
+    assert.deepEqual(problemLabelsOfText(`${entry}\n${line}\n`), ["2 malformed-line error"]);
     assert.deepEqual(problemLabelsOfText(`${line}\r\n${entry}\n`), ["1 malformed-line error"]);
   });
 }
@@ -158,7 +167,21 @@ test("problems come in order of position", () => {
 
 test("a file that is no log says so once, and not for each of its lines", () => {
   const text = "2025/03/02 10:15:04 [node1] listening on port 8000\n".repeat(77);
-  const folder = lab({ [one.log]: text });
-  const { text: message } = onlyProblem(folder, one.log, "malformed-line");
-  assert.match(message, /^None of the 77 lines of this file is a log entry, /);
+  for (const neighbour of [{ "cluster.json": members }, { [two.log]: `${entry}\n` }]) {
+    const folder = lab({ [one.log]: text, ...neighbour });
+    const { text: message } = onlyProblem(folder, one.log, "malformed-line");
+    assert.match(message, /None of the 77 lines of this file is a log entry, /);
+  }
+});
+
+test("a name alone creates no finding", () => {
+  for (const file of [one.log, "app.raft.log"]) {
+    for (const text of [
+      "listening on 8081",
+      'INFO {"command": "ping"}\nERROR unknown "command"\n',
+    ]) {
+      const folder = lab({ [file]: text, [two.log]: text });
+      assert.deepEqual([folder.problems(file), folder.checked], [[], []], text);
+    }
+  }
 });

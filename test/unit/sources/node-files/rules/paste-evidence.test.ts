@@ -19,7 +19,8 @@ const joined = (command: string, ...logs: readonly string[]) =>
 const cat = (...logs: readonly string[]) => each("cat nN.log", ...logs);
 
 const [right, forged, replaced, other] = ["1:a 1:b", "1:a 1:z", "1:a 2:c", "1:p 1:q"];
-const [conflict, lost] = ["log-matching warning", "committed-overwritten warning"];
+const [conflict, note] = ["log-matching warning", "log-matching information"];
+const lost = "committed-overwritten information";
 const all = cat(right, right, right);
 
 const cases: readonly (readonly [title: string, text: string, ...problems: string[]])[] = [
@@ -28,10 +29,15 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
     joined("cat *.log", right, forged, right),
     `5 ${conflict}`,
   ],
-  ["nameless logs that share only a no-op", joined("cat *.log", "1:no-op 1:a", "1:no-op 1:z")],
-  ["two pairs of nameless logs", joined("cat *.log", right, right, other, other)],
+  [
+    "nameless logs that share only a no-op",
+    joined("cat *.log", "1:no-op 1:a", "1:no-op 1:z"),
+    `5 ${note}`,
+  ],
+  ["two pairs of nameless logs", joined("cat *.log", right, right, other, other), `6 ${note}`],
   ["logs from three ports", each("curl localhost:800N/log", right, right, forged), `9 ${conflict}`],
   ["one port, asked twice", each("curl localhost:8001/log", right, replaced)],
+  ["two shards", each("curl localhost:8001/shard/N/log", right, forged)],
   ["a pattern for runs", joined("cat run*.log", right, forged)],
   [
     "a folder for each run",
@@ -40,10 +46,31 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
   [
     "nameless logs in two folders",
     `$ cd mon\n${joined("cat *", right, right)}$ cd ../tue\n${joined("cat *.log", forged, forged)}`,
+    `10 ${note}`,
   ],
   [
     "nameless logs around a deletion",
     `${joined("cat a*.log", right, right)}$ rm -r data\n${joined("cat b*.log", forged, forged)}`,
+    `9 ${note}`,
+  ],
+  [
+    "nameless logs around the deletion of their files",
+    `${joined("cat *.log", right, right)}$ rm *.log\n${joined("cat *.log", forged, forged)}`,
+  ],
+  [
+    "a deletion of one log, and then of the other",
+    `${cat(right, right)}$ rm n1.log\n$ rm n2.log\n${cat(forged, forged)}`,
+  ],
+  ["a deletion of only one log", `${cat(right, right)}$ rm n1.log\n${cat(forged)}`, `10 ${note}`],
+  [
+    "a deletion above the logs' folder",
+    `$ cat data/n1.log\n${log(right)}$ rm *.log\n$ cat data/n2.log\n${log(forged)}`,
+    `3 ${conflict}`,
+    `7 ${conflict}`,
+  ],
+  [
+    "prompts in the folders of two runs",
+    `me@vm:~/run1$ cat n1.log\n${log(right)}me@vm:~/run2$ cat n2.log\n${log(forged)}`,
   ],
   ["a range in braces", joined("cat n{1..3}.log", right, forged, right), `5 ${conflict}`],
   [
@@ -51,17 +78,14 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
     `$ cd n1/data && cat raft.log\n${log(forged)}${[2, 3].map((node) => `$ cd ../../n${node}/data && cat raft.log\n${log(right)}`).join("")}`,
     "3 log-matching error",
   ],
-  ["a file that begins anew", `${all}$ ./run.sh\n${cat(other)}`],
-  [
-    "a file whose first command was edited",
-    `${all}$ vi n1.log\n${cat("1:z 1:b")}`,
-    `12 ${conflict}`,
-  ],
+  ["a file that begins anew", `${all}$ ./run.sh\n${cat(other)}`, `12 ${note}`],
+  ["a file whose first command was edited", `${all}$ vi n1.log\n${cat("1:z 1:b")}`, `12 ${note}`],
   [
     "a conflict in the new run",
     `${all}$ ./run.sh\n$ cat n2.log\n${log(other)}${cat("1:p 1:z")}`,
     "13 log-matching error",
     "16 log-matching error",
+    `12 ${note}`,
   ],
   [
     "an entry that three nodes have replaced",
@@ -76,11 +100,12 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
   [
     "another command of the same term on all nodes",
     `${all}$ make clean\n${cat(forged, forged, forged)}`,
+    `13 ${note}`,
   ],
   [
     "another first command, but no command that could have run",
     cat("1:a", "1:a", "1:a") + cat("1:z"),
-    "8 log-matching error",
+    `8 ${note}`,
   ],
   [
     "a deletion in another folder",
@@ -91,10 +116,12 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
   [
     "nameless logs that share only a configuration",
     joined("cat *.log", "1:config 1:a", "1:config 1:z"),
+    `5 ${note}`,
   ],
   [
     "one port, asked with and without an option",
     each("curl localhost:8001/log", right) + each("curl -s localhost:8001/log | jq -c", forged),
+    `6 ${note}`,
   ],
   ["the same after a deletion", `${all}$ rm *.log\n${cat(replaced, replaced, replaced)}`],
   [
@@ -105,12 +132,14 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
     "a replaced entry that one node never had",
     cat(right, right, "1:a") + cat(replaced, replaced, replaced),
   ],
-  ["other first commands on all nodes", all + cat("1:p 2:c", "1:p 2:c", "1:p 2:c")],
+  ["other first commands on all nodes", all + cat("1:p 2:c", "1:p 2:c", "1:p 2:c"), `11 ${note}`],
 ];
 
 for (const [title, text, ...problems] of cases) {
   test(`a paste with ${title} has ${problems.join(", ") || "no problem"}`, () => {
-    assert.deepEqual(problemLabels(findRootCauses(lab({ "terminal.log": text }))), problems);
+    const folder = lab({ "terminal.log": text });
+    const notes = folder.problems("terminal.log").filter(({ isUndecided }) => isUndecided);
+    assert.deepEqual(problemLabels([...findRootCauses(folder), ...notes]), problems);
   });
 }
 

@@ -70,6 +70,8 @@ const flags = (yes: unknown, no: unknown, ...counts: readonly number[]) =>
 
 for (const [title, count, texts] of [
   ["one node always lacks", 1, withField("value", rising, rising, nothing)],
+  ["both followers lack", 1, withField("value", rising, nothing, nothing)],
+  ["is an argument with two values", 1, withField("args", ...flags("on", "off", 3, 3, 4))],
   ["one node mostly has wrong", 1, withField("value", rising, rising, [10, 0, 0, 0])],
   [
     "is the same in all entries",

@@ -308,14 +308,39 @@ function commitTexts(
   const contested = contestedUpTo(commit, moment);
   let plain = commit;
   while (contested?.indexes.includes(plain) === true) plain--;
-  const texts = plain === 0 ? [] : [t("Entries up to index {0} are committed.", plain)];
-  if (contested === undefined) return texts;
+  const upTo = t("Entries up to index {0} are committed.", plain);
+  if (contested === undefined) return [upTo];
   const [where, name] = [rangesText(contested.indexes, t), format.nameOf(contested.holder)];
+  const isOne = contested.indexes.length === 1;
+  if (plain === 0) {
+    return [
+      isOne
+        ? t(
+            "The entry of {0} at index {1} is committed, although the logs differ there.",
+            name,
+            where,
+          )
+        : t(
+            "The entries of {0} at indexes {1} are committed, although the logs differ there.",
+            name,
+            where,
+          ),
+    ];
+  }
+  // Without "also", the first sentence would seem to name the last committed entry.
   return [
-    ...texts,
-    contested.indexes.length === 1
-      ? t("The logs differ at index {0}, where the entry of {1} is committed.", where, name)
-      : t("The logs differ at indexes {0}, where the entries of {1} are committed.", where, name),
+    upTo,
+    isOne
+      ? t(
+          "The entry of {0} at index {1} is also committed, although the logs differ there.",
+          name,
+          where,
+        )
+      : t(
+          "The entries of {0} at indexes {1} are also committed, although the logs differ there.",
+          name,
+          where,
+        ),
   ];
 }
 

@@ -233,7 +233,7 @@ const logsCaptions: Oracles = {
   ),
   // The number is the one at which the figure's bracket ends.
   committedUpTo: reads("Entries up to index # are committed", (reading, index) => {
-    const [, ranges] = /differ at index(?:es)? (.*), where/.exec(reading.text) ?? [];
+    const [, ranges] = / at index(?:es)? (.*) (?:is|are) also committed/.exec(reading.text) ?? [];
     const last = Math.max(Number(index), ...(ranges === undefined ? [] : indexesIn(ranges)));
     return (
       (isForgotten(reading) || bracketed(reading, "committed").at(-1) === Number(index)) &&
@@ -241,8 +241,8 @@ const logsCaptions: Oracles = {
     );
   }),
   contested: reads(
-    "The logs differ at index(?:es)? (.*), where the entr\\w+ of N (?:is|are) committed",
-    (reading, ranges, node) => {
+    "The entr\\w+ of N at index(?:es)? (.*) (?:is|are) (?:also )?committed, although the logs differ there",
+    (reading, node, ranges) => {
       const indexes = indexesIn(ranges);
       const isHeld = (then: LabMoment) =>
         indexes.every(

@@ -107,13 +107,13 @@ function checkEnd(text: string, end: TrueMoment, truth: SimulatedTruth, check: C
   check(text, /(\d+) submitted entries are committed/, (count) => commands.length === count);
   check(
     text,
-    /^The longest log ends with entry (\d+).*up to index (\d+) are committed\.(?! The logs differ)/,
+    /^The longest log ends with entry (\d+).*up to index (\d+) are committed\.(?! The entr)/,
     (last, index) => last === longestKnownLog(end, truth) && index === end.commitIndex,
   );
   check(
     text,
-    /^The longest log .* (\d+), where the entr\w+ of node(\d) (?:is|are) committed/,
-    (index, node) => index <= end.commitIndex && truth.holders(end, index).includes(`n${node}`),
+    /^The longest log .* The entr\w+ of node(\d) at .*\b(\d+) (?:is|are) (?:also )?committed, although/,
+    (node, index) => index <= end.commitIndex && truth.holders(end, index).includes(`n${node}`),
   );
   check(text, /^The nodes; node(\d);.* leader; (\d+)/, (node, term) => leadsTerm(end, node, term));
   check(text, /^Entries; (\d+);.*; no;/, (index) => index > end.commitIndex);

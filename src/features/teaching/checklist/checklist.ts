@@ -106,7 +106,7 @@ export function createChecklist(
     const question = questionOf(id, progress, t);
     const isAsked = question !== null && (state === "done" || question.answer !== "");
     const remarks = [
-      id === "majority" && isAsked ? sizeRemark(progress, now, t) : "",
+      isAsked ? questionRemark(id, progress, now, t) : "",
       id === "report" && isComplete && !now.isTourTaken ? statusTexts(t).tourOptional() : "",
     ];
     const text = [...remarks, step.text].filter((each) => each !== "").join(" ");
@@ -169,6 +169,24 @@ function countText(steps: readonly LabStep[], t: Translate): string {
   const counted = steps.filter(({ id, state }) => id !== "tour" || state === "done");
   const count = counted.filter(({ state }) => state === "done").length;
   return count === 0 ? "" : t("{0} of {1} done", count, counted.length);
+}
+
+/** What the student needs to know about their own cluster to answer a step's question. */
+function questionRemark(
+  id: LabStepId,
+  progress: LabProgress,
+  now: LabWindowState,
+  t: Translate,
+): string {
+  const { firstLeader, failover } = progress.facts ?? {};
+  const texts = statusTexts(t);
+  if (id === "leader" && firstLeader !== undefined)
+    return texts.firstLeader(firstLeader.name, firstLeader.term);
+  if (id === "crash" && failover !== undefined) {
+    const { crashed, next, millis } = failover;
+    return `${texts.leaderCrashed(crashed.name, crashed.term)} ${texts.successor(next.name, next.term, millis)}`;
+  }
+  return id === "majority" ? sizeRemark(progress, now, t) : "";
 }
 
 /** The question about the majority speaks of three nodes. Its words are fixed, because answers are stored by them. */

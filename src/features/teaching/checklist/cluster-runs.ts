@@ -1,7 +1,8 @@
 import { resultOf } from "../../../cluster/index.ts";
-import type { History } from "../../../run/history/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
 import { RunEvidence, type RunInFile } from "../marking/index.ts";
 import { CatchUpFinder, type CatchUp } from "./catch-up.ts";
+import { QuestionFactsFinder, type QuestionFacts } from "./question-facts.ts";
 
 const eventsPerStep = 256;
 
@@ -9,7 +10,8 @@ const eventsPerStep = 256;
 export class ClusterRuns {
   readonly evidence = new RunEvidence();
   readonly #catchUp = new CatchUpFinder();
-  #history: History | undefined;
+  readonly #facts = new QuestionFactsFinder();
+  #newest: RunInFile["opened"] | undefined;
   #next = 0;
   #hasGap = false;
 
@@ -25,7 +27,7 @@ export class ClusterRuns {
   }
 
   get isEmpty(): boolean {
-    return this.#history === undefined;
+    return this.#newest === undefined;
   }
 
   /** The moment of the newest run up to which its events are taken. */
@@ -38,6 +40,11 @@ export class ClusterRuns {
     return this.isEmpty || this.#hasGap ? undefined : this.#catchUp.found;
   }
 
+  /** After a gap, a leader or a crash may not be the first one. */
+  get facts(): QuestionFacts {
+    return this.#hasGap ? {} : this.#facts.found;
+  }
+
   noteGap(): void {
     this.#hasGap = true;
   }
@@ -47,20 +54,24 @@ export class ClusterRuns {
     const { history } = run.opened;
     this.#next = Math.max(seq, history.start.seq);
     if (this.isEmpty && this.#next > 0) this.noteGap();
-    this.#history = history;
+    this.#newest = run.opened;
+    if (this.#next === 0) this.#facts.beginRun();
     this.evidence.begin(run, this.#next);
   }
 
   /** Takes the events that the newest run has gained since the last call, in short steps. */
   *takeNewEvents(): Generator<void, void> {
-    const history = this.#history;
-    if (history === undefined) return;
+    if (this.#newest === undefined) return;
+    const { history, members } = this.#newest;
+    const nameOf = (node: NodeId) =>
+      members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
     while (this.#next < history.count) {
       const from = Math.max(this.#next, history.start.seq);
       this.#next = Math.min(from + eventsPerStep, history.count);
       for (const event of history.events(from, this.#next)) {
         this.evidence.take(event);
         this.#catchUp.take(history, event);
+        this.#facts.take(event, nameOf);
       }
       yield;
     }

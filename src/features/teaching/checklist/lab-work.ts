@@ -75,6 +75,7 @@ export function labProgressOf(work: LabWork, runs: ClusterRuns | undefined): Lab
     ...shown,
     requirements: names ? requirements.map((each) => withNames(each, names)) : requirements,
     catchUp: asksAboutCatchUp(task) ? (kept ?? work).catchUp : undefined,
+    facts: kept?.facts,
     fileError: doErrorsCount ? work.fileError : undefined,
   };
 }

@@ -6,6 +6,7 @@ import {
   type Task,
 } from "../marking/index.ts";
 import type { CatchUp } from "./catch-up.ts";
+import type { QuestionFacts } from "./question-facts.ts";
 
 /** How far a student has come, according to the checker of `raft-lab mark`. */
 export interface LabProgress {
@@ -27,6 +28,8 @@ export interface LabProgress {
   readonly lags: readonly LogLag[] | undefined;
   /** Undefined if no question asks about it, or if the runs cannot show it. */
   readonly catchUp: CatchUp | undefined;
+  /** Only the history of a cluster of our own nodes has them. */
+  readonly facts?: QuestionFacts | undefined;
   /** The first error in the nodes' files, as they are saved. */
   readonly fileError: FileError | undefined;
   /** True if the library has broken a rule in a run of the student's scripts. */

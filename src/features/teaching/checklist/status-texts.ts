@@ -1,5 +1,5 @@
 import type { Translate } from "../../../views/wording/index.ts";
-import { formatLogLags, type LogLag } from "../report/index.ts";
+import { formatLogLags, secondsTakenText, type LogLag } from "../report/index.ts";
 
 /** The tests have an oracle for each kind, which compares it with the true run. */
 export type StatusKind = keyof ReturnType<typeof statusTexts>;
@@ -40,8 +40,18 @@ export function statusTexts(t: Translate) {
     filesAgree: () => t("The files agree."),
     logsDiffer: () => t("The logs differ, but in no way that Raft forbids."),
     checking: () => t("Checking…"),
+    firstLeader: (node: string, term: number) =>
+      t("{0} became the first leader, in term {1}.", node, term),
+    leaderCrashed: (node: string, term: number) =>
+      t("{0} crashed as leader of term {1}.", node, term),
+    successor: (node: string, term: number, millis: number) =>
+      t("{0} was elected in term {1}, {2} later.", node, term, secondsTakenText(millis)),
     otherSize: (size: number) =>
-      t("The size of your cluster is {0}, but the question is about three nodes.", size),
+      t(
+        "The question is about three nodes. In your cluster of {0}, the majority is {1}.",
+        size,
+        Math.floor(size / 2) + 1,
+      ),
     tourChapters: (count: number, all: number) =>
       t("You have finished {0} of {1} chapters.", count, all),
     tourOptional: () => t("Your lab is complete: the tour is optional."),

@@ -4,3 +4,4 @@ export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
 export { labQuestions, normalizeQuestion } from "./questions.ts";
 export type { ReportScorer, ScoreRegression } from "./score-regression.ts";
 export { formatLogLags, logLagsIn, nameOfNode, withNamesOfRun, type LogLag } from "./log-lags.ts";
+export { secondsTakenText } from "./time-texts.ts";

@@ -133,9 +133,29 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
   behind: lagOracle,
   // Here the files are never newer than their check.
   checking: [/^Checking…/, () => false],
+  firstLeader: [
+    /^(\S+) became the first leader, in term (\d+)/,
+    ({ truth: { wins } }, node, term) => wins[0]?.node === node && wins[0].term === Number(term),
+  ],
+  leaderCrashed: [
+    /^(\S+) crashed as leader of term (\d+)/,
+    ({ truth }, node, term) =>
+      truth.leaderCrashes.some((crash) => crash.node === node && crash.led === Number(term)),
+  ],
+  successor: [
+    /^(\S+) was elected in term (\d+), ([\d.]+)\ss later/,
+    ({ truth }, node, term, seconds) =>
+      truth.leaderCrashes.some((crash) => {
+        const next = truth.wins.find((win) => isBefore(crash, win));
+        if (next?.node !== node || next.term !== Number(term) || next.run !== crash.run)
+          return false;
+        return Math.abs(next.time - crash.time - Number(seconds) * 1000) <= 10;
+      }),
+  ],
   otherSize: [
-    /^The size of your cluster is (\d+)/,
-    ({ truth }, size) => truth.names.length === Number(size),
+    /^The question is about three nodes|^In your cluster of (\d+), the majority is (\d+)/,
+    ({ truth: { names, majority } }, size = `${names.length}`, needed = `${majority}`) =>
+      names.length !== 3 && names.length === Number(size) && majority === Number(needed),
   ],
   tourChapters: [
     /^You have finished (\d) of (\d) chapters/,

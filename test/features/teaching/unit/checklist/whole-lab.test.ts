@@ -224,7 +224,7 @@ test("with five nodes, the step says that its question is about three", async ()
   await one.does(...wholeLab);
   assert.equal(
     (await one.sees({ cluster: clusterOf(5, 0) })).lines[0],
-    "majority: The size of your cluster is 5, but the question is about three nodes.",
+    "majority: The question is about three nodes. In your cluster of 5, the majority is 3.",
   );
 });
 

@@ -73,12 +73,8 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       const { page } = workbench;
       const reader = new Reader(workbench, pace, sectionOf(readme, "Run a cluster"));
       await reader.run("Start Raft Cluster");
-      const manage = toast("trust").getByRole("button", {
-        name: reader.named("Manage Workspace Trust"),
-      });
-      await manage.waitFor({ timeout });
+      await toast("It starts when you trust").waitFor({ timeout });
       await picture("1-restricted");
-      await reader.click(manage);
       const trust = page.locator(".workspace-trust-editor .monaco-button", {
         hasText: new RegExp(`^${reader.named("Trust")}$`),
       });

@@ -29,7 +29,7 @@ import {
 } from "../../../hosts/vscode/ui/notifications.ts";
 import { withProgressIfLong } from "../../../hosts/vscode/ui/progress.ts";
 import { threadFor } from "../../../hosts/vscode/ui/thread.ts";
-import { refuseUntrusted } from "../../../hosts/vscode/ui/trust.ts";
+import { startAfterTrust } from "../../../hosts/vscode/ui/trust.ts";
 import { parseUriOrPath } from "../../../hosts/vscode/ui/parse-uri-or-path.ts";
 import { t } from "../../../hosts/vscode/ui/translate.ts";
 import { copyLastRunTo } from "../../../hosts/vscode/window/autosave-run.ts";
@@ -50,7 +50,7 @@ type StartResult = Promise<OwnNodesStarted | Refused | undefined>;
 /** Starts the nodes that a `raft-nodes.jsonc` describes. If there is no such file, it helps to write one. */
 export async function startOwnNodes(raw: unknown, context: WindowContext): StartResult {
   if (!workspace.isTrusted) {
-    return refuseUntrusted(
+    return startAfterTrust(
       l10n.t("Your nodes run code from this workspace. Trust the workspace to start them."),
       () => commands.executeCommand("raftLab.startOwnNodes", raw),
     );

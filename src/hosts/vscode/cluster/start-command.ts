@@ -51,7 +51,7 @@ import type { WindowContext } from "../window/window-context.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
-import { refuseUntrusted } from "../ui/trust.ts";
+import { refuseUntrusted, startAfterTrust } from "../ui/trust.ts";
 import { joinWithAnd } from "../../../views/wording/index.ts";
 
 /** Starts a cluster in the lab's folder. Asks for its size and for nothing else. */
@@ -272,7 +272,7 @@ function refuseInRestrictedMode(argument: StartArgument): Refused {
       ),
     );
   }
-  return refuseUntrusted(
+  return startAfterTrust(
     l10n.t(
       "A cluster writes files and opens sockets. It starts when you trust this workspace. A simulation needs no trust.",
     ),

@@ -23,25 +23,37 @@ export function deferToTrustRequest(isInSight: () => boolean): void {
   isRequestInSight = isInSight;
 }
 
-/** Tells the user why a command needs trust. If `start` is given, it runs once trust is granted. */
-export function refuseUntrusted(
-  text: string,
-  start?: Start,
-  ...offers: readonly NotificationButton[]
-): Refused {
-  if (start !== undefined) startWhenTrusted(start);
-  void (start !== undefined && isRequestInSight() ? openTrustPage() : askForTrust(text, offers));
+/** Tells the user why a command needs trust. */
+export function refuseUntrusted(text: string): Refused {
+  void askForTrust(text);
   return { refused: text };
 }
 
-async function askForTrust(text: string, offers: readonly NotificationButton[]): Promise<void> {
+async function askForTrust(text: string): Promise<void> {
   const manage: NotificationButton = {
     label: l10n.t("Manage Workspace Trust"),
     command: manageCommand,
   };
-  const pressed = await notifyWithButtons("warning", text, [manage, ...offers]);
-  if (pressed === manage) await openTrustPage();
-  else if (pressed !== undefined) await commands.executeCommand(pressed.command, pressed.argument);
+  if ((await notifyWithButtons("warning", text, [manage])) === manage) await openTrustPage();
+}
+
+/** Opens the page for trust, wherever the user has begun, and runs `start` once trust is granted. `text` says why. */
+export function startAfterTrust(
+  text: string,
+  start: Start,
+  ...offers: readonly NotificationButton[]
+): Refused {
+  if (!isRequestInSight()) void explainRequest(text, offers);
+  void manageTrust(start);
+  return { refused: text };
+}
+
+/** The page for trust would cover what an offer opens. */
+async function explainRequest(text: string, offers: readonly NotificationButton[]): Promise<void> {
+  const pressed = await notifyWithButtons("information", text, offers);
+  if (pressed === undefined) return;
+  await closeTrustPage();
+  await commands.executeCommand(pressed.command, pressed.argument);
 }
 
 /** For the button Manage Workspace Trust. If it stands in the place of `start`, that runs once trust is granted. */

@@ -120,15 +120,14 @@ test("in Restricted Mode, a user's start goes on once trust is granted, and a pr
   const { root, calls, lab, start } = await emptyWindow(context);
   const starts: Promise<unknown>[] = [];
   const executeCommand = (id: string, argument: unknown) => {
-    assert.equal(id, "raftLab.startCluster");
-    starts.push(start(argument));
+    if (id === "raftLab.startCluster") starts.push(start(argument));
   };
   Object.assign(vscode.commands, { executeCommand });
   Object.assign(vscode.workspace, { isTrusted: false });
   await start({ sizeIfNew: 3 });
   await start({ sizeIfNew: 2 });
   await start({ size: 1 });
-  const offers = ["Manage Workspace Trust", "Start Simulation"];
+  const offers = ["Start Simulation"];
   assert.deepEqual(
     calls.shown.map(({ choices }) => choices),
     [offers, offers, ["Manage Workspace Trust"]],

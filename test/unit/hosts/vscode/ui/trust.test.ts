@@ -6,7 +6,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { deferToTrustRequest, manageTrust, refuseUntrusted } =
+const { deferToTrustRequest, manageTrust, startAfterTrust } =
   await import("../../../../../src/hosts/vscode/ui/trust.ts");
 
 const trustPage = { label: "Workspace Trust", isPinned: false, isActive: true };
@@ -39,20 +39,32 @@ function restrictedWindow(context: TestContext, tabs: readonly object[] = []) {
   return { calls, done, start, grantOn };
 }
 
-test("a start asks for trust in a notification, and goes on after the page for trust has closed", async (context) => {
+test("a start opens the page for trust, says why, and goes on after that page has closed", async (context) => {
   const { calls, done, start, grantOn } = restrictedWindow(context);
-  calls.press(0);
-  refuseUntrusted("It needs trust.", start);
+  startAfterTrust("It needs trust.", start);
   await setImmediate();
   await grantOn(trustPage);
   assert.equal(calls.shown.length, 1);
   assert.deepEqual(done, ["workbench.trust.manage", "close Workspace Trust", "start"]);
 });
 
+test("an offer beside the page for trust closes that page", async (context) => {
+  const { done, start } = restrictedWindow(context);
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const showInformationMessage = (_text: string, ...items: readonly unknown[]) =>
+    promise.then(() => items.at(-1));
+  Object.assign(vscode.window, { showInformationMessage });
+  startAfterTrust("It needs trust.", start, { label: "Play", command: "raftLab.startSimulation" });
+  await setImmediate();
+  resolve();
+  await setImmediate();
+  assert.deepEqual(done.slice(1), ["close Workspace Trust", "raftLab.startSimulation"]);
+});
+
 test("while the list asks for trust, a start opens the page for trust without asking again", async (context) => {
   const { calls, done, start, grantOn } = restrictedWindow(context);
   deferToTrustRequest(() => true);
-  refuseUntrusted("It needs trust.", start);
+  startAfterTrust("It needs trust.", start);
   await setImmediate();
   await grantOn(trustPage);
   assert.deepEqual(calls.shown, []);

@@ -32,7 +32,7 @@ export interface SubmitRequest {
   readonly command: string;
   /** The client sends the command to `node`, and never again, whatever becomes of it. */
   readonly isOnce?: boolean;
-  /** The client waits for a leader as long as it takes. Only a leader that refuses the command uses up the timeout. */
+  /** The client waits as long as it takes for a leader that accepts the command. */
   readonly waitsUntilCancelled?: boolean;
   /** Cancels the submission. */
   readonly signal: AbortSignal;
@@ -81,6 +81,9 @@ export type SubmitResult =
 
 /** The pause before the next try, if the node that was asked no longer leads. */
 export const retryDelayMillis = 100;
+
+/** The pause after the timeout, for a client that still waits. Each refusal is an event of the run. */
+const slowRetryDelayMillis = 1000;
 
 /**
  * Submits a command until it is committed. If its leader stops, steps down or is cut off from the others,
@@ -228,7 +231,8 @@ class Client {
   }
 
   get #hasGivenUp(): boolean {
-    return this.#submission.signal.aborted || this.#remainingMillis <= 0;
+    const { signal, waitsUntilCancelled = false } = this.#submission;
+    return signal.aborted || (this.#remainingMillis <= 0 && !waitsUntilCancelled);
   }
 
   /** Waits until a node leads, the timeout is used up, or the user pauses, resumes or changes the speed. */
@@ -248,7 +252,7 @@ class Client {
   async #waitBeforeRetry(): Promise<void> {
     const { watch } = this.#target;
     const { signal } = this.#submission;
-    await sleep(retryDelayMillis, signal);
+    await sleep(this.#remainingMillis > 0 ? retryDelayMillis : slowRetryDelayMillis, signal);
     await watch.until(({ paused }) => !paused, signal);
     this.#remainingMillis -= retryDelayMillis * timeoutPace(watch.view);
   }

@@ -266,7 +266,8 @@ suite(`the next day in VS Code ${version}`, () => {
   test("a notification names the entry whose wait the reload has ended", async () => {
     await workbench.palette("Notifications: Show Notifications");
     const list = workbench.page.locator(".notifications-center");
-    await list.getByText("late=1 is not sent again").waitFor();
+    const message = list.getByText("late=1 is not sent again");
+    assert(await message.evaluate((text) => text.closest(".expanded") !== null), "it is not cut");
     await workbench.palette("Notifications: Clear All Notifications");
     await list.waitFor({ state: "hidden" });
   });

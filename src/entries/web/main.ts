@@ -20,7 +20,11 @@ import { addLicencesMenuItem } from "../../hosts/web/window/licences.ts";
 import { PanelInFrame } from "../../hosts/web/window/panel.ts";
 import type { WebContext } from "../../hosts/web/window/web-context.ts";
 import { Shell } from "../../hosts/web/window/shell.ts";
-import { addSimulationButtons, withFallbackSimulation } from "../../hosts/web/window/simulation.ts";
+import {
+  addSimulationButtons,
+  guardWaitingEntries,
+  withFallbackSimulation,
+} from "../../hosts/web/window/simulation.ts";
 
 addStyles(document, embeddedAssetText("shell.css"));
 acceptDroppedFiles(document);
@@ -31,6 +35,7 @@ const panel = new PanelInFrame(shell, lab, host);
 const context: WebContext = { host, lab, panel, shell };
 notifyOfProblems(context);
 addSimulationButtons(context);
+guardWaitingEntries(context);
 host.offer(withFallbackSimulation(sharedCommands), context);
 const features: { readonly course?: PageCourse } = {
   course: teachingInPage(context),

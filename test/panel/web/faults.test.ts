@@ -45,6 +45,25 @@ test("two nodes are cut off from three: the old leader commits nothing, a new on
   assert.notEqual(healed, old);
 });
 
+test("the browser asks before a reload only while an entry waits for a leader", async (context) => {
+  const open = await visitor(context, { reducedMotion: "reduce" });
+  const { page, panel } = await open(`${addressOf("disk")}#v=1&seed=7&timing=raftos`);
+  const leader = await shownLeader(panel);
+  const asks = () =>
+    page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  await pressTool(panel, "playOrPause");
+  await panel.locator(ring(leader)).click();
+  await panel.locator('.actions [data-command="crashNode"]').click();
+  assert(!(await asks()));
+  await submitInBox(panel, "x=1");
+  const cancel = panel.getByRole("button", { name: "Cancel" });
+  await cancel.waitFor();
+  assert(await asks());
+  await cancel.click();
+  await cancel.waitFor({ state: "hidden" });
+  assert(!(await asks()));
+});
+
 // test/panel/faults.test.ts presses the buttons of a message, too.
 test("one vote request is dropped on its way", repeatedTestOptions(), async (context) => {
   const { page, panel } = await (await visitor(context))(addressOf("disk"));

@@ -170,6 +170,16 @@ test("what a node may have taken is asked for once more, with the same session",
   }
 });
 
+test("a leader that refuses an entry for longer than the timeout ends a program's wait, but not a user's", async () => {
+  const busy: ActionOutcome = { kind: "answered", node: "n2", answer: { kind: "busy" } };
+  for (const waitsUntilCancelled of [false, true]) {
+    const { lead, give } = cluster(busy, busy, committed);
+    lead("n2");
+    const { kind } = await give({ timeoutMillis: 50, waitsUntilCancelled });
+    assert.equal(kind, waitsUntilCancelled ? "committed" : "busy");
+  }
+});
+
 test("when a chosen node stops with the entry in its hands, whoever leads is asked", async () => {
   const { lead, give, asked } = cluster({ kind: "unanswered", node: "n2" }, committed);
   lead("n1");

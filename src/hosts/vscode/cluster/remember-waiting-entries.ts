@@ -56,5 +56,6 @@ function notifyEnded([first, ...others]: readonly string[]): void {
           first,
           others.length,
         );
-  notify("warning", text, []);
+  // VS Code cuts a notification after one line, unless it has a button.
+  notify("warning", text, [{ label: l10n.t("Submit Entry"), command: "raftLab.submitEntry" }]);
 }

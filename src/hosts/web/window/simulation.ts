@@ -54,6 +54,14 @@ export function addSimulationButtons(context: WebContext): void {
   });
 }
 
+/** The address has an entry only once a node has got it. So the browser asks before a reload drops a waiting one. */
+export function guardWaitingEntries({ lab }: WebContext): void {
+  addEventListener("beforeunload", (event) => {
+    if (lab.runs.all.some(({ running }) => (running?.waitingEntries.commands.length ?? 0) > 0))
+      event.preventDefault();
+  });
+}
+
 const closing = [
   "raftLab.closeSimulation",
   "raftLab.closeScenario",

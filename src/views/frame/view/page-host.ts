@@ -31,6 +31,7 @@ function isPing(message: unknown): message is Ping {
 /** Connects a page to VS Code, which allows this once for each page. The host also learns if the page has the focus. */
 export function connectToHost<Request, Update>(): PageHost<Request, Update> {
   const vscode = acquireVsCodeApi();
+  preventSelectionByButtons();
   return {
     send: (request) => vscode.postMessage(request),
     listen(take) {
@@ -49,6 +50,17 @@ export function connectToHost<Request, Update>(): PageHost<Request, Update> {
     savedState: vscode.getState(),
     saveState: (state) => vscode.setState(state),
   };
+}
+
+/** A button such as Next moves when it is pressed. The second click of a double click would select the text below it. */
+function preventSelectionByButtons(): void {
+  let beganOnButton = false;
+  const onMouseDown = (event: MouseEvent) => {
+    const { detail, target } = event;
+    if (detail <= 1) beganOnButton = target instanceof Element && target.closest("button") !== null;
+    else if (beganOnButton) event.preventDefault();
+  };
+  window.addEventListener("mousedown", onMouseDown, { capture: true });
 }
 
 /**

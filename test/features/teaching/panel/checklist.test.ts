@@ -163,6 +163,29 @@ test("in a low side bar, Next comes into sight with its question, and the studen
   await server.release(page);
 });
 
+test("Next stays in sight when the side bar gets lower", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await post({ ...sample, items: sample.items.with(1, item("crash", "done")), current: "entries" });
+  await waitUntilDrawn(page);
+  await page.setViewportSize({ width: 300, height: 170 });
+  await waitUntilDrawn(page);
+  const next = (await page.getByText("Next").boundingBox()) ?? assert.fail();
+  assert(next.y + next.height <= 171);
+  await server.release(page);
+});
+
+test("a double click on Next selects no text, but one on a text does", async () => {
+  const { page, post } = await server.open({ theme: "dark", width: 300, height: 500 });
+  const items = [item("crash", "done"), item("entries", "open", "Unsubmitted ".repeat(40), true)];
+  await post({ ...sample, items, current: "entries" });
+  const selected = () => page.evaluate(() => getSelection()?.toString().trim());
+  await page.getByText("Next").dblclick();
+  assert.equal(await selected(), "");
+  await page.getByText("Unsubmitted").dblclick({ position: { x: 9, y: 9 } });
+  assert.equal(await selected(), "Unsubmitted");
+  await server.release(page);
+});
+
 test("Next stays in sight while an answer grows, and leads to the title of an earlier step", async () => {
   const { page, post } = await server.open({ theme: "dark", width: 300, height: 220 });
   const later = ["a", "b", "c", "d", "e", "f", "g", "h"].map((id) => item(id, "open"));

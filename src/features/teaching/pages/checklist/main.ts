@@ -50,6 +50,11 @@ host.listen((checklist) => {
   draw();
 });
 
+// A zoom makes the open step higher and the list lower.
+window.addEventListener("resize", () =>
+  revealEnd(main.querySelector(".is-opened:has(.primary)"), main.querySelector("label")),
+);
+
 function draw(): void {
   if (shown === undefined) return;
   host.saveState(state.saved);

@@ -270,7 +270,7 @@ test("what is selected is still selected after the page was loaded anew, but not
   const sample = openSample("normal", null);
   assert(sample.opened.kind === "opened");
   for (const run of [sample.opened.run, "another"]) {
-    const state = { run, selection, hadCluster: true };
+    const state = { run, selection };
     const preview = await server.open({ ...size, state });
     try {
       await showSample(preview, sample);
@@ -465,21 +465,15 @@ async function shownSeconds({ page }: Preview): Promise<number> {
 }
 
 test("without a cluster it says whether there was one, and offers to start it", async () => {
-  for (const hadCluster of [false, true]) {
-    await withPage(
-      "empty",
-      async (preview) => {
-        const title = await preview.page.locator("h1:visible").innerText();
-        assert.match(
-          title,
-          hadCluster ? /not running in this window/ : /No cluster in this window yet/,
-        );
-        await preview.page.getByRole("button", { name: "Start Raft Cluster" }).click();
-        assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startCluster" });
-      },
-      { state: { selection: null, hadCluster } },
-    );
-  }
+  await withPage("empty", async (preview) => {
+    const { page } = preview;
+    await page.getByRole("heading", { name: "No cluster in this window yet" }).waitFor();
+    const closed = { kind: "closed", why: "noCluster", hasStoredCluster: true, strings: {} };
+    await page.evaluate((update) => Reflect.get(globalThis, "raftLabPost")(update), closed);
+    await page.getByRole("heading", { name: "Your cluster is not running" }).waitFor();
+    await page.getByRole("button", { name: "Start Raft Cluster" }).click();
+    assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startCluster" });
+  });
 });
 
 test("after a run of own nodes, the empty panel offers these nodes", async () => {

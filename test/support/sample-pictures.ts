@@ -449,7 +449,7 @@ export interface Sample {
 
 /** The state that the page saved when it last showed this sample with this selection. */
 export function savedPageState({ opened }: Sample, selection: Selection | null): unknown {
-  return { run: opened.kind === "opened" ? opened.run : null, selection, hadCluster: true };
+  return { run: opened.kind === "opened" ? opened.run : null, selection };
 }
 
 /**

@@ -131,6 +131,7 @@ export abstract class Panel {
     readonly why: PanelClosedReason;
     readonly hasLastRun: boolean;
     readonly hadOwnNodes?: boolean;
+    readonly hasStoredCluster?: boolean;
   };
   /** The translations of all texts. The page looks up those that it needs. */
   protected abstract strings(): Readonly<Record<string, string>>;

@@ -57,7 +57,7 @@ export class Features {
     const { extension, lab, channel, nodes, contexts, inWorkspace, language, detection } =
       activated;
     const host = vscodeHost(extension, channel);
-    const panel = new ClusterPanel(extension, lab, host);
+    const panel = new ClusterPanel(extension, lab, host, inWorkspace);
     const failedLines = new FailedLineDiagnostics();
     this.panel = panel;
     this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);

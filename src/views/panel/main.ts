@@ -209,8 +209,8 @@ class Page {
 
   /** Saves what the page needs after a reload of the window. */
   #keep(): void {
-    const { run, selection, phase, hadCluster } = this.#model;
-    this.#host.saveState({ run, selection, hadCluster: hadCluster || phase === "open" });
+    const { run, selection } = this.#model;
+    this.#host.saveState({ run, selection });
   }
 
   /** Draws the whole page in the next frame. */

@@ -27,6 +27,8 @@ export interface PanelModel extends HostLimits {
   readonly hasLastRun: boolean;
   /** In phase `closed`: true if the last run was one of the student's own nodes. */
   readonly hadOwnNodes: boolean;
+  /** True if the folder has the files of a cluster that can be continued. */
+  readonly hasStoredCluster: boolean;
   /** The run that all of this belongs to; null if there was none yet. */
   readonly run: string | null;
   readonly strings: Translations;
@@ -49,8 +51,6 @@ export interface PanelModel extends HostLimits {
   readonly showsDetails: boolean;
   /** What could not be done last, and why; null after a success. */
   readonly refusal: string | null;
-  /** True if there was a cluster before the window was reloaded. */
-  readonly hadCluster: boolean;
 }
 
 export const loadingPanelModel: PanelModel = {
@@ -58,6 +58,7 @@ export const loadingPanelModel: PanelModel = {
   closedBecause: null,
   hasLastRun: false,
   hadOwnNodes: false,
+  hasStoredCluster: false,
   run: null,
   strings: {},
   picture: null,
@@ -70,7 +71,6 @@ export const loadingPanelModel: PanelModel = {
   group: [],
   showsDetails: false,
   refusal: null,
-  hadCluster: false,
 };
 
 /** The page keeps only this many messages and marks of the timeline. Older ones are not shown. */
@@ -127,7 +127,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
   switch (update.kind) {
     case "closed": {
       const { why, hasLastRun = false, hadOwnNodes = false, lacking, strings } = update;
-      const { hadCluster } = model;
+      const { hasStoredCluster = false } = update;
       const closed = { phase: "closed", closedBecause: why, hasLastRun, hadOwnNodes } as const;
       return {
         ...loadingPanelModel,
@@ -135,7 +135,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
         ...closed,
         ...(lacking && { lacking }),
         strings,
-        hadCluster,
+        hasStoredCluster,
       };
     }
     case "opened": {
@@ -158,7 +158,6 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
         phase: "open",
         closedBecause: null,
         refusal: null,
-        hadCluster: false,
       } as const;
       return { ...model, ...open, run, selection, cursor, group, showsDetails, strings, picture };
     }

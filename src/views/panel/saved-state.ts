@@ -11,7 +11,6 @@ const state = v.object({
     ]),
   ),
   run: v.optional(v.nullable(v.string()), null),
-  hadCluster: v.optional(v.boolean(), false),
 });
 
 /** What the page keeps when the window is reloaded. */
@@ -19,12 +18,10 @@ export interface SavedState {
   /** The run to which the selection belongs. */
   readonly run: string | null;
   readonly selection: Selection | null;
-  /** True if there was a cluster to show. */
-  readonly hadCluster: boolean;
 }
 
 /** Reads what an earlier page has saved. Returns an empty state if it cannot read that. */
 export function readSavedState(raw: unknown): SavedState {
   const { success, output } = v.safeParse(state, raw);
-  return success ? output : { run: null, selection: null, hadCluster: false };
+  return success ? output : { run: null, selection: null };
 }

@@ -22,6 +22,7 @@ import { PageLoad } from "./page-load.ts";
 import { focusIn } from "../ui/page-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { noRunReason } from "./no-run-reason.ts";
+import type { WorkspaceContexts } from "./workspace-contexts.ts";
 
 const detailsKey = "panel.prefersDetails";
 
@@ -29,6 +30,7 @@ const detailsKey = "panel.prefersDetails";
 export class ClusterPanel extends Panel implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
+  readonly #inWorkspace: WorkspaceContexts;
   readonly #playedScenario = new EventEmitter<Uri>();
   readonly #pointed = new EventEmitter<LogIndex | null>();
   #hasFocus = false;
@@ -40,8 +42,10 @@ export class ClusterPanel extends Panel implements Disposable {
   /** Fires with the index at which the user points in the grid, and with null when they leave it. */
   readonly onDidPoint = this.#pointed.event;
 
-  constructor(extension: ExtensionContext, lab: Lab, host: Host) {
+  constructor(extension: ExtensionContext, lab: Lab, host: Host, inWorkspace: WorkspaceContexts) {
     super(lab, host);
+    this.#inWorkspace = inWorkspace;
+    extension.subscriptions.push(inWorkspace.onDidChangeStoredCluster(() => this.refresh()));
     this.#extension = extension;
     this.#lab = lab;
   }
@@ -138,6 +142,7 @@ export class ClusterPanel extends Panel implements Disposable {
     return {
       why: noRunReason(this.#lab),
       hasLastRun: hasLastRun(this.#extension),
+      hasStoredCluster: this.#inWorkspace.hasStoredCluster,
       hadOwnNodes: isLastRunOfOwnProgram(this.#extension),
     };
   }

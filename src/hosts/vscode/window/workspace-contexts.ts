@@ -12,12 +12,15 @@ export class WorkspaceContexts implements Disposable {
   readonly #lab: Lab;
   readonly #disposables: readonly Disposable[];
   readonly #goLabOpened = new Emitter<void>();
+  readonly #storedClusterChanged = new Emitter<void>();
+  #hasStoredCluster = false;
   #isGoLabOpened = false;
   #hasRaftFiles = false;
   /** Settles when the last look at the disk is over. An older look must not overwrite a newer one. */
   #pendingScan = Promise.resolve<ContextValues>({});
 
   readonly onDidOpenGoLab = this.#goLabOpened.event;
+  readonly onDidChangeStoredCluster = this.#storedClusterChanged.event;
 
   constructor(extension: ExtensionContext, lab: Lab) {
     this.#extension = extension;
@@ -40,6 +43,11 @@ export class WorkspaceContexts implements Disposable {
     this.#isGoLabOpened = true;
     this.refresh();
     this.#goLabOpened.fire();
+  }
+
+  /** Whether the last look at the disk has found the files of a cluster. */
+  get hasStoredCluster(): boolean {
+    return this.#hasStoredCluster;
   }
 
   /** The contexts, once the last look at the disk is over. */
@@ -66,6 +74,10 @@ export class WorkspaceContexts implements Disposable {
         ? []
         : [Uri.joinPath(Uri.file(settings.folder.path), membersFileName)];
     const hasStoredCluster = await existsOneOf(clusters);
+    if (hasStoredCluster !== this.#hasStoredCluster) {
+      this.#hasStoredCluster = hasStoredCluster;
+      this.#storedClusterChanged.fire();
+    }
     const hasGoLab = await this.hasGoLab();
     this.#hasRaftFiles ||= hasStoredCluster || hasGoLab || (await hasRaftFiles());
     const contexts: Readonly<Record<WorkspaceContextKey, boolean>> = {

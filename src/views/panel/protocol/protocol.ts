@@ -59,6 +59,8 @@ export type PanelUpdate =
       readonly hasLastRun?: boolean;
       /** True if the last run was one of the student's own nodes. */
       readonly hadOwnNodes?: boolean;
+      /** True if the folder has the files of a cluster that can be continued. */
+      readonly hasStoredCluster?: boolean;
       readonly strings: Translations;
     })
   /** The whole picture, sent at the start and whenever the panel becomes visible again. */

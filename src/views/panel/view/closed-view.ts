@@ -47,14 +47,13 @@ export class ClosedView implements View {
       ? ({ command: "startOwnNodes", title: t("Start My Own Nodes") } as const)
       : startClusterCommand(model, t);
     const isReal = start.command !== "startSimulation";
-    // A simulation leaves no files behind.
-    const hadCluster = model.hadCluster && isReal;
+    const { hasStoredCluster } = model;
     const [title, text] = isOwn
       ? [
           t("Your nodes are not running in this window"),
           t("Their last run is kept for the report. If you start them again, a new run begins."),
         ]
-      : [titleOf(why, hadCluster, t), textOf(why, hadCluster, isReal, t)];
+      : [titleOf(why, hasStoredCluster, t), textOf(why, hasStoredCluster, isReal, t)];
     // Where a real cluster can run, the list Your Lab leads, and offers the tour.
     return template`
       <h1>${title}</h1>
@@ -85,10 +84,10 @@ export class ClosedView implements View {
   }
 }
 
-function titleOf(why: PanelClosedReason, hadCluster: boolean, t: Translate): string {
+function titleOf(why: PanelClosedReason, hasStoredCluster: boolean, t: Translate): string {
   switch (why) {
     case "noCluster":
-      return hadCluster
+      return hasStoredCluster
         ? t("Your cluster is not running in this window")
         : t("No cluster in this window yet");
     case "starting":
@@ -102,13 +101,13 @@ function titleOf(why: PanelClosedReason, hadCluster: boolean, t: Translate): str
 
 function textOf(
   why: PanelClosedReason,
-  hadCluster: boolean,
+  hasStoredCluster: boolean,
   isReal: boolean,
   t: Translate,
 ): string {
   switch (why) {
     case "noCluster":
-      return hadCluster
+      return hasStoredCluster
         ? t(
             "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off.",
           )

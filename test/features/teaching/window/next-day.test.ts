@@ -52,5 +52,7 @@ test("the ticks and the practice are back after the server has restarted on anot
   assert.notEqual(new URL(workbench.page.url()).port, before);
   await workbench.palette("Raft Lab: Focus on Your Lab View");
   for (const id of ["tour", "leader", "agree"]) await isDone(id);
+  await workbench.palette("Raft Lab: Show Cluster Panel");
+  await (await workbench.panel()).getByText("The nodes' files are still there").waitFor();
   await hasPractised();
 });

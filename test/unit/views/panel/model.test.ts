@@ -215,11 +215,11 @@ test("a refusal is kept until the next picture", () => {
 
 test("what an earlier page has kept is read back; anything else counts as nothing", () => {
   const selection = { kind: "entry", index: 3 };
-  assert.deepEqual(readSavedState({ selection }), { run: null, selection, hadCluster: false });
-  const saved = { run: "a", selection: null, hadCluster: true };
-  assert.deepEqual(readSavedState(saved), saved);
+  assert.deepEqual(readSavedState({ selection }), { run: null, selection });
+  const saved = { run: "a", selection: null };
+  assert.deepEqual(readSavedState({ ...saved, hadCluster: true }), saved);
   for (const raw of [undefined, null, 3, {}, { selection: { kind: "node" } }, { selection: 1 }]) {
-    assert.deepEqual(readSavedState(raw), { run: null, selection: null, hadCluster: false });
+    assert.deepEqual(readSavedState(raw), { run: null, selection: null });
   }
 });
 

@@ -44,11 +44,12 @@ function windowWith(context: TestContext, { isTrusted = true, opensWithCluster =
     getConfiguration: () => ({ get: () => opensWithCluster }),
   });
   // The stand-in has only what the panel uses.
-  const extension = { globalState: { get: nothing } };
+  const extension = { globalState: { get: nothing }, subscriptions: [] };
   const panel: InstanceType<typeof ClusterPanel> = Reflect.construct(ClusterPanel, [
     extension,
     new Lab(),
     new ScriptedHost(execute),
+    { onDidChangeStoredCluster: nothing },
   ]);
   context.after(() => panel.dispose());
   const pass = async (millis = 100) => {

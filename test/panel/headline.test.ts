@@ -40,6 +40,45 @@ test("the header keeps its height whatever happens, and cuts no text", async (co
   assert.deepEqual(errors, []);
 });
 
+test("a low story shows an older row whole or not at all", async (context) => {
+  const { page, post } = await server.open({ ...size, width: 373 });
+  context.after(() => server.release(page));
+  const { opened } = openSample("n3", null);
+  assert(opened.kind === "opened");
+  const row = opened.picture.episodes?.[0] ?? assert.fail();
+  const [short, long] = [
+    "node1 crashes",
+    "node2 is elected in term 2, because node3 has voted for it, too",
+  ];
+  const shownOf = async (...texts: readonly string[]) => {
+    const episodes = texts.map((text, at) => ({ ...row, seq: at, saidAt: at, text }));
+    await post({ ...opened, picture: { ...opened.picture, episodes, event: null } });
+    await waitUntilDrawn(page);
+    return await page.locator(".events-list").evaluate((list) => {
+      const { top, left, bottom } = list.getBoundingClientRect();
+      return [...list.querySelectorAll(".episode-text")].map((text) => {
+        const box = text.getBoundingClientRect();
+        if (box.right <= left) return "hidden";
+        const isInside = box.top >= top && box.bottom <= bottom;
+        return isInside && text.scrollHeight <= text.clientHeight + 2 ? "whole" : "cut";
+      });
+    });
+  };
+  assert.deepEqual(await shownOf(long, short), ["whole", "whole"]);
+  assert.deepEqual(await shownOf(short, long), ["whole", "whole"]);
+  assert.deepEqual(await shownOf(long, long), ["hidden", "whole"]);
+});
+
+test("an ended run does not offer to pause", async (context) => {
+  const { page, post } = await server.open(size);
+  context.after(() => server.release(page));
+  const { opened } = openSample("n3", null);
+  assert(opened.kind === "opened");
+  const source = { ...opened.picture.source, state: "ended" } as const;
+  await post({ ...opened, picture: { ...opened.picture, source } });
+  assert.equal(await page.locator('[data-command="playOrPause"]').innerText(), "Play");
+});
+
 test("a resize fits the headline again only if the header has another size", async (context) => {
   const preview = await server.open(size);
   const { page } = preview;

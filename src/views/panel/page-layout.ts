@@ -18,7 +18,7 @@ export interface PageLayout {
   readonly logsHeight: number;
   /** In a whole window, short logs are magnified up to this factor, so that they can be read from a projector. */
   readonly maxLogsScale?: number;
-  /** A `low` story has two lines. Without a story, a selection is shown on a card over the page. */
+  /** A `low` story has two rows. Without a story, a selection is shown on a card over the page. */
   readonly story: "none" | "low" | "high";
   readonly storyHeight: number;
   /** False if the story has all the room that it can get. */
@@ -96,7 +96,7 @@ const maxPictureHeight = 400;
 const oneRowPlayerHeight = playerRowHeight + 1;
 const lowStoryHeight = 50;
 const highStory = { min: 136, max: 320 };
-/** A story with less room shows only two lines. */
+/** A story with less room shows only two rows. */
 const minHighStoryHeight = highStory.min - 30;
 /** The least height of the prints and the variables, and a good one. */
 const debugHeight = { min: 130, good: 220 };

@@ -47,7 +47,7 @@ export function rowInHeadline({
   return episodes?.find(({ seq, text }) => seq === last.row && last.text.endsWith(` ${text}.`));
 }
 
-/** What a list of two lines shows: the newest two items up to a moment, but not the row that the headline has. */
+/** What a low list shows: the newest two items up to a moment, but not the row that the headline has. */
 export function lowItems(
   items: readonly EventListItem[],
   seq: number,

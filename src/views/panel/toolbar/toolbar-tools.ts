@@ -166,7 +166,7 @@ function playing({ clock, source }: Pick<PanelPicture, "clock" | "source">, t: T
     target: { plays: false },
   };
   if (clock.position === "past" || isWatchOnly(source)) return clock.runs ? pause : play;
-  if (source.isObserved) return play;
+  if (source.isObserved || !isRunInProgress(source)) return play;
   return source.state === "paused"
     ? { ...play, label: t("Resume"), title: t("Resume the Cluster") }
     : { ...pause, title: t("Pause the Cluster") };

@@ -45,7 +45,7 @@ export class EventsView implements View {
   readonly #all = html("button", "link-button events-details");
   readonly #toggle = html("button", "tool");
   readonly #list = html("div", "events-list is-following");
-  readonly #lines = html("div");
+  readonly #lines = html("div", "events-lines");
   readonly #now = html("div", "now-line");
   readonly #reason = html("ul", "event-why");
   readonly #none = html("p", "events-none muted");
@@ -76,7 +76,7 @@ export class EventsView implements View {
   #isAtEnd = true;
   #isLive = true;
   #isSeen = false;
-  /** There is room for only two lines. */
+  /** There is room for only three lines. */
   isLow = false;
 
   /** `onPress` is called when the user opens a row, or goes to its moment. */
@@ -387,7 +387,7 @@ export class EventsView implements View {
 
   #toEnd(): void {
     this.#list.classList.toggle("is-following", true);
-    this.#list.scrollTop = this.#list.scrollHeight;
+    this.#list.scrollTo(this.#list.scrollWidth, this.#list.scrollHeight);
     this.#isAtEnd = true;
   }
 

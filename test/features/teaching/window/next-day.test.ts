@@ -3,6 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { puzzleIds } from "../../../../src/features/teaching/puzzles/index.ts";
+import { askForFirstScreen } from "../../../../tools/start/lab-folder.mjs";
 import { openWindow } from "../../../support/open-window.ts";
 import { until } from "../../../support/until.ts";
 import { PracticeMouse } from "./practice-page.ts";
@@ -48,11 +49,11 @@ test("the ticks and the practice are back after the server has restarted on anot
   assert.deepEqual(await readdir(workbench.workspace), ["raft-lab"]);
 
   const before = new URL(workbench.page.url()).port;
+  await askForFirstScreen(workbench.workspace);
   await workbench.restartServer();
+  await (await workbench.panel()).getByText("The nodes' files are still there").waitFor();
   assert.notEqual(new URL(workbench.page.url()).port, before);
   await workbench.palette("Raft Lab: Focus on Your Lab View");
   for (const id of ["tour", "leader", "agree"]) await isDone(id);
-  await workbench.palette("Raft Lab: Show Cluster Panel");
-  await (await workbench.panel()).getByText("The nodes' files are still there").waitFor();
   await hasPractised();
 });

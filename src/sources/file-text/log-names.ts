@@ -105,6 +105,6 @@ const otherEndings: ReadonlySet<string> = new Set(
     "ts mts cts tsx rb php pl lua ex exs erl hrl hs ml swift dart zig sh bash zsh ps1 bat cmd proto thrift sql",
     "tla mk cmake patch diff orig map md markdown rst adoc org tex html htm css svg xml pdf doc docx odt rtf",
     "pptx xlsx yml yaml toml ini cfg conf hcl properties lock jsonc png jpg jpeg gif webp mp4 mov zip tar tgz",
-    "rar 7z jar class pyc o a so dll exe wasm db wal snap raft rafttrace",
+    "rar 7z jar class pyc o a so dll exe wasm db wal snap snapshot raft rafttrace",
   ].flatMap((endings) => endings.split(" ")),
 );

@@ -20,6 +20,8 @@ import {
   type ParsedLines,
   type ParsedOutputLine,
   type TextRange,
+  type SnapshotEnd,
+  type StatedProgress,
   type UndecodedBytes,
 } from "../../file-text/index.ts";
 import type { NodeWal } from "../../live/written/index.ts";
@@ -65,6 +67,8 @@ export interface LogDocument {
   readonly events?: LabLog;
   /** Only in a part. */
   readonly origin?: PartOrigin;
+  /** Only in a part: how its program has stored it. */
+  readonly stored?: StoredForm;
   /** True if only its text shows that this is a log. Then its path decides with which logs it is compared. */
   readonly isDetected?: boolean;
   /** True if the user has said that the logs of its folder are of one cluster, whatever their paths. */
@@ -72,6 +76,16 @@ export interface LogDocument {
   readonly wal?: NodeWal | undefined;
   /** Only if the real file has bytes that are no UTF-8. They are in the order of their positions. */
   readonly undecoded?: readonly UndecodedBytes[];
+}
+
+interface StoredForm {
+  readonly isArray: boolean;
+  readonly snapshot: SnapshotEnd | undefined;
+  readonly stated: StatedProgress | undefined;
+  /** The lines that have replaced an entry, because their index came again. */
+  readonly replacing: readonly number[];
+  /** True if any index came again. */
+  readonly isReplayed: boolean;
 }
 
 export type PastedState = (StorageDocument | StateDocument) & {

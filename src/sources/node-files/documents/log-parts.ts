@@ -133,10 +133,12 @@ function* partOf(
     isOfFile,
     coverage: coverage ?? (isQuoted ? "unknown" : "whole"),
     interruption: replayed?.kept.filter((at) => at < interruption).length ?? interruption,
+    epoch: section.part.epoch,
+  };
+  const stored = {
     snapshot,
     stated,
     isArray: form === "array",
-    epoch: section.part.epoch,
     replacing: replayed?.kept.flatMap((at, line) => (replayed.replacing.has(at) ? line : [])) ?? [],
     isReplayed: replayed !== undefined,
   };
@@ -148,7 +150,7 @@ function* partOf(
   const shape = computeLogShape(lines.lines, syntax, snapshot);
   const kept = new Set(replayed?.kept);
   return {
-    part: { ...log, ...identity, text: lines.text, lines, syntax, shape, origin },
+    part: { ...log, ...identity, text: lines.text, lines, syntax, shape, origin, stored },
     replaced: replayed === undefined ? [] : section.lines.filter((_, at) => !kept.has(at)),
   };
 }

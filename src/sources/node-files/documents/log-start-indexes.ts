@@ -30,7 +30,7 @@ export function withLogStartAfter(document: LogDocument, after: number): LogDocu
 /** The same log with another text. Lines that have not changed are not read again. */
 export function* withLogText(log: LogDocument, text: string): Generator<void, LogDocument> {
   const read = yield* readLogDocument({ ...log, text }, log, log.syntax);
-  const snapshot = log.origin?.snapshot;
+  const snapshot = log.stored?.snapshot;
   if (snapshot === undefined)
     return withLogStartAfter({ ...log, ...read }, log.shape.firstIndex - 1);
   return { ...log, ...read, shape: computeLogShape(read.lines.lines, log.syntax, snapshot) };

@@ -1,12 +1,5 @@
 import { countWhile } from "../../../platform/index.ts";
-import type {
-  ParsedLines,
-  PartHeading,
-  Position,
-  SnapshotEnd,
-  StatedProgress,
-  TextRange,
-} from "../../file-text/index.ts";
+import type { ParsedLines, PartHeading, Position, TextRange } from "../../file-text/index.ts";
 import type { LogShape } from "./log-shape.ts";
 
 /** Where a part is in its real file. */
@@ -29,19 +22,12 @@ export interface PartOrigin extends TextOrigin {
   readonly coverage: PartHeading["coverage"];
   /** The first line of the part that follows unknown text. That text may have been an entry. */
   readonly interruption: number;
-  readonly isArray: boolean;
-  readonly snapshot: SnapshotEnd | undefined;
-  readonly stated: StatedProgress | undefined;
   /** The files may have changed between two parts of different epochs. */
   readonly epoch: number;
   /** How often all files were deleted above the part. */
   readonly run: number;
   /** True if this is the part once more, for a further comparison. */
   readonly isRepeat?: boolean;
-  /** The lines of the part that have replaced an entry, because their index came again. */
-  readonly replacing: readonly number[];
-  /** True if any index came again. */
-  readonly isReplayed: boolean;
 }
 
 export interface LogOrPart {
@@ -66,6 +52,16 @@ const lineBreaks = /\r?\n[ \t]*/g;
 /** True if a log may lack lines of its file, other than its last ones. */
 export function mayLackLines({ coverage }: PartOrigin): boolean {
   return coverage !== "whole" && coverage !== "start";
+}
+
+/** True for one of several logs in a file. */
+export function isPasted({ origin }: { readonly origin?: PartOrigin }): boolean {
+  return origin?.isOfFile === false;
+}
+
+/** False if the log's file may go on after its last entry. */
+export function showsEnd({ origin }: { readonly origin?: PartOrigin }): boolean {
+  return origin?.coverage !== "start" && origin?.coverage !== "filtered";
 }
 
 /** Each line of a file is in at most one such log. */

@@ -11,8 +11,14 @@ import {
 } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { endIndexOf, entryOf } from "../documents/log-shape.ts";
-import { isShownLog, lineInFile, realFileOf } from "../documents/part-origin.ts";
-import { isGroupedByPath, isPasted } from "../rules/file-groups.ts";
+import {
+  isPasted,
+  isShownLog,
+  lineInFile,
+  realFileOf,
+  showsEnd,
+} from "../documents/part-origin.ts";
+import { isGroupedByPath } from "../rules/file-groups.ts";
 import { accountsOf } from "../rules/line-account.ts";
 import { formatSkippedLines } from "../rules/skipped-lines-text.ts";
 import { commonPrefixEnd } from "../rules/log-comparison.ts";
@@ -84,7 +90,7 @@ function ignoredIn({ analysis: { fields } }: CheckedLog): readonly Caption[] {
 
 /** True if the file is one log. A note at its end would otherwise seem to be about the last part. */
 function hasOwnFooter(logs: readonly CheckedLog[]): boolean {
-  return logs.length === 1 && logs[0]?.log.origin?.isOfFile !== false;
+  return logs.length === 1 && !logs.some(({ log }) => isPasted(log));
 }
 
 /** In a copy of a terminal, all addresses have the same host. The lab's figures call a node by its port. */
@@ -263,10 +269,6 @@ function behind(
   if (ahead === undefined || !log.shape.isWhole || !showsEnd(log)) return [];
   const entries = endIndexOf(ahead.shape) - end;
   return [{ text: `${formatCount(entries)} behind ${formatNodeOfFile(analysis.view, ahead)}` }];
-}
-
-function showsEnd({ origin }: LogDocument): boolean {
-  return origin?.coverage !== "start" && origin?.coverage !== "filtered";
 }
 
 /** The term in which the output of a log's node ends as leader; 0 if it does not. */

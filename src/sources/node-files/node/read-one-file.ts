@@ -95,7 +95,7 @@ export async function readLog(
     const mayHoldEntries = mayHoldStoredEntries(text) && options.onlyLogs !== true;
     const mayBeStored =
       looksLikeStoredEntries(text) && (mayHoldEntries || isNamed || isNamedAsLog(name));
-    if (isNamed || (mayBeLog(name) && (await mayHoldLogs(name, start)))) {
+    if (isNamed || (mayBeLog(name) && !isOwnBackup(name) && (await mayHoldLogs(name, start)))) {
       const read = await readLabLog(path, options.forms ?? found.lines?.forms, options);
       const isBinary = text.includes("\0") && !name.endsWith(".gz");
       take(

@@ -99,7 +99,7 @@ export function isProof({ how }: CommitEvidence): boolean {
 /** What another program says beside its entries: the commit index of its state, or `"committed": true`. */
 function statedWitnesses(log: LogDocument): readonly CommitEvidence[] {
   const { entries, firstIndex, lastTerm } = log.shape;
-  const { currentTerm, commitIndex = 0 } = log.origin?.stated ?? {};
+  const { currentTerm, commitIndex = 0 } = log.stored?.stated ?? {};
   const term = currentTerm === undefined ? null : Math.max(currentTerm, lastTerm);
   const at = (index: number, how: CommitEvidence["how"]) => {
     const location = { file: log.file, range: wholeLineRange(log, index - firstIndex) };

@@ -1,7 +1,7 @@
 import type { LogDocument } from "../documents/documents.ts";
 import { hasCommandKey } from "../documents/log-line.ts";
 import { endIndexOf, entryOf, overlap } from "../documents/log-shape.ts";
-import { isShownLog, lineInFile, realFileOf } from "../documents/part-origin.ts";
+import { isPasted, isShownLog, lineInFile, realFileOf } from "../documents/part-origin.ts";
 import { groupsOfAnalysis, type FolderAnalysis } from "./folder-analysis.ts";
 
 /** A log as a summary names it. */
@@ -55,7 +55,7 @@ export function comparisonScopesOf(whole: FolderAnalysis): readonly ComparisonSc
 }
 
 function nameOf(log: LogDocument): NamedLog {
-  return { file: realFileOf(log), ...(log.origin?.isOfFile === false && { node: log.node }) };
+  return { file: realFileOf(log), ...(isPasted(log) && { node: log.node }) };
 }
 
 function isEmpty({ lines }: LogDocument): boolean {

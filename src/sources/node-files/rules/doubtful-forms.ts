@@ -29,11 +29,11 @@ export function weakenIfFormIsDoubtful(
 const placeholderDoubt = "The first element has no command, so it may only be a placeholder.";
 
 function doubtAboutForm(log: LogDocument): string | undefined {
-  const { shape, lines, origin, syntax } = log;
+  const { shape, lines, stored, syntax } = log;
   const line = lines.lines.findLastIndex(({ kind }) => kind === "entry");
   const last = lines.lines[line];
   if (last?.kind !== "entry") return undefined;
-  const isArray = origin?.isArray === true;
+  const isArray = stored?.isArray === true;
   // Raftos has no snapshots. Another program's snapshot or appended run shifts its lines, and the file may not show it.
   const isOfOtherProgram = shape.isForeign || isArray || /\.(?:wal|dat)$/i.test(realFileOf(log));
   if (isOfOtherProgram && (shape.entries.at(-1) ?? last).index === null)

@@ -20,7 +20,7 @@ import {
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { isDotLog } from "../documents/log-sections.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
+import { isPasted, isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
 import { sortIntoRounds, withLogOfState } from "./paste-rounds.ts";
 import { splitIntoTwoRuns } from "./two-runs.ts";
 
@@ -140,11 +140,6 @@ function partsOf(file: Document): readonly Document[] {
     ...parts.map((part) => ({ ...part, file: `${file.file}:${lineInFile(part, 0) + 1}` })),
     events,
   ];
-}
-
-/** True for one of several logs in a file. */
-export function isPasted({ origin }: LogDocument): boolean {
-  return origin?.isOfFile === false;
 }
 
 function pathInPaste({ origin }: LogDocument): string {

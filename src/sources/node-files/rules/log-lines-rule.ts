@@ -86,14 +86,14 @@ export function checkLogLines(
       checkAdjacentEntries(document, { line, entry: read, before }, view, collector);
     before = { line, entry: read };
   }
-  for (const line of document.origin?.replacing ?? []) {
+  for (const line of document.stored?.replacing ?? []) {
     collector.add(file, kinds.repeated, () => ({
       range: wholeLineRange(document, line),
       fact: `Index ${shape.firstIndex + line} comes again, so this line replaces that entry and all later ones.`,
     }));
   }
   const last = lines.lines.length - 1;
-  if (!lines.isEnded && document.origin === undefined && lines.lines[last]?.kind === "entry") {
+  if (!lines.isEnded && document.stored === undefined && lines.lines[last]?.kind === "entry") {
     collector.add(file, kinds.unended, () => ({
       range: lineEnd(document, last),
       fact: "Add a newline after the last line.",
@@ -107,8 +107,8 @@ export function checkLogLines(
  * True if the file is no log at all: it has more than two lines, and none of them is an entry. In a shorter
  * file, the lines may be the broken lines of a short log.
  */
-function isNoLog({ lines: { lines }, isDetected, origin }: LogDocument): boolean {
-  if (isDetected === true || origin !== undefined) return false;
+function isNoLog({ lines: { lines }, isDetected, stored }: LogDocument): boolean {
+  if (isDetected === true || stored !== undefined) return false;
   return lines.length > 2 && lines.every(({ kind }) => kind !== "entry" && kind !== "long");
 }
 

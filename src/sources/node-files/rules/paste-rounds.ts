@@ -31,7 +31,15 @@ export function sortIntoRounds(parts: readonly LogDocument[]): PasteRounds {
     }
     round.push(log);
   }
-  return { rounds: [...rounds, round], redundant: [...redundant] };
+  return { rounds: withLoneCopyInPlace([...rounds, round]), redundant: [...redundant] };
+}
+
+/** If only one file is printed again at the end, without a command between, its new copy replaces the old one. */
+function withLoneCopyInPlace(rounds: readonly LogDocument[][]): PasteRounds["rounds"] {
+  const [before = [], [log, ...others] = []] = [rounds.at(-2), rounds.at(-1)];
+  const old = log && before.find((each) => areCopies(each, log) && epochOf(each) === epochOf(log));
+  if (log === undefined || old === undefined || others.length > 0) return rounds;
+  return [...rounds.slice(0, -2), [old], [...before.filter((each) => each !== old), log]];
 }
 
 function areCopies(one: LogDocument, other: LogDocument): boolean {

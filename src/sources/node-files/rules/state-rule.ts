@@ -105,7 +105,7 @@ const saveTermFirst =
 /** The same rule for another program's state, which has its term beside its entries. */
 export function checkStatedTerm(log: LogDocument, collector: ProblemCollector): void {
   const { lastTerm, lastTermLine } = log.shape;
-  const term = log.origin?.stated?.currentTerm;
+  const term = log.stored?.stated?.currentTerm;
   if (term === undefined || term >= lastTerm) return;
   collector.add(log.file, kinds.statedBehind, () => ({
     range: relatedLine(log, lastTermLine, "").range,

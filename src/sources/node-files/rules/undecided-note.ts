@@ -1,7 +1,7 @@
 import { citeRule } from "../../../rules/index.ts";
 import { explainedFact, type Problem, type TextLocation } from "../../file-text/index.ts";
 import type { Document, LogDocument } from "../documents/documents.ts";
-import { lineInFile, realFileOf } from "../documents/part-origin.ts";
+import { isPasted, lineInFile, realFileOf } from "../documents/part-origin.ts";
 import type { PossibleRun } from "./file-groups.ts";
 
 /**
@@ -67,9 +67,7 @@ const minNodes = 3;
  */
 function wasOnAllNodes({ because }: Problem, earlier: readonly Document[]): boolean {
   const hasOtherEntry = (log: Document) =>
-    log.kind === "log" &&
-    log.origin?.isOfFile === false &&
-    because.some(({ file }) => file === log.file);
+    log.kind === "log" && isPasted(log) && because.some(({ file }) => file === log.file);
   return earlier.length >= minNodes && earlier.every(hasOtherEntry);
 }
 

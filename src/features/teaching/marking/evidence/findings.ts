@@ -175,8 +175,8 @@ function explains(cause: Problem, matches: (problem: Problem) => boolean): boole
 /** An array, or a log in which an index comes again, is read in a way that the student has not agreed to. */
 function restsOnInterpretation({ logs }: FolderView, { at, because }: Problem): boolean {
   return logs.some(
-    ({ file, origin }) =>
-      (origin?.isArray === true || origin?.isReplayed === true) &&
+    ({ file, stored }) =>
+      (stored?.isArray === true || stored?.isReplayed === true) &&
       [at, ...because].some((location) => location.file === file),
   );
 }

@@ -105,7 +105,7 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
   [
     "another first command, but no command that could have run",
     cat("1:a", "1:a", "1:a") + cat("1:z"),
-    `8 ${note}`,
+    "8 log-matching error",
   ],
   [
     "a deletion in another folder",

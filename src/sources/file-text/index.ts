@@ -39,6 +39,7 @@ export {
   beginsAsLog,
   expectsLogIn,
   isArchive,
+  isDotLog,
   isNamedAsLog,
   isOwnBackup,
   maxBytesWithoutLogName,

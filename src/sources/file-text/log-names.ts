@@ -51,6 +51,11 @@ export function expectsLogIn(name: string): boolean {
   return word.test(base) || (/(?:^|[^a-z])entries(?![a-z])/i.test(base) && mayNameNode(name));
 }
 
+/** A `.log` is expected to hold only entries. Other files may have records of their own between them. */
+export function isDotLog(file: string): boolean {
+  return /\.log(?:\.txt)?$/i.test(file);
+}
+
 /** True for the files in which our nodes keep a torn write, or a user's edit. Their entries are in no node's log. */
 export function isOwnBackup(name: string): boolean {
   return /\.(?:wal\.cut|differs(?:[.-]?\d{1,9})?)$/i.test(name);

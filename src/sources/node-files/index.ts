@@ -56,7 +56,7 @@ export {
   type LineInterval,
 } from "./editor/requests.ts";
 export { groupsOfAnalysis, printedFilesOf, type FolderAnalysis } from "./rules/folder-analysis.ts";
-export { printedFilesIn } from "./documents/printed-files.ts";
+export { printedFilesIn } from "./pastes/printed-files.ts";
 export { realFileOf } from "./documents/part-origin.ts";
 export { doubtsAbout } from "./rules/doubts.ts";
 export { verdictsOfFiles, type FileVerdict } from "./file-verdicts.ts";

@@ -25,12 +25,12 @@ import { findLogStartIndexes, withLogStartAfter } from "./documents/log-start-in
 import { isProof, type CommitEvidence } from "./rules/commitment.ts";
 import { logSyntaxOf } from "./documents/log-line.ts";
 import { readDocument, readLogDocument, type Document } from "./documents/documents.ts";
-import { withLogParts } from "./documents/log-parts.ts";
+import { withLogParts } from "./pastes/log-parts.ts";
 import { nodeNameOf, withoutEnding } from "./documents/node-name.ts";
 import { findCheckedLine, logsInFile } from "./editor/logs-in-file.ts";
-import { withEvents, withOwnEvents } from "./documents/part-events.ts";
+import { withEvents, withOwnEvents } from "./pastes/part-events.ts";
 import { rangeInFile } from "./documents/part-origin.ts";
-import { locationInFile } from "./rules/merged-problems.ts";
+import { locationInFile } from "./groups/merged-problems.ts";
 import {
   analyseLeaders,
   computeReadStatistics,

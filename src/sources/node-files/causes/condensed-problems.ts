@@ -2,7 +2,7 @@ import { resultOf } from "../../../cluster/index.ts";
 import { byStart, type Problem } from "../../file-text/index.ts";
 import type { LabFolder } from "../lab-folder.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
-import { mergeProblemsOfGroups } from "../rules/merged-problems.ts";
+import { mergeProblemsOfGroups } from "../groups/merged-problems.ts";
 import { weakenIfFormIsDoubtful } from "../rules/doubtful-forms.ts";
 import { isError, isErrorOrWarning } from "./cause.ts";
 import { blameEditedFiles } from "./edited-files.ts";

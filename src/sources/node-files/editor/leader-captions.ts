@@ -14,7 +14,7 @@ import {
   type LogDocument,
 } from "../documents/documents.ts";
 import type { TextPart } from "../documents/line-use.ts";
-import { cutIntoParts } from "../documents/text-parts.ts";
+import { cutIntoParts } from "../pastes/text-parts.ts";
 import { numberOfNode } from "./node-spans.ts";
 import { findFramingText } from "./terminal-lines.ts";
 

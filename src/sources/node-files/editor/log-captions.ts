@@ -18,7 +18,7 @@ import {
   realFileOf,
   showsEnd,
 } from "../documents/part-origin.ts";
-import { isGroupedByPath } from "../rules/file-groups.ts";
+import { isGroupedByPath } from "../groups/file-groups.ts";
 import { accountsOf } from "../rules/line-account.ts";
 import { formatSkippedLines } from "../rules/skipped-lines-text.ts";
 import { commonPrefixEnd } from "../rules/log-comparison.ts";

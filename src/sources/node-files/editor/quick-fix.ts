@@ -4,7 +4,7 @@ import { repairOfLine } from "../documents/line-repair.ts";
 import { hasCommandKey, isSameStoredEntry } from "../documents/log-line.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
 import { lineInFile, rangeInFile, textInFile } from "../documents/part-origin.ts";
-import { entryStart } from "../documents/text-parts.ts";
+import { entryStart } from "../pastes/text-parts.ts";
 import { alignLogs, entryAfter, type LineOfLog } from "../rules/align-logs.ts";
 import { formatEntryHolders } from "../rules/entry-difference.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";

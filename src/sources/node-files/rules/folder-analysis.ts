@@ -19,9 +19,9 @@ import {
   checkStorageFile,
   computeAppliedCounts,
 } from "./state-rule.ts";
-import { groupFiles, type FileGroups } from "./file-groups.ts";
-import { mergeProblemsOfGroups } from "./merged-problems.ts";
-import { undecidedNoteOf } from "./undecided-note.ts";
+import { groupFiles, type FileGroups } from "../groups/file-groups.ts";
+import { mergeProblemsOfGroups } from "../groups/merged-problems.ts";
+import { undecidedNoteOf } from "../groups/undecided-note.ts";
 import { weakenIfFormIsDoubtful } from "./doubtful-forms.ts";
 
 /** All that the present files of a folder show. */

@@ -2,6 +2,7 @@ import { textOfLine, type LogDocument } from "../documents/documents.ts";
 import { repairOfLine } from "../documents/line-repair.ts";
 import {
   firstColumn,
+  isDotLog,
   rangeInLine,
   type ProblemCollector,
   type ProblemDetails,
@@ -10,7 +11,6 @@ import {
 } from "../../file-text/index.ts";
 import type { StoredEntryLine, StoredLogLine } from "../documents/log-line.ts";
 import type { FolderView } from "../documents/folder-view.ts";
-import { isDotLog } from "../documents/log-sections.ts";
 import { lineInFile, realFileOf } from "../documents/part-origin.ts";
 import { commandRange, termRange, wholeLineRange } from "../documents/log-ranges.ts";
 import { firstTrailingBlankLine } from "../documents/log-shape.ts";

@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import type { SkipReason } from "../documents/line-use.ts";
-import { maxParts } from "../documents/log-parts.ts";
+import { maxParts } from "../pastes/log-parts.ts";
 import type { FileAccount } from "./line-account.ts";
 
 /** What was skipped for each reason, in the order in which it is told. */

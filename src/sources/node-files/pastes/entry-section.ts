@@ -1,6 +1,6 @@
 import type { PartHeading, SnapshotEnd, StatedProgress } from "../../file-text/index.ts";
-import type { LineUse, TextPart } from "./line-use.ts";
-import type { StoredEntryLine } from "./log-line.ts";
+import type { LineUse, TextPart } from "../documents/line-use.ts";
+import type { StoredEntryLine } from "../documents/log-line.ts";
 import type { CutText } from "./text-parts.ts";
 
 /** The entries and broken entries of one log in a file. */

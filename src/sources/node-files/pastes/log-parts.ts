@@ -7,7 +7,7 @@ import {
   readLines,
   type ParsedLines,
 } from "../../file-text/index.ts";
-import type { LogDocument } from "./documents.ts";
+import type { LogDocument } from "../documents/documents.ts";
 import { setUseOfSection, type EntrySection } from "./entry-section.ts";
 import {
   hasCommandKey,
@@ -15,13 +15,13 @@ import {
   logSyntaxOf,
   type LogSyntax,
   type StoredLogLine,
-} from "./log-line.ts";
+} from "../documents/log-line.ts";
 import { findLogSections, mayBeNotes } from "./log-sections.ts";
-import { computeLogShape } from "./log-shape.ts";
-import { nodeNameOfPart } from "./node-name.ts";
-import { onOneLine, type PartOrigin } from "./part-origin.ts";
+import { computeLogShape } from "../documents/log-shape.ts";
+import { nodeNameOfPart } from "../documents/node-name.ts";
+import { onOneLine, type PartOrigin } from "../documents/part-origin.ts";
 import { pathsOfNameless, runsOf } from "./printing-commands.ts";
-import { replayIndexes } from "./replay-indexes.ts";
+import { replayIndexes } from "../documents/replay-indexes.ts";
 import { cutIntoParts, linesPerStep } from "./text-parts.ts";
 
 /** As many as the files of a folder. */

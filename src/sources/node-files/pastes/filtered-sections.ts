@@ -1,9 +1,9 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { grepPrefix, lineBoundsOf } from "../../file-text/index.ts";
-import { textOfLine, type LogDocument } from "./documents.ts";
+import { textOfLine, type LogDocument } from "../documents/documents.ts";
 import { newSection, setUseOfSection, type EntrySection } from "./entry-section.ts";
-import type { LineUse, TextPart } from "./line-use.ts";
-import { hasCommandKey, LogLineReader } from "./log-line.ts";
+import type { LineUse, TextPart } from "../documents/line-use.ts";
+import { hasCommandKey, LogLineReader } from "../documents/log-line.ts";
 import { linesPerStep, type CutText } from "./text-parts.ts";
 
 interface FilteredEntry {

@@ -2,6 +2,7 @@ import { pythonToJson } from "../../../cluster/index.ts";
 import {
   elementsOf,
   isComment,
+  isDotLog,
   isEntryText,
   lineBoundsOf,
   maxPastedTextLength,
@@ -11,7 +12,7 @@ import {
   outputWeightOf,
   recordIn,
 } from "../../file-text/index.ts";
-import { textOfLine, type LogDocument, type PastedState } from "./documents.ts";
+import { textOfLine, type LogDocument, type PastedState } from "../documents/documents.ts";
 import { newSection, setUseOfSection, type EntrySection } from "./entry-section.ts";
 import { findFilteredSections } from "./filtered-sections.ts";
 import {
@@ -20,8 +21,8 @@ import {
   isSameStoredEntry,
   type StoredEntryLine,
   type StoredLogLine,
-} from "./log-line.ts";
-import type { LineUse, TextPart } from "./line-use.ts";
+} from "../documents/log-line.ts";
+import type { LineUse, TextPart } from "../documents/line-use.ts";
 import { readPastedState, showsNodeState } from "./pasted-states.ts";
 import { entryStart, linesPerStep, type CutText, type RecordInText } from "./text-parts.ts";
 
@@ -98,11 +99,6 @@ function isWrapped(log: LogDocument, { kinds }: CutText, part: TextPart): boolea
 /** A text file may be somebody's notes, which quote entries in any order. */
 export function mayBeNotes(file: string): boolean {
   return /(?<!\.log)\.txt$/i.test(file);
-}
-
-/** A `.log` is expected to hold only entries. Other files may have records of their own between them. */
-export function isDotLog(file: string): boolean {
-  return /\.log(?:\.txt)?$/i.test(file);
 }
 
 /** A first element that cannot be an entry, but only stands for index 0. Go's `omitempty` leaves nothing of it. */

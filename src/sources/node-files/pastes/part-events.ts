@@ -1,7 +1,7 @@
 import { isLogOfRaft, type LabLog, type LineForm } from "../../other-logs/index.ts";
 import { fileKindOfName } from "../../file-text/index.ts";
-import { readLabLogDocument, type Document, type LogDocument } from "./documents.ts";
-import type { TextPart } from "./line-use.ts";
+import { readLabLogDocument, type Document, type LogDocument } from "../documents/documents.ts";
+import type { TextPart } from "../documents/line-use.ts";
 
 /** Reads the events that stand between the logs of a file. */
 export function* withOwnEvents(

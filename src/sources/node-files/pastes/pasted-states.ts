@@ -1,8 +1,13 @@
 import { resultOf } from "../../../cluster/index.ts";
 import { rangeInLine } from "../../file-text/index.ts";
-import { readDocument, textOfLine, type LogDocument, type PastedState } from "./documents.ts";
-import type { LineUse, TextPart } from "./line-use.ts";
-import { nodeNameOfPart } from "./node-name.ts";
+import {
+  readDocument,
+  textOfLine,
+  type LogDocument,
+  type PastedState,
+} from "../documents/documents.ts";
+import type { LineUse, TextPart } from "../documents/line-use.ts";
+import { nodeNameOfPart } from "../documents/node-name.ts";
 import type { CutText } from "./text-parts.ts";
 
 /** A state machine holds the user's keys, which may be "term" and "command". So its part has no log. */

@@ -21,10 +21,10 @@ import {
   type SnapshotEnd,
   type StatedProgress,
 } from "../../file-text/index.ts";
-import { textOfLine, type LogDocument } from "./documents.ts";
-import { hasCommandKey, LogLineReader, type StoredLogLine } from "./log-line.ts";
-import type { TextPart } from "./line-use.ts";
-import { onOneLine } from "./part-origin.ts";
+import { textOfLine, type LogDocument } from "../documents/documents.ts";
+import { hasCommandKey, LogLineReader, type StoredLogLine } from "../documents/log-line.ts";
+import type { TextPart } from "../documents/line-use.ts";
+import { onOneLine } from "../documents/part-origin.ts";
 
 /** A text that is cut at its prompts and headings. */
 export interface CutText {

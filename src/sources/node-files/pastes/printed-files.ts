@@ -1,5 +1,5 @@
 import { resultOf } from "../../../cluster/index.ts";
-import { readLogDocument, textOfLine } from "./documents.ts";
+import { readLogDocument, textOfLine } from "../documents/documents.ts";
 import { cutIntoParts } from "./text-parts.ts";
 
 /** The files that a copy of a terminal shows, by their paths. Of each, the last whole copy counts, or else the last excerpt. */

@@ -4,6 +4,7 @@ import {
   explainedFact,
   fileKindOfName,
   groupLogs,
+  isDotLog,
   possibleRuns,
   rangeInLine,
   runNamesIn,
@@ -18,10 +19,9 @@ import {
   type PastedState,
 } from "../documents/documents.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
-import { isDotLog } from "../documents/log-sections.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { isPasted, isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
-import { sortIntoRounds, withLogOfState } from "./paste-rounds.ts";
+import { sortIntoRounds, withLogOfState } from "../pastes/paste-rounds.ts";
 import { splitIntoTwoRuns } from "./two-runs.ts";
 
 /** The parts of a folder that are checked apart, because they may be of different clusters or runs. */

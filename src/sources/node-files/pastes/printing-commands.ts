@@ -1,7 +1,7 @@
 import { groupBy } from "../../../platform/index.ts";
 import { isDeletedWith } from "../../file-text/index.ts";
 import type { EntrySection } from "./entry-section.ts";
-import type { TextPart } from "./line-use.ts";
+import type { TextPart } from "../documents/line-use.ts";
 
 /**
  * Gives the logs without a name a path, from the command that has printed them: the second log of `cat run*.log` is

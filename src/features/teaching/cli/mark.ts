@@ -38,7 +38,7 @@ const help = `Usage: raft-lab mark FOLDER [--task FILE] [--answers FILE] [--out 
 
 mark checks each submission of a class against a task, and prints a table. A submission is
 what one person has in FOLDER: an HTML lab report, a saved run, or a folder or zip with the
-files of the nodes. A submission with only a PDF or pictures is listed for marking by hand.
+files of the nodes. It is marked by hand if an unread file could change its points.
 A file in place of FOLDER is marked as one submission, with the lab.jsonc beside it.
 If the task has practice, mark plays the moves and answers in raft-practice.json again.
 
@@ -55,7 +55,8 @@ If the task has practice, mark plays the moves and answers in raft-practice.json
 
 The exit code is 0 if everybody has full marks, and 1 if not. It is 2 if the command is
 wrong, a file cannot be written, or no submission can be marked. It is 3 if FOLDER has no
-submissions. With results.json or result.json it is 0 once that file is written.
+submissions, or if all have full marks but a file belongs to nobody. With results.json or
+result.json it is 0 once that file is written.
 `;
 
 const nothingToMark = 3;
@@ -182,7 +183,8 @@ async function markAll(
     file === answers ? answersCsvText(marked) : classFile(file, marked);
   await write(out, path, textFor, terminal);
   if (submissions.every(({ problem }) => problem !== null)) return errorExitCode;
-  return submissions.every(hasAllPoints) ? 0 : 1;
+  if (!submissions.every(hasAllPoints)) return 1;
+  return marked.strays === undefined ? 0 : nothingToMark;
 }
 
 async function markOne(

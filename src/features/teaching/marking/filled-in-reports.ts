@@ -39,14 +39,6 @@ export async function readFilledInReports(
   return { reports, remarks };
 }
 
-/** Joins the reports that several readings of one submission have found. The first reading has priority. */
-export function mergeReports(
-  readings: readonly (readonly FilledInReport[])[],
-): readonly FilledInReport[] {
-  const byFile = new Map(readings.flat().map((report) => [report.file, report]));
-  return [...byFile.values()].slice(0, limits.reports);
-}
-
 function reportOf(file: string, fields: readonly ReportField[], summary: string): FilledInReport {
   const line = (kind: ReportField["kind"]): string => {
     const text = fields.find((field) => field.kind === kind)?.text ?? "";

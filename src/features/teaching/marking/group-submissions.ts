@@ -29,6 +29,8 @@ export interface SubmissionInput {
   /** The name of the first upload. It identifies the submission. */
   readonly folder: string;
   readonly uploads: readonly Upload[];
+  /** True if a course site or the teacher says that all of it is one student's. */
+  readonly isNamed?: boolean;
 }
 
 export interface GroupedSubmissions {
@@ -69,7 +71,8 @@ export function groupSubmissions(
   return {
     inputs: uploads.map((each) => {
       const folder = each[0]?.name ?? "";
-      return { name: owners.get(folder) ?? people.get(folder) ?? folder, folder, uploads: each };
+      const name = owners.get(folder) ?? people.get(folder) ?? folder;
+      return { name, folder, uploads: each, isNamed: sites.has(folder) || listed.has(folder) };
     }),
     strays: all.flatMap((parts) => (isOfPerson(parts) ? [] : parts.map(({ name }) => name))),
   };

@@ -1,12 +1,10 @@
 import type { LineForm } from "../../../sources/other-logs/index.ts";
-import { archiveExclusions } from "./archive-exclusions.ts";
-import { isOfEarlierAttempt, type SubmissionInput } from "./group-submissions.ts";
-import {
-  checkSubmission,
-  type CheckedSubmission,
-  type SubmissionEvidence,
-} from "./check-submission.ts";
-import { runFingerprint, type RunFingerprint } from "./duplicate-runs.ts";
+import { checkSubmission } from "./check-submission.ts";
+import { chooseWork, type ChosenWork, type Owner } from "./choose-work.ts";
+import type { RunFingerprint } from "./duplicate-runs.ts";
+import { readFilledInReports } from "./filled-in-reports.ts";
+import { findWorks, type FoundWorks } from "./find-works.ts";
+import type { SubmissionInput } from "./group-submissions.ts";
 import {
   findPracticeOnlyReports,
   hasPractice,
@@ -14,37 +12,35 @@ import {
   type PracticeMarkingResult,
 } from "./mark-practice.ts";
 import {
+  hasAllPoints,
   showsRuleViolation,
   type MarkedRequirement,
   type MarkedSubmission,
 } from "./marked-submission.ts";
+import { withSubmission, type SubmissionListing } from "./reading/listing.ts";
 import {
+  isBelow,
+  problemText,
   SubmissionReadBudget,
   UnreadableSubmission,
-  type SubmissionFile,
 } from "./reading/submission-file.ts";
-import { gatherNodeFiles, type GatheredFiles } from "./reading/gather-node-files.ts";
-import { withSubmission, type SubmissionListing } from "./reading/listing.ts";
-import { withoutDiscardedClusters } from "./reading/node-folders.ts";
-import { extractReportFiles, findReportCandidates } from "./reading/reports.ts";
-import { readSubmissionContents, type SubmissionContents } from "./reading/submission.ts";
 import {
   explainUnmarkable,
   formatTruncatedList,
-  findUnreadArchives,
   linkProblems,
   type UnmarkableReason,
 } from "./reading/unmarkable-reason.ts";
 import { unpackPastes } from "./reading/unpack-pastes.ts";
 import { isPracticeOnly, type Task } from "./task.ts";
-import { mergeReports, readFilledInReports } from "./filled-in-reports.ts";
 import {
-  byHandIfEvidenceIsMissing,
   findLonePastes,
+  findUnopened,
   findUnreadWork,
+  markedByHand,
   withPasteRemarks,
   withUnreadRemark,
 } from "./unread-work.ts";
+import { pointsOf } from "./work.ts";
 
 /** A submission, and the folder that holds its uploads. */
 export interface StoredSubmissionInput extends SubmissionInput {
@@ -56,16 +52,12 @@ export interface MarkingConfig {
   readonly task: Task;
   /** The forms of log lines that the teacher has taught. */
   readonly forms: readonly LineForm[];
-  /** Whether saved runs are read even if they cannot add points. */
-  readonly readsAll?: true;
 }
 
 export interface MarkingResult {
   readonly submission: MarkedSubmission;
-  /** One for the files of the submission, and one for each report that was read. */
+  /** One for each work. */
   readonly fingerprints: readonly RunFingerprint[];
-  /** Whether the run or the node files in a report could be checked. */
-  readonly hasReadableReport?: boolean;
 }
 
 /** Marks one submission. It never rejects: whatever goes wrong becomes the problem of this submission. */
@@ -75,30 +67,17 @@ export async function markOneSubmission(
 ): Promise<MarkingResult> {
   try {
     const whole = await markWithout([], input, config);
-    const results = [whole];
-    let best = whole.submission;
-    for (const excluded of archiveExclusions(whole.archives)) {
-      if (best.points === best.most) break;
-      const result = await markWithout(excluded, input, config);
-      results.push(result);
-      const { submission } = result;
-      if (submission.points <= best.points) continue;
-      const remarks = [...submission.remarks, exclusionRemark(excluded, whole.submission)];
-      best = { ...submission, remarks };
-    }
-    // Leaving out an archive changes only the points. It may also reveal files that the archive has hidden.
-    const row = { ...best, reports: mergeReports(results.map((each) => each.submission.reports)) };
-    const hasReport = results.some((each) => each.hasReadableReport);
-    const marked = hasReport ? row : byHandIfEvidenceIsMissing(row, whole.unread);
-    const { pasted } = whole;
-    const explained =
-      marked.byHand && pasted !== undefined
-        ? withPasteRemarks(marked, pasted.paths, whole.unread, pasted.asFiles)
-        : marked;
-    return {
-      submission: withUnreadRemark(explained, whole.unread),
-      fingerprints: results.flatMap(({ fingerprints }) => fingerprints),
-    };
+    // An unrelated archive may have used up the limit for files.
+    if (!whole.submission.byHand || whole.unopened.length === 0) return whole;
+    const { submission, fingerprints } = await markWithout(
+      whole.unopened.slice(0, 1),
+      input,
+      config,
+    );
+    if (!hasAllPoints(submission)) return whole;
+    const leftOut = `Raft Lab left out ${whole.unopened[0]}.`;
+    const remarks = [...submission.remarks, [leftOut, ...whole.problems].join(" ")];
+    return { submission: { ...submission, remarks }, fingerprints };
   } catch (error) {
     return failedMarkingResult(input, config.task, problemText(error));
   }
@@ -109,35 +88,32 @@ function markWithout(
   input: StoredSubmissionInput,
   config: MarkingConfig,
 ): Promise<
-  MarkingResult & {
-    readonly archives: readonly string[];
-    readonly unread: readonly string[];
-    readonly pasted: MarkedPastes | undefined;
-  }
+  MarkingResult & { readonly unopened: readonly string[]; readonly problems: readonly string[] }
 > {
-  // An earlier attempt must not take the place of the later one.
-  const isExcluded = (path: string) =>
-    excluded.length > 0 && (excluded.includes(path) || isOfEarlierAttempt(path));
+  const isExcluded = (path: string) => excluded.includes(path);
   return withSubmission({ ...input, isExcluded }, async (listing) => {
-    const { submission, ...rest } = await markListed(input, listing, config);
-    // This comes last, because it reads the reports again, and that counts for the limits.
-    const typed = await readFilledInReports(listing.files);
-    const remarks = [...submission.remarks, ...typed.remarks];
-    const byHand =
-      submission.byHand || (submission.problem !== null && findUnreadArchives(listing).length > 0);
+    const found = await findMarks(listing, config);
+    // This comes after the works, because it reads the reports again, and that counts for the limits.
+    const { reports, remarks } = await readFilledInReports(listing.files);
+    const owner = { isNamed: input.isNamed === true, reports };
+    const { row, unread, doubt } = await rowFor(input, listing, found, owner, config.task);
+    const marked = doubt === undefined ? row : markedByHand(row, doubt);
+    const pasted = marked.byHand ? await markPastes(input, listing, config) : undefined;
+    const explained = pasted
+      ? withPasteRemarks(marked, pasted.paths, unread, pasted.asFiles)
+      : marked;
+    // Where nobody is named, a file beside full marks may be another student's.
+    const isSettled = owner.isNamed && row.points === row.most;
     return {
-      submission: { ...submission, byHand, remarks, reports: typed.reports },
-      ...rest,
-      archives: listing.archives ?? [],
-      unread: findUnreadWork(listing),
-      pasted: excluded.length === 0 ? await markPastes(input, listing, config) : undefined,
+      submission: withUnreadRemark(
+        { ...explained, remarks: [...explained.remarks, ...remarks], reports },
+        isSettled ? [] : unread.filter((path) => listing.unopened?.includes(path) !== true),
+      ),
+      fingerprints: found.works.map(({ fingerprint }) => fingerprint),
+      unopened: listing.unopened?.filter((path) => path !== "") ?? [],
+      problems: listing.problems,
     };
   });
-}
-
-interface MarkedPastes {
-  readonly paths: readonly string[];
-  readonly asFiles: MarkedSubmission;
 }
 
 /** Marks the files that lone copies of terminals show. The result is only a remark, and decides no points. */
@@ -145,24 +121,28 @@ async function markPastes(
   input: SubmissionInput,
   listing: SubmissionListing,
   config: MarkingConfig,
-): Promise<MarkedPastes | undefined> {
+): Promise<{ readonly paths: readonly string[]; readonly asFiles: MarkedSubmission } | undefined> {
   const pastes = findLonePastes(listing);
   if (pastes.length === 0) return undefined;
   const paths = pastes.map(({ path }) => path);
   try {
     const others = listing.files.filter((file) => !pastes.includes(file));
     const files = [...others, ...(await unpackPastes(pastes))];
-    return { paths, asFiles: (await markListed(input, { ...listing, files }, config)).submission };
+    return { paths, asFiles: await provenRow(input, { ...listing, files }, config) };
   } catch (error) {
     if (!(error instanceof UnreadableSubmission)) throw error;
     return { paths, asFiles: failedMarkingResult(input, config.task, error.message).submission };
   }
 }
 
-function exclusionRemark(excluded: readonly string[], whole: MarkedSubmission): string {
-  const problem = whole.problem ?? whole.requirements.find(showsRuleViolation)?.reason;
-  const remark = `Raft Lab left out ${formatTruncatedList(excluded)}, because the rest earns more points.`;
-  return problem === undefined ? remark : `${remark} With everything: ${problem}`;
+/** The points that the files prove, whatever else might change them. */
+async function provenRow(
+  input: SubmissionInput,
+  listing: SubmissionListing,
+  config: MarkingConfig,
+): Promise<MarkedSubmission> {
+  const found = await findMarks(listing, config);
+  return (await rowFor(input, listing, found, { isNamed: true, reports: [] }, config.task)).row;
 }
 
 /** Marks an HTML report that need not be on disk. The result is empty if the report cannot be marked. */
@@ -175,7 +155,7 @@ export async function markReport(
   const listing = { files: [file], problems: [], skipped: [], budget: new SubmissionReadBudget() };
   try {
     const input = { name: path, folder: path, uploads: [] };
-    return (await markListed(input, listing, { task, forms: [] })).submission.requirements;
+    return (await provenRow(input, listing, { task, forms: [] })).requirements;
   } catch (error) {
     if (error instanceof UnreadableSubmission) return [];
     throw error;
@@ -189,60 +169,128 @@ export function failedMarkingResult(
   problem: string,
 ): MarkingResult {
   return {
-    submission: rowOf(input, task, { problem, byHand: false, remarks: [] }),
+    submission: rowOf(input, task, { problem, byHand: true, remarks: [] }),
     fingerprints: [],
   };
-}
-
-export function problemText(error: unknown): string {
-  if (error instanceof UnreadableSubmission) return error.message;
-  const cause = error instanceof Error ? error.message : String(error);
-  return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
 }
 
 export const unassignedPracticeNote =
   "The submission contains practice, but the task asks for none.";
 
-async function markListed(
+interface FoundMarks extends FoundWorks {
+  readonly practice: PracticeMarkingResult | undefined;
+}
+
+async function findMarks(
+  listing: SubmissionListing,
+  { task, forms }: MarkingConfig,
+): Promise<FoundMarks> {
+  const files = isPracticeOnly(task) ? [] : listing.files;
+  const { works, read, damaged, problems } = await findWorks({ ...listing, files }, task, forms);
+  const practice = task.practice && (await markPractice(listing, task.practice));
+  return {
+    works,
+    read,
+    damaged,
+    problems: [...listing.problems, ...linkProblems(listing), ...problems],
+    practice,
+  };
+}
+
+/** The row with the proven points. With a `doubt`, something unread or unchosen could change them. */
+async function rowFor(
   input: SubmissionInput,
   listing: SubmissionListing,
-  config: MarkingConfig,
-): Promise<MarkingResult> {
-  const { task } = config;
-  if (task.practice === undefined) {
-    const { submission, ...rest } = await markCluster(input, listing, config);
-    const isUnasked = submission.problem !== null && (await hasPractice(listing));
-    const remarks = [...submission.remarks, ...(isUnasked ? [unassignedPracticeNote] : [])];
-    return { submission: { ...submission, remarks }, ...rest };
-  }
-  if (isPracticeOnly(task)) {
-    const practice = await markPractice(listing, task.practice);
-    const problems = [...listing.problems, ...linkProblems(listing)];
+  found: FoundMarks,
+  owner: Owner,
+  task: Task,
+): Promise<{
+  readonly row: MarkedSubmission;
+  readonly unread: readonly string[];
+  readonly doubt: string | undefined;
+}> {
+  const { practice, problems } = found;
+  const chosen = chooseWork(found.works, owner);
+  const hasAnswers = practice?.file === "read";
+  const ofPractice =
+    hasAnswers && chosen === undefined ? await findPracticeOnlyReports(listing) : [];
+  const answers = practice?.requirement.place?.file ?? "";
+  const read = new Set([...found.read, ...ofPractice.map(({ path }) => path), answers]);
+  const unread = findUnreadWork(listing, read).filter(
+    (path) => !(isPracticeOnly(task) && isBelow(answers, path)),
+  );
+  if (isPracticeOnly(task) && practice !== undefined) {
     const why =
       practice.file === "read"
         ? { problem: null, byHand: false, remarks: problems }
         : practice.file === "none"
-          ? explainUnmarkable(listing, problems, "answers")
-          : { problem: practice.requirement.reason, byHand: false, remarks: problems };
-    return { submission: withPractice(rowOf(input, task, why), practice, task), fingerprints: [] };
+          ? explainUnmarkable(listing, problems, unread, "answers")
+          : { problem: practice.requirement.reason, byHand: true, remarks: problems };
+    return { row: withPractice(rowOf(input, task, why), practice, task), unread, doubt: undefined };
   }
-  const { submission, ...rest } = await markCluster(input, listing, config);
-  const practice = await markPractice(listing, task.practice);
-  const row = practice.file === "read" ? await unlessOnlyPractice(submission, listing) : submission;
-  return { submission: withPractice(row, practice, task), ...rest };
+  const onlyPractice = ofPractice.length > 0 &&
+    unread.length === 0 && {
+      problem: `There is only practice, and no cluster, in ${formatTruncatedList(ofPractice.map(({ path }) => path))}.`,
+    };
+  const ofCluster = chosen
+    ? rowOfWork(input, task, chosen, problems)
+    : rowOf(input, task, { ...explainUnmarkable(listing, problems, unread), ...onlyPractice });
+  const isUnasked = practice === undefined && chosen === undefined && (await hasPractice(listing));
+  const row = practice
+    ? withPractice(ofCluster, practice, task)
+    : {
+        ...ofCluster,
+        remarks: [...ofCluster.remarks, ...(isUnasked ? [unassignedPracticeNote] : [])],
+      };
+  const damaged = [
+    ...found.damaged.filter((path) => unread.includes(path)),
+    ...findUnopened(listing),
+  ];
+  const lost = practice?.file === "unreadable" ? [...damaged, "the practice"] : damaged;
+  return {
+    row,
+    unread,
+    doubt: chosen && (chosen.doubt ?? doubtAboutUnread(row, chosen, found, unread, lost)),
+  };
 }
 
-/** A submission is not marked by hand for a report that shows nothing but practice. */
-async function unlessOnlyPractice(
-  row: MarkedSubmission,
-  listing: SubmissionListing,
-): Promise<MarkedSubmission> {
-  if (!row.byHand) return row;
-  const reports = await findPracticeOnlyReports(listing);
-  const files = listing.files.filter((file) => !reports.includes(file));
-  if (explainUnmarkable({ ...listing, files }, []).byHand) return row;
-  const problem = `There is only practice, and no cluster, in ${formatTruncatedList(reports.map(({ path }) => path))}.`;
-  return { ...row, problem, byHand: false };
+/**
+ * An intact report is a whole hand-in. Otherwise an unread file may hold the evidence that a requirement lacks, and a
+ * damaged work may be better than the one that was marked.
+ */
+function doubtAboutUnread(
+  { requirements }: MarkedSubmission,
+  { best }: ChosenWork,
+  { works }: FoundWorks,
+  unread: readonly string[],
+  damaged: readonly string[],
+): string | undefined {
+  const open = requirements.filter(({ points, most }) => points < most);
+  if (open.length === 0 || works.some(({ isWholeReport }) => isWholeReport)) return undefined;
+  const isProvenMiss = (each: MarkedRequirement) =>
+    each.verdict === "missed" &&
+    (best.isComplete || each.id === "practice" || showsRuleViolation(each));
+  const causes = open.every(isProvenMiss) ? damaged : [...new Set([...damaged, ...unread])];
+  return causes.length === 0
+    ? undefined
+    : `Raft Lab cannot read ${formatTruncatedList(causes)}. The rest`;
+}
+
+function rowOfWork(
+  input: SubmissionInput,
+  task: Task,
+  { best, remarks }: ChosenWork,
+  problems: readonly string[],
+): MarkedSubmission {
+  const { requirements, uncounted } = best;
+  const row = rowOf(input, task, { problem: null, byHand: false, remarks: problems });
+  return {
+    ...row,
+    points: pointsOf(best),
+    requirements,
+    remarks: [...row.remarks, ...best.remarks, ...remarks],
+    uncounted,
+  };
 }
 
 /** Adds the practice to the result for the cluster. Each earns its points even if the other is missing. */
@@ -272,75 +320,6 @@ function withPractice(
   return { ...row, problem: null, points: row.points + points, requirements, remarks };
 }
 
-/** One way to check a submission: by its files, or by one of its reports. */
-interface Candidate extends CheckedSubmission {
-  /** The path of the report; null for the files. */
-  readonly report: string | null;
-  readonly remarks: readonly string[];
-  readonly fingerprint: RunFingerprint;
-}
-
-/**
- * Checks the files, and then each report by itself, because a report may be about another run. The best of
- * them counts. So nobody loses points by handing in both.
- */
-async function markCluster(
-  input: SubmissionInput,
-  listing: SubmissionListing,
-  { task, forms, readsAll }: MarkingConfig,
-): Promise<MarkingResult> {
-  const { files, budget } = listing;
-  const problems = [...listing.problems, ...linkProblems(listing)];
-  const candidates: Candidate[] = [];
-  const isEnough = (checked: CheckedSubmission) => !readsAll && checked.requirements.every(isMet);
-  const needsRun = (evidence: SubmissionEvidence) => !isEnough(checkSubmission(evidence, task));
-  const check = async (page: SubmissionFile | null, loose = files): Promise<Candidate[]> => {
-    try {
-      const held = page === null ? loose : await extractReportFiles(page, budget);
-      const read = await readSubmissionContents(held, { needsRun, forms, budget });
-      problems.push(...read.problems);
-      const hasRuns = read.run !== null || (read.clusterHistory ?? []).length > 0;
-      return read.lab !== null || hasRuns ? [candidateOf(read, page, task)] : [];
-    } catch (error) {
-      problems.push(problemText(error));
-      return [];
-    }
-  };
-  // The list has shown the points of the current cluster, even if an earlier one had more nodes.
-  const current = withoutDiscardedClusters(files);
-  if (current !== undefined) candidates.push(...(await check(null, current)));
-  for (const page of [null, ...findReportCandidates(files)]) {
-    if (!candidates.some(isEnough)) candidates.push(...(await check(page)));
-  }
-  const gathered = candidates.some(isEnough) ? undefined : gatherNodeFiles(files);
-  if (gathered !== undefined) {
-    const [guess] = await check(null, gathered.files);
-    // A wrong guess must not cost points, so it counts only if it earns more.
-    if (guess !== undefined && pointsOf(guess) > Math.max(0, ...candidates.map(pointsOf)))
-      candidates.push(withSubmittedPaths(guess, gathered));
-  }
-  const [best] = candidates.toSorted(
-    (one, other) =>
-      pointsOf(other) - pointsOf(one) ||
-      metIn(other) - metIn(one) ||
-      uncheckedIn(one) - uncheckedIn(other),
-  );
-  if (best === undefined) {
-    return {
-      submission: rowOf(input, task, explainUnmarkable(listing, problems)),
-      fingerprints: [],
-    };
-  }
-  const remarks = [...fewOf(problems), ...best.remarks, ...hiddenBy(best, candidates)];
-  const { requirements, uncounted } = best;
-  const row = rowOf(input, task, { problem: null, byHand: false, remarks: [] });
-  return {
-    submission: { ...row, points: pointsOf(best), requirements, remarks, uncounted },
-    fingerprints: candidates.map(({ fingerprint }) => fingerprint),
-    hasReadableReport: candidates.some(({ report }) => report !== null),
-  };
-}
-
 function rowOf(
   { name, folder, uploads }: SubmissionInput,
   task: Task,
@@ -349,93 +328,6 @@ function rowOf(
   const most = task.requirements.reduce((sum, { points }) => sum + points, 0);
   const nothing = { points: 0, requirements: [], uncounted: [], reports: [] };
   return { name, folder, uploads, most, ...nothing, problem, byHand, remarks: fewOf(remarks) };
-}
-
-function candidateOf(read: SubmissionContents, page: SubmissionFile | null, task: Task): Candidate {
-  const checked = checkSubmission(read, task);
-  return {
-    ...checked,
-    report: page?.path ?? null,
-    remarks: [
-      ...runKindRemarks(read, checked),
-      ...read.remarks,
-      ...ownLinesRemarks(read, checked, task),
-    ],
-    fingerprint: runFingerprint(read.lab, read.run?.opened),
-  };
-}
-
-/** A task may ask for a real cluster. Only the teacher knows, so the points stay. */
-function runKindRemarks(
-  { run, lab }: SubmissionContents,
-  { requirements }: CheckedSubmission,
-): readonly string[] {
-  if (run?.opened.kind !== "run") return [];
-  if (lab !== null && !requirements.some(({ place }) => place?.file === run.file)) return [];
-  const kind = run.opened.about?.run?.kind;
-  if (kind === "simulation") return ["The marks rest on a simulation, not on a real cluster."];
-  return kind === "scenario"
-    ? ["The marks rest on a lesson or a scenario, which gives everybody the same run."]
-    : [];
-}
-
-/** Leads from each reason to the file that the student has handed in, and tells the teacher what was guessed. */
-function withSubmittedPaths(candidate: Candidate, { submittedPaths }: GatheredFiles): Candidate {
-  const requirements = candidate.requirements.map((each) => {
-    const { place } = each;
-    return {
-      ...each,
-      place: place && { ...place, file: submittedPaths.get(place.file) ?? place.file },
-    };
-  });
-  const moves = Array.from(submittedPaths, ([path, submitted]) => `${submitted} as ${path}`);
-  const remark = `Some node files seem to be renamed or moved. Raft Lab read ${formatTruncatedList(moves)}.`;
-  return { ...candidate, requirements, remarks: [...candidate.remarks, remark] };
-}
-
-/** A student's own forms can hide a line, such as that of a second leader. So we say what they change. */
-function ownLinesRemarks(
-  read: SubmissionContents,
-  checked: CheckedSubmission,
-  task: Task,
-): readonly string[] {
-  if (read.ownLines === null) return [];
-  const own = `the submission's own ${read.ownLines.file}`;
-  const lab = read.ownLines.without();
-  if (lab === null) return read.lab === null ? [] : [`The logs can be read only with ${own}.`];
-  const changed = checkSubmission({ ...read, lab }, task).requirements.filter((each, at) => {
-    const { verdict, points } = checked.requirements[at] ?? each;
-    return verdict !== each.verdict || points !== each.points;
-  });
-  const shown = changed.find(showsRuleViolation) ?? changed[0];
-  return shown === undefined ? [] : [`The marks depend on ${own}. Without it: ${shown.reason}`];
-}
-
-/** Tells the teacher about a finding that costs no points, because something else was checked. */
-function hiddenBy(best: Candidate, candidates: readonly Candidate[]): readonly string[] {
-  const isHidden = (each: MarkedRequirement) =>
-    showsRuleViolation(each) &&
-    !best.requirements.some((own) => own.id === each.id && showsRuleViolation(own));
-  const [hidden] = candidates.flatMap(({ requirements }) => requirements.filter(isHidden));
-  if (hidden === undefined) return [];
-  const checked = best.report ?? "the files outside the report";
-  return [`The points are for ${checked}. The rest shows a problem: ${hidden.reason}`];
-}
-
-function isMet({ verdict }: MarkedRequirement): boolean {
-  return verdict === "met";
-}
-
-function metIn({ requirements }: CheckedSubmission): number {
-  return requirements.filter(isMet).length;
-}
-
-function uncheckedIn({ requirements }: CheckedSubmission): number {
-  return requirements.filter(({ verdict }) => verdict === "notJudged").length;
-}
-
-function pointsOf({ requirements }: CheckedSubmission): number {
-  return requirements.reduce((sum, { points }) => sum + points, 0);
 }
 
 const maxProblems = 5;

@@ -110,6 +110,8 @@ export interface DuplicateRunGroup {
 export interface MarkedClass {
   readonly task: Task;
   readonly submissions: readonly MarkedSubmission[];
+  /** The files in the class's folder that belong to no submission. Each may be the work of a student without a row. */
+  readonly strays?: readonly string[];
   readonly likenesses: readonly DuplicateRunGroup[];
   /** Notes for the teacher about the class's folder as a whole, in sentences. */
   readonly notes: readonly string[];

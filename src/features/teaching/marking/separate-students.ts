@@ -17,7 +17,7 @@ interface ReadUpload {
 
 /**
  * Splits the submissions that only a name such as `lab-report` holds together. In a flat folder, its files may be
- * those of several students, and one would get another's points. They stay together only if they hold the same run.
+ * those of several students, and one would get another's points. Even the same run may be a copy.
  * `read` must return a result for each input, with all its fingerprints.
  */
 export async function separateStudents(
@@ -31,8 +31,12 @@ export async function separateStudents(
   const doubtful = inputs.filter(
     ({ uploads }) => uploads.length > 1 && uploads.every(({ name }) => isGenericName(name)),
   );
-  if (doubtful.length === 0) return inputs;
-  const unread = entries.filter((entry) => doubtful.some((input) => hasUpload(input, entry)));
+  const apart = (input: SubmissionInput) =>
+    entries.filter((entry) => hasUpload(input, entry)).map((entry) => submissionOfEntries([entry]));
+  const [only] = doubtful;
+  if (only === undefined || inputs.length > 1)
+    return inputs.flatMap((input) => (doubtful.includes(input) ? apart(input) : input));
+  const unread = entries.filter((entry) => hasUpload(only, entry));
   const results = await read(unread.map((entry) => submissionOfEntries([entry])));
   const uploads = unread.map((entry, at): ReadUpload => {
     const { fingerprints = [], submission } = results[at] ?? {};
@@ -41,14 +45,7 @@ export async function separateStudents(
     const runs = fingerprints.map((each) => ({ ...each, log: null }));
     return { entry, fingerprints: runs, names: names.filter((name) => name !== "") };
   });
-  return inputs.flatMap((input) => {
-    const groups = groupByRun(
-      uploads.filter(({ entry }) => hasUpload(input, entry)),
-      handout,
-    );
-    if (groups.length < 2 || (inputs.length === 1 && isWorkspace(groups))) return input;
-    return groups.map((group) => submissionOfEntries(group.map(({ entry }) => entry)));
-  });
+  return isWorkspace(groupByRun(uploads, handout)) ? inputs : apart(only);
 }
 
 function hasUpload({ uploads }: SubmissionInput, entry: ClassFolderEntry): boolean {

@@ -1,23 +1,61 @@
-import { isNamedAsLog } from "../../../sources/file-text/index.ts";
-import { isDocument } from "./file-types.ts";
+import { storyFolderName } from "../../../cluster/index.ts";
+import { runFoldersName } from "../../../platform/node/index.ts";
+import { fileKindOfName, isNamedAsLog } from "../../../sources/file-text/index.ts";
+import { isMembersFile } from "../../../sources/node-files/index.ts";
+import { linesFileName } from "../../../sources/node-files/node/index.ts";
+import { isAnswersFile } from "../answers/index.ts";
+import { isDocument, isReportBackup } from "./file-types.ts";
+import { isTaskFile } from "./is-task-file.ts";
+import { isOfEarlierAttempt } from "./group-submissions.ts";
 import { lostPointsReasons, type MarkedSubmission } from "./marked-submission.ts";
 import type { SubmissionListing } from "./reading/listing.ts";
+import { isDiscardedFile } from "./reading/node-folders.ts";
 import { submissionFileName, type SubmissionFile } from "./reading/submission-file.ts";
-import { findUnreadArchives, formatTruncatedList } from "./reading/unmarkable-reason.ts";
+import { formatTruncatedList } from "./reading/unmarkable-reason.ts";
 
-/** The paths of the documents, links and archives that may hold work that only a person can mark. */
-export function findUnreadWork(listing: SubmissionListing): readonly string[] {
-  const pastes = findLonePastes(listing);
-  const documents = listing.files
-    .filter((file) => isUnreadDocument(file) || pastes.includes(file))
-    .map(({ path }) => path);
-  return [...new Set([...documents, ...findUnreadArchives(listing)])];
+/** The paths of all files with content that were not read whole. Any of them may hold work that a person can mark. */
+export function findUnreadWork(
+  listing: SubmissionListing,
+  read: ReadonlySet<string>,
+): readonly string[] {
+  const files = listing.files.filter(
+    (file) =>
+      file.bytes > 0 &&
+      !isOurOwn(file) &&
+      (!read.has(file.path) || file.contentKind === "pastedLogs"),
+  );
+  // A row names only a few, and a teacher looks for a report first.
+  const paths = files
+    .map(({ path }) => path)
+    .toSorted((one, other) => Number(isDocument(other)) - Number(isDocument(one)));
+  return [...paths, ...findUnopened(listing)];
 }
 
-/**
- * The copies of terminals that a person must mark. Beside node files, a paste takes no points away. Nor does it beside
- * a program's own `.log` files, unless it is a `.txt`, which was meant to be read.
- */
+/** The archives and folders that nobody has looked into. */
+export function findUnopened({ unopened = [] }: SubmissionListing): readonly string[] {
+  return unopened.map((path) => path || "the whole zip");
+}
+
+/** Raft Lab has written such a file beside the work, or has put it aside, or it is the task. */
+function isOurOwn(file: SubmissionFile): boolean {
+  const name = submissionFileName(file);
+  const isAside =
+    isDiscardedFile(file) ||
+    isOfEarlierAttempt(file.path) ||
+    file.path.split("/").some((step) => step === storyFolderName || step === runFoldersName);
+  const isOfCluster =
+    isMembersFile(name) ||
+    fileKindOfName(name) === "wire" ||
+    /_\d{1,5}\.(?:wal|snapshot|\w{1,20}\.differs)\b/.test(name);
+  const isOfTask =
+    isTaskFile(name) ||
+    name.toLowerCase() === linesFileName ||
+    isAnswersFile(name) ||
+    file.contentKind === "answers";
+  return isAside || isOfCluster || isOfTask || isReportBackup(name);
+}
+
+/** The copies of terminals that stand for the node files. The teacher learns what their lines would earn as files. */
 export function findLonePastes({ files }: SubmissionListing): readonly SubmissionFile[] {
   if (files.some(({ contentKind }) => contentKind === "log" || contentKind === "nodeOutput"))
     return [];
@@ -57,39 +95,26 @@ export function withPasteRemarks(
   };
 }
 
-function isUnreadDocument({ path, bytes, contentKind, reportForm }: SubmissionFile): boolean {
-  const isReportWithoutData = reportForm === "mhtml" || reportForm === "text";
-  const isRealDocument = isDocument(path) && contentKind === undefined && bytes > 0;
-  return isRealDocument || isReportWithoutData || contentKind === "link";
-}
-
-/** Withholds the mark if the evidence that a requirement lacks may be in one of the `unread` files. */
-export function byHandIfEvidenceIsMissing(
-  row: MarkedSubmission,
-  unread: readonly string[],
-): MarkedSubmission {
-  const lacksEvidence = row.requirements.some(
-    ({ id, verdict, most }) => id !== "practice" && verdict === "notJudged" && most > 0,
-  );
-  if (!lacksEvidence || unread.length === 0) return row;
+/** Withholds the mark, and says what is proven. `why` has whole sentences, but the last one lacks its verb. */
+export function markedByHand(row: MarkedSubmission, why: string): MarkedSubmission {
   return {
     ...row,
     byHand: true,
-    problem: `To be marked by hand: Raft Lab cannot read ${formatTruncatedList(unread)}. The rest earns ${row.points} of ${row.most} points.`,
+    problem: `To be marked by hand: ${why} earns ${row.points} of ${row.most} points.`,
     points: 0,
     requirements: row.requirements.filter(({ id }) => id === "practice"),
     remarks: [...lostPointsReasons(row), ...row.remarks],
   };
 }
 
-/** Points that are missing may have their reason in a file that only a person can read. */
+/** No file is left out without a word. */
 export function withUnreadRemark(
   row: MarkedSubmission,
   unread: readonly string[],
 ): MarkedSubmission {
   const told = [row.problem, ...row.remarks].join(" ");
   const untold = unread.filter((path) => !told.includes(path));
-  if (row.byHand || row.points === row.most || untold.length === 0) return row;
+  if (row.byHand || untold.length === 0) return row;
   return {
     ...row,
     remarks: [...row.remarks, `Raft Lab cannot read ${formatTruncatedList(untold)}.`],

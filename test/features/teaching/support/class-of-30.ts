@@ -166,7 +166,7 @@ export async function classOf30(): Promise<readonly Student[]> {
       ["paxos.log", "accepted 1"],
       ["report.pdf", "%PDF"],
     ]),
-    /^To be marked by hand: .* only report\.pdf\.$/,
+    /^To be marked by hand: .* only report\.pdf, main\.go, paxos\.log\.$/,
   );
   add(
     "bose",

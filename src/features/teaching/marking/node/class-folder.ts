@@ -5,6 +5,7 @@ import { nodeOfFileName, isIgnoredName } from "../../../../sources/file-text/ind
 import { linesFileName, readFileStart } from "../../../../sources/node-files/node/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
+import { isTaskFile } from "../is-task-file.ts";
 import {
   groupSubmissions,
   type ClassFolderEntry,
@@ -13,12 +14,13 @@ import {
 import { detectContent } from "../reading/detect-content.ts";
 import { parseGradescopeNames } from "../student-names.ts";
 import { parseCourseSiteFileNames } from "../course-site-file-names.ts";
-import { isTaskFile } from "./find-task.ts";
 import { isResultsBackup } from "./write-results.ts";
 
 export interface ClassFolder {
   readonly inputs: readonly SubmissionInput[];
   readonly entries: readonly ClassFolderEntry[];
+  /** The files that belong to nobody. */
+  readonly strays: readonly string[];
   /** Names everything in the folder that is in no submission. */
   readonly notes: readonly string[];
 }
@@ -51,7 +53,7 @@ export async function readClassFolder(
   }
   const { inputs, strays } = groupSubmissions(shown, await listedPeople(folder));
   const unused = [...strays, ...entries.filter(isHidden).map(({ name }) => name)];
-  return { inputs, entries: shown, notes: unused.length === 0 ? [] : [straysText(unused)] };
+  return { inputs, entries: shown, strays, notes: unused.length === 0 ? [] : [straysText(unused)] };
 }
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */

@@ -19,7 +19,6 @@ import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
 import { duplicateReportNotes } from "../duplicate-reports.ts";
 import type { SubmissionInput } from "../group-submissions.ts";
 import { separateStudents } from "../separate-students.ts";
-import { findSplitSubmissions } from "../split-submissions.ts";
 import { defaultTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
 import { markInWorker } from "./mark-in-worker.ts";
@@ -53,23 +52,21 @@ export async function markClass(
     ...customPuzzlesOf(task, taskFolder ?? folder),
     ...ownFiles.map((path) => resolve(path)),
   ];
-  const { notes, ...found } = await readClassFolder(folder, own);
+  const { notes, strays, ...found } = await readClassFolder(folder, own);
   const { forms, problems } = await teacherLines(folder, taskFolder);
   const inFolder = (inputs: readonly SubmissionInput[]) =>
     inputs.map((input) => ({ ...input, root: folder }));
-  const readingAll = { task, forms, readsAll: true } as const;
-  const given = await readHandout(handout, readingAll, options);
+  const config = { task, forms };
+  const given = await readHandout(handout, config, options);
   const stored = inFolder(
     await separateStudents(found, given.fingerprints, (inputs) =>
-      markEach(inFolder(inputs), readingAll, options),
+      markEach(inFolder(inputs), config, options),
     ),
   );
   progress(0, stored.length);
-  const apart = await markEach(stored, { task, forms }, options, (done) => {
+  const marked = await markEach(stored, config, options, (done) => {
     progress(done, stored.length);
   });
-  const split = inFolder(findSplitSubmissions(apart, given.fingerprints));
-  const marked = withJoinedRows(apart, await markEach(split, { task, forms }, options));
   const fingerprints = new Map(marked.map((each) => [each.submission.folder, each.fingerprints]));
   const lacksTask =
     task === defaultTask &&
@@ -78,6 +75,7 @@ export async function markClass(
   return {
     task,
     submissions,
+    ...(strays.length > 0 && { strays }),
     likenesses: findDuplicateRuns(fingerprints, given.fingerprints),
     notes: [
       ...(lacksTask ? [noTask] : []),
@@ -88,17 +86,6 @@ export async function markClass(
       ...notes,
     ],
   };
-}
-
-/** Each joined row replaces the rows of its uploads. */
-function withJoinedRows(
-  rows: readonly MarkingResult[],
-  joined: readonly MarkingResult[],
-): readonly MarkingResult[] {
-  const byUpload = new Map(
-    joined.flatMap((row) => row.submission.uploads.map(({ name }) => [name, row] as const)),
-  );
-  return [...new Set(rows.map((row) => byUpload.get(row.submission.folder) ?? row))];
 }
 
 const noTask =
@@ -148,7 +135,7 @@ export async function submissionInputAt(path: string): Promise<StoredSubmissionI
   const real = await realpath(path).catch(() => resolve(path));
   const isFile = (await stat(real).catch(() => undefined))?.isFile() ?? false;
   const uploads = [{ name: basename(real), at: isFile && !isZip(folder) ? folder : "" }];
-  return { name: folder, folder, uploads, root: dirname(real) };
+  return { name: folder, folder, uploads, isNamed: true, root: dirname(real) };
 }
 
 /** The forms in the `raft-lines.json` beside the task, and then those in or above the folder of the class. */

@@ -7,11 +7,11 @@ import {
 import {
   failedMarkingResult,
   markOneSubmission,
-  problemText,
   type MarkingConfig,
   type MarkingResult,
   type StoredSubmissionInput,
 } from "../mark-one-submission.ts";
+import { problemText } from "../reading/submission-file.ts";
 
 interface SubmissionBatch {
   readonly inputs: readonly StoredSubmissionInput[];

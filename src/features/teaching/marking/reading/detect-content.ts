@@ -32,7 +32,7 @@ export async function detectContent(name: string, start: Uint8Array): Promise<De
   if (basis === "text" && (kind === "log" || kind === "nodeOutput")) return { contentKind: kind };
   if (kind === "log" && basis === "excerpt" && isPasteOfLogs(name, text))
     return { contentKind: "pastedLogs" };
-  return isLink(name, text) ? { contentKind: "link" } : {};
+  return {};
 }
 
 /** A node's own log may begin with the command that has printed it. A `.log.txt` was saved from a terminal. */
@@ -47,15 +47,6 @@ function isPasteOfLogs(name: string, text: string): boolean {
 
 function printsSeveralFiles(line: string): boolean {
   return (readPartHeading(line.slice(0, maxPastedTextLength))?.names.length ?? 0) > 1;
-}
-
-const maxLinkLength = 1_000;
-
-/** A shortcut, or a short note with a web address. The addresses of nodes and those in a project's files are no work. */
-function isLink(name: string, text: string): boolean {
-  const isNote = /\.(?:txt|md|html?|url|webloc)$/i.test(name) && text.length <= maxLinkLength;
-  const isOfProject = /^(?:readme|licen[cs]e|requirements|cmakelists|index)\b/i.test(name);
-  return isNote && !isOfProject && /https?:\/\/[\w.-]{1,100}\.[a-z]{2,20}\//i.test(text);
 }
 
 /** Word files and many other formats are zips, too, and must stay closed. */

@@ -29,7 +29,9 @@ export interface GatheredFiles {
  * more points, and a remark then says so.
  */
 export function gatherNodeFiles(all: readonly SubmissionFile[]): GatheredFiles | undefined {
-  const current = all.filter((file) => !isDiscardedFile(file) && !isOfEarlierAttempt(file.path));
+  const current = withoutOtherClusters(
+    all.filter((file) => !isDiscardedFile(file) && !isOfEarlierAttempt(file.path)),
+  );
   const cluster = largestClusterOfLogs(current);
   const nameOf = (file: SubmissionFile) => {
     if (file.contentKind !== "log" || cluster.length === 0) return restoredName(file);
@@ -56,6 +58,16 @@ export function gatherNodeFiles(all: readonly SubmissionFile[]): GatheredFiles |
     files: [...others, ...moves.map(({ file, path }) => ({ ...file, path }))],
     submittedPaths,
   };
+}
+
+/** A folder that has a node file of the first folder again is another cluster, and lends no file to that one. */
+function withoutOtherClusters(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
+  const [first, ...others] = foldersWithNodes(files);
+  const names = new Set(first?.files.flatMap((file) => restoredName(file) ?? []));
+  const rivals = others.filter((folder) =>
+    folder.files.some((file) => names.has(restoredName(file) ?? "")),
+  );
+  return files.filter((file) => !rivals.some((folder) => folder.files.includes(file)));
 }
 
 /** The logs whose paths differ only in the node. Empty if `restoredName` alone gives as many different logs. */

@@ -28,10 +28,8 @@ export interface SubmissionListing {
   readonly files: readonly SubmissionFile[];
   /** A sentence for each zip or folder in the submission that cannot be opened. */
   readonly problems: readonly string[];
-  /** The paths of the zips and tars in the submission, whether or not they could be opened. */
-  readonly archives?: readonly string[];
-  /** Those that are not empty and could not be opened, or only in part; "" for the submission itself. */
-  readonly closedArchives?: readonly string[];
+  /** The zips, tars and folders that are not empty and could not be opened, or only in part; "" for the submission itself. */
+  readonly unopened?: readonly string[];
   readonly skipped: readonly SkippedUpload[];
   readonly budget: SubmissionReadBudget;
 }
@@ -57,10 +55,9 @@ export async function withSubmission<Result>(
 class OpenListing implements SubmissionListing {
   readonly files: SubmissionFile[] = [];
   readonly problems: string[] = [];
-  readonly archives: string[] = [];
   readonly skipped: SkippedUpload[] = [];
   readonly budget = new SubmissionReadBudget();
-  readonly closedArchives: string[] = [];
+  readonly unopened: string[] = [];
   readonly #zips: OpenZip[] = [];
   #triedZips = 0;
 
@@ -68,6 +65,7 @@ class OpenListing implements SubmissionListing {
     const onDisk = await uploadedFiles(root, uploads, this.budget);
     this.problems.push(...onDisk.problems);
     this.skipped.push(...onDisk.skipped);
+    this.unopened.push(...onDisk.unopened);
     let found = onDisk.files;
     for (let depth = 0; found.length > 0; depth++) {
       const included = found.filter(({ path }) => isExcluded?.(path) !== true);
@@ -97,22 +95,26 @@ class OpenListing implements SubmissionListing {
       // A report that poses as the zip of the whole submission has no path yet.
       else this.files.push({ ...file, path: file.path || "report.html" });
     }
-    this.archives.push(...zips.map(({ path }) => path).filter((path) => path !== ""));
     const inside: SubmissionFile[] = [];
-    for (const zip of zips) {
+    for (const [at, zip] of zips.entries()) {
+      const leaveRest = () => this.unopened.push(...zips.slice(at).map(({ path }) => path));
       if (this.#triedZips++ === submissionLimits.packs) {
         this.problems.unshift(`The submission contains more than ${submissionLimits.packs} zips.`);
       }
-      if (this.#triedZips > submissionLimits.packs) break;
+      if (this.#triedZips > submissionLimits.packs) {
+        leaveRest();
+        break;
+      }
       try {
         inside.push(...(await this.#open(zip, depth)));
       } catch (error) {
         if (!(error instanceof UnreadableSubmission)) throw error;
-        if (zip.bytes > 0) this.closedArchives.push(zip.path);
         if (error instanceof TooManyFiles) {
+          leaveRest();
           this.problems.unshift(error.message);
           break;
         }
+        if (zip.bytes > 0) this.unopened.push(zip.path);
         this.problems.push(error.message);
       }
     }
@@ -128,7 +130,7 @@ class OpenListing implements SubmissionListing {
       return await readTar(file, this.budget);
     const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);
     this.#zips.push(zip);
-    if (zip.hasLockedFiles) this.closedArchives.push(path);
+    if (zip.hasLockedFiles) this.unopened.push(path);
     return zip.files;
   }
 }

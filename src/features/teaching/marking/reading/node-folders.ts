@@ -29,24 +29,8 @@ export function foldersWithNodes(files: readonly SubmissionFile[]): readonly Nod
   return found.filter((folder) => folder.files.some((file) => isOfNode(submissionFileName(file))));
 }
 
-/**
- * The files without the clusters that Start Over has moved to `earlier/TIME`, if such a cluster would be read in
- * place of the student's current one. Otherwise undefined.
- *
- * That happens if `earlier/TIME/` has the files of five nodes, and the top folder those of three. Both clusters are
- * then marked, and the better score counts.
- */
-export function withoutDiscardedClusters(
-  files: readonly SubmissionFile[],
-): readonly SubmissionFile[] | undefined {
-  const [chosen] = foldersWithNodes(files);
-  return chosen?.files.some(isDiscardedFile)
-    ? files.filter((file) => !isDiscardedFile(file))
-    : undefined;
-}
-
 /** Whether Start Over has moved this file out of the way. */
-export function isDiscardedFile({ path }: SubmissionFile): boolean {
+export function isDiscardedFile({ path }: Pick<SubmissionFile, "path">): boolean {
   return /(?:^|\/)earlier\/\d{4}-\d\d-\d\d [\d -]+\//.test(path);
 }
 

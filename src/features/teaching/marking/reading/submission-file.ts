@@ -23,8 +23,7 @@ export interface SubmissionFile {
     | "answers"
     | "log"
     | "nodeOutput"
-    | "pastedLogs"
-    | "link";
+    | "pastedLogs";
 }
 
 /** Why a submission or one of its files cannot be read, as a sentence for the teacher. */
@@ -99,15 +98,26 @@ export class SubmissionReadBudget {
 /** The files of a submission exceed the limit together, so it is no use to list more of them. */
 export class TooManyFiles extends UnreadableSubmission {}
 
-export function folderOf(file: SubmissionFile): string {
+export function folderOf(file: Pick<SubmissionFile, "path">): string {
   return file.path.slice(0, Math.max(0, file.path.length - submissionFileName(file).length - 1));
 }
 
-export function submissionFileName({ path }: SubmissionFile): string {
+export function submissionFileName({ path }: Pick<SubmissionFile, "path">): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
 /** The path of a file in a folder of the submission; `folder` is "" for the submission itself. */
 export function joinSubmissionPath(folder: string, name: string): string {
   return folder === "" ? name : `${folder}/${name}`;
+}
+
+/** True if the path is that of the folder, or of something in it. */
+export function isBelow(path: string, folder: string): boolean {
+  return folder === "" || path === folder || path.startsWith(`${folder}/`);
+}
+
+export function problemText(error: unknown): string {
+  if (error instanceof UnreadableSubmission) return error.message;
+  const cause = error instanceof Error ? error.message : String(error);
+  return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
 }

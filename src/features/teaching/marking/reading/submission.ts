@@ -5,6 +5,7 @@ import {
   identifyFile,
   isLogByText,
   isNamedAsLog,
+  nodeOfFileName,
   withLineFeeds,
 } from "../../../../sources/file-text/index.ts";
 import { LabFolder } from "../../../../sources/node-files/index.ts";
@@ -34,6 +35,7 @@ import { isGzippedLog, isOtherArchive, isSavedRunFile } from "../file-types.ts";
 import type { SubmissionEvidence } from "../check-submission.ts";
 import {
   folderOf,
+  isBelow,
   joinSubmissionPath,
   submissionFileName,
   UnreadableSubmission,
@@ -49,6 +51,10 @@ import { formatTruncatedList } from "./unmarkable-reason.ts";
 export interface SubmissionContents extends SubmissionEvidence {
   /** A sentence for each file that could not be read, or only in part. */
   readonly problems: readonly string[];
+  /** The paths of the files that were read whole. */
+  readonly read: readonly string[];
+  /** The paths of the saved runs that were not. */
+  readonly damaged: readonly string[];
   /** Notes for the teacher on how the files were read. */
   readonly remarks: readonly string[];
   /** The submission's own `raft-lines.json`, and the same files as they are read without it. */
@@ -61,6 +67,8 @@ export interface ReadOptions {
    * not read, because it may be long.
    */
   readonly needsRun: (files: SubmissionEvidence) => boolean;
+  /** If true, a saved run is read even if `needsRun` says no. */
+  readonly readsEachRun: boolean;
   /** The forms of log lines that the teacher has taught. They are tried before those in the submission. */
   readonly forms: readonly LineForm[];
   readonly budget: SubmissionReadBudget;
@@ -69,7 +77,7 @@ export interface ReadOptions {
 /** Reads the node files of one folder among these files, and a saved run if there is one. */
 export async function readSubmissionContents(
   held: readonly SubmissionFile[],
-  { needsRun, forms, budget }: ReadOptions,
+  { needsRun, readsEachRun, forms, budget }: ReadOptions,
 ): Promise<SubmissionContents> {
   const files = held.filter(({ reportForm }) => reportForm === undefined);
   const ofNodes = foldersWithNodes(files);
@@ -83,7 +91,6 @@ export async function readSubmissionContents(
   const readable = printed.filter(({ lab }) => lab !== null);
   const chosen = readable[0] ?? (ofNodes.length > 0 ? first : (printed[0] ?? first));
   const { lab, texts, own } = chosen;
-  const count = isOurs ? ofNodes.length : readable.length;
   const problems = [...chosen.problems];
   if (lab === null && ofNodes.length > 0) {
     // A log of entries is read later, under the name that `gatherNodeFiles` gives it.
@@ -102,18 +109,36 @@ export async function readSubmissionContents(
   // The parts of another cluster's history say nothing about these node files.
   const isSaved = (file: SubmissionFile) =>
     parsePartFileName(submissionFileName(file)) === undefined;
+  const account: RunAccount = { problems, read: [], damaged: [] };
+  const saved = hasOwnRun ? ownRun : files.filter(isSaved);
   return {
     ...evidence,
     clusterHistory,
-    earlierTasks: hasOwnRun ? await readEarlierTasks(files, chosen, problems) : [],
-    run: readsRuns ? await readRun(hasOwnRun ? ownRun : files.filter(isSaved), problems) : null,
-    problems,
-    remarks: [
-      ...(lab === null || count < 2 ? [] : [choiceText(chosen.path, count)]),
-      ...chosen.remarks,
-    ],
+    earlierTasks: hasOwnRun ? await readEarlierTasks(files, chosen, account) : [],
+    run: readsRuns || readsEachRun ? await readRun(saved, account) : null,
+    ...account,
+    read: [...account.read, ...clusterHistory.map(({ file }) => file), ...pathsReadIn(chosen)],
+    remarks: chosen.remarks,
     ownLines: own === undefined ? null : { file: own.file, without: () => labOf(texts, forms) },
   };
+}
+
+interface RunAccount {
+  readonly problems: string[];
+  readonly read: string[];
+  readonly damaged: string[];
+}
+
+/** A text in which some sentences look like a program's lines was written for a person. */
+function pathsReadIn({ lab, path }: ReadFolder): readonly string[] {
+  const { logs = [], labLogs = [] } = lab?.view() ?? {};
+  const unread = [
+    ...logs.filter(({ shape }) => shape.isPacked),
+    ...labLogs.filter(({ file }) => /\.txt$/i.test(file) && nodeOfFileName(file) === null),
+  ].map(({ file }) => file);
+  return (lab?.checked ?? []).flatMap((name) =>
+    unread.includes(name) ? [] : joinSubmissionPath(path, name),
+  );
 }
 
 interface ReadContext extends Pick<ReadOptions, "forms" | "budget"> {
@@ -209,21 +234,6 @@ function together(
   };
 }
 
-function choiceText(path: string, count: number): string {
-  const location = path === "" ? "those at the top" : `those in ${path}`;
-  const hint =
-    count < severalSubmissions
-      ? ""
-      : " If each is a submission, mark the folder that contains them.";
-  return `${count} folders contain node files. Only ${location} were checked.${hint}`;
-}
-
-/**
- * One person hardly has this many folders with node files. The teacher has probably chosen a folder that
- * contains the whole class.
- */
-const severalSubmissions = 8;
-
 interface OwnLines {
   readonly file: string;
   readonly forms: readonly LineForm[];
@@ -239,7 +249,7 @@ async function ownLinesFor(
   const [nearest] = files
     .filter(
       (file) =>
-        submissionFileName(file).toLowerCase() === linesFileName && isAbove(folderOf(file), path),
+        submissionFileName(file).toLowerCase() === linesFileName && isBelow(path, folderOf(file)),
     )
     .toSorted((one, other) => other.path.length - one.path.length);
   if (nearest === undefined) return undefined;
@@ -253,10 +263,6 @@ async function ownLinesFor(
     if (error instanceof UnreadableSubmission) return undefined;
     throw error;
   }
-}
-
-function isAbove(folder: string, path: string): boolean {
-  return folder === "" || path === folder || path.startsWith(`${folder}/`);
 }
 
 /** The same limit as in the language server. */
@@ -330,13 +336,13 @@ async function readSubmittedHistory(
 async function readEarlierTasks(
   files: readonly SubmissionFile[],
   { path }: ReadFolder,
-  problems: string[],
+  account: RunAccount,
 ): Promise<readonly RunInFile[]> {
   const runs: RunInFile[] = [];
   for (const file of files) {
     if (folderOf(file) !== path || parseEmbeddedTaskNumber(submissionFileName(file)) === undefined)
       continue;
-    const { opened } = (await readRun([file], problems)) ?? {};
+    const { opened } = (await readRun([file], account)) ?? {};
     if (opened?.kind === "run") runs.push({ file: file.path, opened });
   }
   return runs;
@@ -345,7 +351,7 @@ async function readEarlierTasks(
 /** Reads the largest saved run that can be read, because it usually tells the most. */
 async function readRun(
   files: readonly SubmissionFile[],
-  problems: string[],
+  { problems, read, damaged }: RunAccount,
 ): Promise<SubmissionEvidence["run"]> {
   const runs = files.filter(
     ({ path, contentKind }) => isSavedRunFile(path) || contentKind === "run",
@@ -354,10 +360,12 @@ async function readRun(
     try {
       const opened = await openRunFromBytes(runWithOneRecordPerLine(await file.read()));
       if (opened.problem !== null) problems.push(`${file.path}: ${opened.problem.text}`);
+      (opened.problem === null && opened.kind === "run" ? read : damaged).push(file.path);
       if (opened.kind === "run") return { file: file.path, opened };
     } catch (error) {
       if (!(error instanceof UnreadableSubmission)) throw error;
       problems.push(error.message);
+      damaged.push(file.path);
     }
   }
   return null;

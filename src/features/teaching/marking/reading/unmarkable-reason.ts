@@ -1,13 +1,6 @@
 import { exampleFileNames, nodeOfFileName } from "../../../../sources/file-text/index.ts";
 import { answersFileName } from "../../answers/index.ts";
-import {
-  isDocument,
-  isGzippedLog,
-  isHtmlFile,
-  isOtherArchive,
-  isSavedRunFile,
-  isZip,
-} from "../file-types.ts";
+import { isGzippedLog, isHtmlFile, isOtherArchive, isSavedRunFile, isZip } from "../file-types.ts";
 import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
 import type { SubmissionListing } from "./listing.ts";
 
@@ -26,26 +19,24 @@ const wantedTexts = {
 export function explainUnmarkable(
   listing: SubmissionListing,
   problems: readonly string[],
+  unread: readonly string[],
   wanted: keyof typeof wantedTexts = "cluster",
 ): UnmarkableReason {
   const { readable, example } = wantedTexts[wanted];
   const { files, skipped } = listing;
   const archives = files.filter(isNamedAsArchive);
   const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
-  const documents = files.filter(isForPeople).map(({ path }) => path);
-  if (documents.length > 0) {
-    const problem = `To be marked by hand: Raft Lab finds no ${readable} that it can read, only ${formatTruncatedList(documents)}.`;
-    const empty = files.filter((file) => isForPeople(file) && file.bytes === 0);
-    const remarks = [
-      ...causes,
-      ...empty.map(({ path }) => `${path} is empty.`),
-      ...files.flatMap(howRunWasLost),
-    ];
-    return { problem, byHand: true, remarks };
-  }
   const [cause, ...remarks] = causes;
-  if (cause !== undefined) return { problem: cause, byHand: false, remarks };
   const paths = files.map(({ path }) => path);
+  const listed = new Set(paths);
+  const hasCause = (path: string) =>
+    !isHtmlFile(path) && causes.some((each) => each.includes(path));
+  const unexplained = unread.filter((path) => listed.has(path) && !hasCause(path));
+  if (unexplained.length > 0) {
+    const problem = `To be marked by hand: Raft Lab finds no ${readable} that it can read, only ${formatTruncatedList(unexplained)}.`;
+    return { problem, byHand: true, remarks: [...causes, ...files.flatMap(howRunWasLost)] };
+  }
+  if (cause !== undefined) return { problem: cause, byHand: unread.length > 0, remarks };
   const link = skipped.find(({ why }) => why === "link");
   const problem =
     paths.length > 0
@@ -56,20 +47,6 @@ export function explainUnmarkable(
           ? `The submission contains only files that Raft Lab skips: ${formatTruncatedList(skipped.map(({ path }) => path))}.`
           : "The submission is empty.";
   return { problem, byHand: false, remarks };
-}
-
-/** The archives that nobody has looked into. */
-export function findUnreadArchives({
-  files,
-  closedArchives = [],
-}: SubmissionListing): readonly string[] {
-  const isArchive = (file: SubmissionFile) =>
-    file.contentKind === "otherArchive" || isNamedAsArchive(file);
-  const others = files.filter((file) => file.bytes > 0 && isArchive(file));
-  return [
-    ...closedArchives.map((path) => path || "the whole zip"),
-    ...others.map(({ path }) => path),
-  ];
 }
 
 function isNamedAsArchive(file: SubmissionFile): boolean {
@@ -94,20 +71,6 @@ function howRunWasLost({ path, reportForm }: SubmissionFile): readonly string[] 
     ];
   }
   return reportForm === "text" ? [`${path} has only the text of a report. ${advice}`] : [];
-}
-
-/** A report can be in Markdown or plain text. But a README may come with the teacher's template, so it is no report. */
-function isForPeople(file: SubmissionFile): boolean {
-  if (file.reportForm !== undefined || file.contentKind === "link") return true;
-  if (file.contentKind === "pastedLogs") return true;
-  const name = submissionFileName(file);
-  const isWrittenText =
-    file.contentKind === undefined &&
-    /\.txt$/i.test(name) &&
-    /answers|report/i.test(name.split(".").at(-2) ?? "");
-  return (
-    isWrittenText || isDocument(name) || isHtmlFile(name) || /^(?!readme\.).*\.md$/i.test(name)
-  );
 }
 
 function linkText(path: string): string {

@@ -141,10 +141,10 @@ test("of several attempts in Blackboard or Brightspace, the latest is checked", 
   assert.deepEqual(found, ["Bo Sample: 10", "aexample: 10"]);
 });
 
-test("of the files at the top and as many in a subfolder, the larger ones are checked", async (t) => {
+test("files at the top and as many in a subfolder may be two students'", async (t) => {
   const first = { ...fullMarks, "127.0.0.1_8001.log": "" };
   const files = { ...prefixed("anna/", first), ...prefixed("anna/final/", fullMarks) };
-  assert.deepEqual(await rows(t, files), ["anna: 10"]);
+  assert.deepEqual(await rows(t, files), ["anna: by hand"]);
 });
 
 test("an earlier attempt of loose files is not chosen for being larger", async (t) => {
@@ -244,7 +244,7 @@ test("a paste under any name is marked by hand, with the points and remarks of i
   );
 });
 
-test("a paste beside node files, and a field beside the commands, cost no points", async (t) => {
+test("a field beside the commands costs no points, and a paste may hold the missing evidence", async (t) => {
   const withValues = (values: string) =>
     Array.from(
       values,
@@ -262,7 +262,7 @@ test("a paste beside node files, and a field beside the commands, cost no points
   const [ann, ...others] = submissions.map(({ points, byHand }) => ({ points, byHand }));
   assert.ok(ann !== undefined && ann.points > 0);
   assert.deepEqual(others[0], ann);
-  assert.ok(others[1]?.byHand === false && others[1].points >= ann.points);
+  assert.equal(others[1]?.byHand, true);
 });
 
 test("logs that were saved with their prompts, or printed by one command, are marked by hand", async (t) => {

@@ -79,7 +79,7 @@ const layouts: Record<
 
 for (const [layout, pathOf] of Object.entries(layouts)) {
   longTest(
-    `in ${layout}, in any order, every file is in a row, and no student gets another's points or is a copy of themselves`,
+    `in ${layout}, in any order, every file is in a row, and no student gets another's points`,
     async (context) => {
       for (let seed = 0; seed < caseCount(24); seed++) {
         const random = new RandomGenerator(seed);
@@ -102,7 +102,13 @@ for (const [layout, pathOf] of Object.entries(layouts)) {
           await folderWith(context, files),
           defaultTask,
         );
-        assert.deepEqual([submissions.length, likenesses], [students.length, []], `seed ${seed}`);
+        // Without names, D's zip may be a copy of D's report.
+        const doubles = layout === "a flat folder" ? 1 : 0;
+        assert.deepEqual(
+          [submissions.length, likenesses.length],
+          [students.length + doubles, doubles],
+          `seed ${seed}`,
+        );
         const owners = new Map<unknown, string>();
         for (const { student, path } of uploads) {
           const rows = submissions.filter((row) =>
@@ -122,11 +128,15 @@ for (const [layout, pathOf] of Object.entries(layouts)) {
   );
 }
 
-test("files with our default names are one submission only if they hold the same run under one name", async (context) => {
+test("files with our default names are one submission only in a student's own workspace", async (context) => {
   const report = { "lab-report.html": await reportBy("D", shared) };
   const rowsWith = async (files: Contents) =>
     rowsOf(await markClass(await folderWith(context, { ...report, ...files }), defaultTask));
-  assert.deepEqual(await rowsWith({ "raft-lab.zip": zipWith(shared) }), ["raft-lab: 10"]);
+  assert.deepEqual(await rowsWith({ "raft-lab.zip": zipWith(shared) }), [
+    "lab-report: 10",
+    "raft-lab: 10",
+  ]);
+  assert.deepEqual(await rowsWith(prefixed("raft-lab/", shared)), ["raft-lab: 10"]);
   assert.deepEqual(await rowsWith(prefixed("raft-lab/", labOf(6, 2001))), [
     "lab-report: 10",
     "raft-lab: 6",
@@ -217,10 +227,10 @@ test("a takeover earns half without the old leader's output, and all points with
   assert.match(await crashWithout(labOf(8, 2001), "cluster.json"), /^0: node1 was the only leader/);
 });
 
-test("a numbered report and its zip share a row, but a possible copy stays apart", async (context) => {
+test("a report and a zip with the same run keep their rows, and are flagged", async (context) => {
   const [report, zip] = [await reportBy("D", shared), zipWith(shared)];
   for (const [files, expected] of [
-    [{ "lab-report (2).html": report, "raft-lab (1).zip": zip }, [1, 0]],
+    [{ "lab-report (2).html": report, "raft-lab (1).zip": zip }, [2, 1]],
     [{ "lab-report (2).html": report, "blue.zip": zip }, [2, 1]],
     [{ "raft-lab (2).zip": zip, "raft-lab (1).zip": zip }, [2, 1]],
   ] as const) {
@@ -232,14 +242,14 @@ test("a numbered report and its zip share a row, but a possible copy stays apart
   }
 });
 
-test("a copied run is found in an archive that was left out", async (context) => {
+test("a copied run is found in a work that is not the best", async (context) => {
   const copied = zipWith(labOf(6, 2001));
   const files = { "a/old.zip": copied, "a/new.zip": zipWith(fullMarks), "b/logs.zip": copied };
   const { submissions, likenesses } = await markClass(
     await folderWith(context, files),
     defaultTask,
   );
-  assert.match(submissions[0]?.remarks.join() ?? "", /left out old\.zip/);
+  assert.match(submissions[0]?.problem ?? "", /old\.zip \(6 points\)/);
   assert.deepEqual(likenesses[0]?.folders, ["a", "b"]);
 });
 
@@ -250,7 +260,11 @@ test("unread work withholds a mark only if evidence is missing, and no report ca
     [{ "link.txt": link }, true],
     [{ ...output, "link.txt": link }, true],
     [{ ...output, "a.pdf": "%PDF" }, true],
-    [{ ...output, "README.md": link, "peers.txt": "http://127.0.0.1:8000/" }, false],
+    [{ ...output, "README.md": link }, true],
+    [
+      { ...output, "127.0.0.1_8000.wal": "x", "lab.jsonc": "{}", ".git/config": "x", "a.pdf": "" },
+      false,
+    ],
     [{ ...labOf(8, 2002), "a.pdf": "%PDF" }, false],
     [{ "a.html": await reportWith(output), "a.pdf": "%PDF" }, false],
   ] as const) {
@@ -282,32 +296,36 @@ test("of two equal marks, the one with more evidence gives the reasons", async (
   assert.equal(requirements.find(({ id }) => id === "crash")?.verdict, "missed");
 });
 
-// These tests assert today's results for the faults under Limits in docs/marking-reference.md.
-
-test("known fault: any web address in a short note counts as a link, and none in a README", async (context) => {
-  const isByHand = async (name: string, text: string) =>
-    (await markSubmission(await folderWith(context, { [name]: text }), defaultTask)).byHand;
-  assert(await isByHand("note.txt", "I read https://raft.github.io/raft.pdf"));
-  assert(!(await isByHand("README.md", "My report: https://drive.example.org/d/1")));
-});
-
-test("known fault: beside node files, neither a written text nor a damaged report withholds the mark", async (context) => {
+test("beside node files that lack evidence, a written text or a damaged report withholds the mark", async (context) => {
   const output = { "node1.log": shared["node1.log"] ?? assert.fail() };
   const damaged = (await reportWith(shared)).replaceAll(/data-bytes="\d+"/g, 'data-bytes="1"');
   for (const work of [{ "report.txt": "node1 led, and then node2." }, { "report.html": damaged }]) {
     const folder = await folderWith(context, { ...output, ...work });
-    assert.equal((await markSubmission(folder, defaultTask)).byHand, false);
+    assert.equal((await markSubmission(folder, defaultTask)).byHand, true);
   }
 });
 
-test("known fault: a copied zip without a name joins the row of the report with the same run", async (context) => {
-  const files = {
-    "lab-report.html": await reportBy("D", shared),
-    "raft-lab (1).zip": zipWith(shared),
-  };
-  const { submissions, likenesses } = await markClass(
-    await folderWith(context, files),
-    defaultTask,
+test("of several works, the best counts only if they are one student's, and it has all that the others have", async (context) => {
+  const [old, final] = [prefixed("old/", labOf(8, 2001)), prefixed("final/", shared)];
+  const rowFor = async (folder: string, files: Contents) =>
+    (await markClass(await folderWith(context, prefixed(folder, files)), defaultTask))
+      .submissions[0];
+  const moodle = "A_1_assignsubmission_file/";
+  assert.equal((await rowFor(moodle, { ...old, ...final }))?.points, 10);
+  const report = { "lab-report.html": await reportBy("A", labOf(6, 2002)) };
+  assert.equal((await rowFor("a/", { ...old, ...final, ...report }))?.points, 10);
+  assert.match(
+    (await rowFor("a/", { ...old, ...final }))?.problem ?? "",
+    /final \(10 points\), old \(8 points\) may be the work of several/,
   );
-  assert.deepEqual([submissions.length, likenesses.length], [1, 0]);
+  const crashOnly = prefixed("final/", Object.fromEntries(playedLab("crash n1").files));
+  assert.match(
+    (await rowFor(moodle, { ...old, ...crashOnly }))?.problem ?? "",
+    /meet different requirements/,
+  );
+});
+
+test("a file that belongs to nobody is in the class's account", async (context) => {
+  const folder = await folderWith(context, { ...prefixed("a/", fullMarks), "b.txt": "node1 led." });
+  assert.deepEqual((await markClass(folder, defaultTask)).strays, ["b.txt"]);
 });

@@ -69,11 +69,11 @@ test("the logs of two runs are not put together into one cluster", async (t) => 
     "two/127.0.0.1_8002",
     "two/127.0.0.1_8003",
   ];
-  const { requirements } = await markedOne(
+  const { remarks } = await markedOne(
     t,
     Object.fromEntries(paths.map((path) => [`${path}.log`, entry])),
   );
-  assert.match(requirements.find(({ id }) => id === "entries")?.reason ?? "", /only 2 of 3 nodes/);
+  assert.match(remarks.join(), /only 2 of 3 nodes/);
 });
 
 test("a zip and a report are recognised by their content, but a Word file stays closed", async (t) => {
@@ -93,7 +93,8 @@ test("a saved run and practice answers are recognised by their content", async (
   const answers = '{"version": 1, "name": "c", "puzzles": {}, "questions": {}}';
   const { submissions } = await marked(t, { "a.rafttrace": run, "b.txt": run, c: answers });
   const [original, asText, practice] = submissions;
-  assert.deepEqual([asText?.problem, asText?.points], [null, original?.points]);
+  assert.match(asText?.problem ?? "", /rest on a lesson/);
+  assert.equal(asText?.problem, original?.problem);
   assert.deepEqual(practice?.remarks, [unassignedPracticeNote]);
 });
 
@@ -142,5 +143,7 @@ test("the teacher is sent to written answers, and to a document that may show wh
     problem,
     "To be marked by hand: Raft Lab cannot read a.pdf. The rest earns 4 of 10 points.",
   );
-  assert.deepEqual((await markedOne(t, { ...fullMarks, "a.pdf": "%PDF" })).remarks, []);
+  assert.deepEqual((await markedOne(t, { ...fullMarks, "a.pdf": "%PDF" })).remarks, [
+    "Raft Lab cannot read a.pdf.",
+  ]);
 });

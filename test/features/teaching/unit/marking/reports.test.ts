@@ -84,7 +84,7 @@ test("a report does not hide files that disagree", async (t) => {
   assert.equal(points, 10);
   assert.match(
     remarks.join(),
-    /^The points are for report\.html\. .*127\.0\.0\.1_8001\.log: Entry 1/,
+    /^The points are for report\.html, not .*127\.0\.0\.1_8001\.log: Entry 1/,
   );
 });
 
@@ -94,7 +94,7 @@ longTest("documents, pictures and reports that embed nothing are marked by hand"
     const { byHand, problem } = await rowWith(t, { "main.go": "", [name]: "<h1>Report</h1>" });
     assert(byHand && problem?.startsWith("To be marked by hand") && problem.includes(name), name);
   }
-  assert.equal((await rowWith(t, { "README.md": "# The template" })).byHand, false);
+  assert.equal((await rowWith(t, { "README.md": "# The template" })).byHand, true);
   assert.equal((await rowWith(t, { ...early, "a.pdf": "%PDF" })).byHand, false);
 });
 
@@ -137,7 +137,6 @@ test("the marks give a report's name and count its answers, and neither changes 
   };
   const { submissions } = await marked(t, {
     "anna.html": page(" ", "", "", " ", "", ""),
-    // The files alone earn all points, so the checker does not open this report.
     ...prefixed("ben/", { ...files, "r.html": page("Ben\nOde", "Because.", "") }),
   });
   assert.deepEqual(
@@ -149,19 +148,16 @@ test("the marks give a report's name and count its answers, and neither changes 
   );
 });
 
-longTest(
-  "known fault: a copied run is missed behind a run that meets all requirements",
-  async (t) => {
-    const runOf = (played: Lab, date: number) => played.traceOf({ date, run: { kind: "live" } });
-    const copied = runOf(new Lab(2, lab.slice(0, 1)), 1e12);
-    const likenessesWith = async (own: Contents) => {
-      const folders = {
-        ...prefixed("anna/", { ...own, "z.rafttrace": copied }),
-        "ben/z.rafttrace": copied,
-      };
-      return (await marked(t, folders)).likenesses.length;
+longTest("a copied run is found behind a run that meets all requirements", async (t) => {
+  const runOf = (played: Lab, date: number) => played.traceOf({ date, run: { kind: "live" } });
+  const copied = runOf(new Lab(2, lab.slice(0, 1)), 1e12);
+  const likenessesWith = async (own: Contents) => {
+    const folders = {
+      ...prefixed("anna/", { ...own, "z.rafttrace": copied }),
+      "ben/z.rafttrace": copied,
     };
-    const complete = { ...files, "a.rafttrace": runOf(whole, 2e12) };
-    assert.deepEqual([await likenessesWith({}), await likenessesWith(complete)], [1, 0]);
-  },
-);
+    return (await marked(t, folders)).likenesses.length;
+  };
+  const complete = { ...files, "a.rafttrace": runOf(whole, 2e12) };
+  assert.deepEqual([await likenessesWith({}), await likenessesWith(complete)], [1, 1]);
+});

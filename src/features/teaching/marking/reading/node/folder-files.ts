@@ -19,6 +19,8 @@ export interface FilesOnDisk {
   readonly files: readonly SubmissionFile[];
   /** A sentence for each file or folder that could not be read. */
   readonly problems: readonly string[];
+  /** Their paths. */
+  readonly unopened: readonly string[];
   readonly skipped: readonly SkippedUpload[];
 }
 
@@ -41,6 +43,7 @@ export async function uploadedFiles(
 ): Promise<FilesOnDisk> {
   const files: SubmissionFile[] = [];
   const problems: string[] = [];
+  const unopened: string[] = [];
   const skipped: SkippedUpload[] = [];
   const visit = async (onDisk: string, path: string, depth: number): Promise<void> => {
     const shown = path === "" ? basename(onDisk) : path;
@@ -58,6 +61,7 @@ export async function uploadedFiles(
         });
       } else if (!found.isDirectory()) problems.push(`${shown} is not a regular file.`);
       else if (depth > submissionLimits.depth) {
+        unopened.push(shown);
         problems.push(
           `${shown} was not read: it is more than ${submissionLimits.depth} folders deep.`,
         );
@@ -70,11 +74,12 @@ export async function uploadedFiles(
       }
     } catch (error) {
       if (error instanceof UnreadableSubmission) throw error;
+      unopened.push(shown);
       problems.push(`${shown} cannot be read (${errorName(error)}).`);
     }
   };
   for (const { name, at } of uploads) await visit(join(root, name), at, 0);
-  return { files, problems, skipped };
+  return { files, problems, unopened, skipped };
 }
 
 async function readFrom(

@@ -12,6 +12,11 @@ export async function loadRunForPage(
   features: readonly CliFeature[],
 ): Promise<Run | number> {
   for (const path of paths) {
+    if (/\.raft$/i.test(path)) {
+      throw new UsageError(
+        `${path} is a lesson or a puzzle, not a run. Drop it on a page to play it, or name a puzzle in --task`,
+      );
+    }
     if (!(await mayHoldRunAt(path))) continue;
     if (paths.length > 1)
       throw new UsageError(`a page can contain only one run: name ${path} alone`);

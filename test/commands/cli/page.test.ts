@@ -144,3 +144,10 @@ test("a wrong command gets a sentence, and writes nothing", async () => {
     assert.deepEqual([code, existsSync(at(name))], [exitCode, false]);
   }
 });
+
+test("a lesson is not taken for a log", async () => {
+  await writeFile(at("own.raft"), "title A lesson\nnodes 3\nelect n1 by n2\n");
+  const { code, err } = await page("lesson.html", at("own.raft"));
+  assert.equal(code, 2);
+  assert.match(err, /own\.raft is a lesson or a puzzle/);
+});

@@ -201,7 +201,7 @@ async function markOne(
   terminal.out(formatSubmissionMarks(submission));
   const textFor = (file: string) =>
     file === answers
-      ? answersCsvText({ submissions: [submission] })
+      ? answersCsvText({ submissions: [submission], likenesses: [] })
       : singleFile(basename(file), submission, task);
   await write(out, path, textFor, terminal);
   // Autograders read any other code as a failure of the autograder itself.

@@ -6,6 +6,8 @@ export interface CourseSiteFileName {
   /** The same for all uploads of one person, and different for namesakes. */
   readonly key: string;
   readonly person: string;
+  /** The site's number or user name for the person; empty if the name has none. */
+  readonly id: string;
   /** The name that the student gave to the file; empty if the site made the file or folder. */
   readonly file: string;
   /** When the person handed it in, on sites that keep every attempt; null on the others. */
@@ -43,7 +45,8 @@ function ofMoodle(name: string): CourseSiteFileName | undefined {
   const [start, key] = /^(.{1,250}?)_assignsubmission_[a-z]{1,40}_?/.exec(name) ?? [];
   if (start === undefined || key === undefined) return undefined;
   const person = key.replace(/_\d{1,20}$/, "");
-  return { site: "Moodle", key, person, file: name.slice(start.length), attempt: null };
+  const id = key.slice(person.length + 1);
+  return { site: "Moodle", key, person, id, file: name.slice(start.length), attempt: null };
 }
 
 /** `Lab 4_zito_attempt_2026-11-25-12-20-31_lab.zip`, with a receipt `…-31.txt` for each attempt. */
@@ -51,10 +54,12 @@ function ofBlackboard(name: string): CourseSiteFileName | undefined {
   const form = /^(.{1,250}?)_attempt_(\d{4}(?:-\d\d){5})_?/;
   const [start, key, time] = form.exec(name) ?? [];
   if (start === undefined || key === undefined || time === undefined) return undefined;
+  const person = key.slice(key.lastIndexOf("_") + 1);
   return {
     site: "Blackboard",
     key,
-    person: key.slice(key.lastIndexOf("_") + 1),
+    person,
+    id: person,
     file: start.endsWith("_") ? name.slice(start.length) : "",
     attempt: Number(time.replaceAll("-", "")),
   };
@@ -70,6 +75,7 @@ function ofBrightspace(name: string): CourseSiteFileName | undefined {
     site: "Brightspace",
     key: `${numbers} ${person}`,
     person,
+    id: numbers.slice(0, numbers.indexOf("-")),
     file: file.join(" - "),
     attempt,
   };
@@ -79,7 +85,8 @@ function ofBrightspace(name: string): CourseSiteFileName | undefined {
 function ofCanvasQuiz(name: string): CourseSiteFileName | undefined {
   const [start, key] = /^(.{1,200}?\d)_question_\d{1,20}_\d{1,20}_/.exec(name) ?? [];
   if (start === undefined || key === undefined) return undefined;
-  return { site: "Canvas", key, person: key, file: name.slice(start.length), attempt: null };
+  const id = /\d{1,20}$/.exec(key)?.[0] ?? "";
+  return { site: "Canvas", key, person: key, id, file: name.slice(start.length), attempt: null };
 }
 
 const canvasForm =
@@ -93,7 +100,14 @@ function ofCanvas(name: string): CourseSiteFileName | undefined {
   const [start, anonymous, named = "", id] = canvasForm.exec(name) ?? [];
   if (start === undefined) return undefined;
   const [key, person] = [anonymous ?? `${named}_${id}`, anonymous ?? named];
-  return { site: "Canvas", key, person, file: name.slice(start.length), attempt: null };
+  return {
+    site: "Canvas",
+    key,
+    person,
+    id: id ?? "",
+    file: name.slice(start.length),
+    attempt: null,
+  };
 }
 
 /**

@@ -12,6 +12,8 @@ export interface RunFingerprint {
   readonly value: string;
   /** When the saved run began and ended; null if there is none, or it has no date. */
   readonly run: string | null;
+  /** The seed of a simulation, and the times of the student's actions. A link gives both to whoever opens it. */
+  readonly moves?: string | null;
 }
 
 /** The fingerprints of a whole class are in memory together, so those of one submission must be small. */
@@ -24,6 +26,7 @@ export function runFingerprint(
 ): RunFingerprint {
   const { nodeOutputs = [], logs = [] } = lab?.view() ?? {};
   const run = opened?.kind === "run" ? spanOf(opened) : null;
+  const moves = opened?.kind === "run" ? movesOf(opened) : null;
   const times = new Set<number>();
   for (const { text, lines } of nodeOutputs) {
     for (const [at, { term }] of lines.lines.slice(0, maxTimes / nodeOutputs.length).entries()) {
@@ -33,7 +36,7 @@ export function runFingerprint(
     }
   }
   const longest = logs.toSorted((one, other) => endOf(other) - endOf(one))[0];
-  if (longest === undefined) return { times, log: null, value: "", run };
+  if (longest === undefined) return { times, log: null, value: "", run, moves };
   const { shape, text, lines } = longest;
   const entries = shape.entries.slice(-maxEntries).map(({ term, hash }) => `${term} ${hash}`);
   const commands = shape.entries.slice(0, maxEntries).map(({ commandStart, commandEnd }, line) => {
@@ -42,7 +45,7 @@ export function runFingerprint(
   });
   const value = commands.map(ownValueIn).find((found) => found !== undefined);
   const log = value === undefined ? null : [endOf(longest), ...entries].join();
-  return { times, log, value: value ?? "", run };
+  return { times, log, value: value ?? "", run, moves };
 }
 
 /** Everybody who opens a lesson gets the same run. So only a cluster or a simulation of one's own counts. */
@@ -52,6 +55,21 @@ function spanOf({ about, history }: Extract<OpenedRun, { readonly kind: "run" }>
     return null;
   const [last] = history.events(history.count - 1, history.count);
   return last === undefined ? null : `${about.date} ${last.seq} ${last.time}`;
+}
+
+/** Two students with one seed may both act once where the simulation has paused. */
+const minMoves = 2;
+
+function movesOf({ about, history }: Extract<OpenedRun, { readonly kind: "run" }>): string | null {
+  if (about?.run?.kind !== "simulation") return null;
+  const moves = new Map<number, string>();
+  for (const event of history.events(history.start.seq, history.count)) {
+    const isMove = "action" in event && event.action != null && event.kind !== "paused";
+    if (isMove && moves.size < maxEntries) moves.set(event.time, `${event.time} ${event.kind}`);
+  }
+  return moves.size < minMoves
+    ? null
+    : [JSON.stringify(about.run.recipe), ...moves.values()].join();
 }
 
 function endOf({ shape }: { readonly shape: { readonly entries: readonly unknown[] } }): number {
@@ -152,9 +170,18 @@ export function commonRunNotes(
 }
 
 /** The parts of a fingerprint that must be equal as a whole, each with the sentence that says so. */
-function marksOf({ log, value, run }: RunFingerprint): readonly { mark: string; reason: string }[] {
+function marksOf({
+  log,
+  value,
+  run,
+  moves = null,
+}: RunFingerprint): readonly { mark: string; reason: string }[] {
   return [
     { mark: run, reason: "Their saved runs begin and end in the same millisecond." },
+    {
+      mark: moves,
+      reason: "Their simulations have the same seed, and the same actions at the same times.",
+    },
     { mark: log, reason: `Their logs are the same, and hold the value ${value}.` },
   ].flatMap(({ mark, reason }) => (mark === null ? [] : [{ mark, reason }]));
 }

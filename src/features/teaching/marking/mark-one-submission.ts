@@ -1,4 +1,5 @@
 import type { LineForm } from "../../../sources/other-logs/index.ts";
+import { isCustomPuzzle } from "../answers/index.ts";
 import { checkSubmission } from "./check-submission.ts";
 import { chooseWork, type ChosenWork, type Owner } from "./choose-work.ts";
 import type { RunFingerprint } from "./duplicate-runs.ts";
@@ -216,9 +217,12 @@ async function rowFor(
     hasAnswers && chosen === undefined ? await findPracticeOnlyReports(listing) : [];
   const answers = practice?.requirement.place?.file ?? "";
   const read = new Set([...found.read, ...ofPractice.map(({ path }) => path), answers]);
-  const unread = findUnreadWork(listing, read).filter(
-    (path) => !(isPracticeOnly(task) && isBelow(answers, path)),
-  );
+  const isOfPractice = (path: string) =>
+    (isPracticeOnly(task) && isBelow(answers, path)) ||
+    task.practice?.puzzles.some(
+      ({ id }) => `/${path}`.endsWith(id.slice(".".length)) && isCustomPuzzle(id),
+    );
+  const unread = findUnreadWork(listing, read).filter((path) => !isOfPractice(path));
   if (isPracticeOnly(task) && practice !== undefined) {
     const why =
       practice.file === "read"

@@ -103,7 +103,13 @@ export function markedByHand(row: MarkedSubmission, why: string): MarkedSubmissi
     problem: `To be marked by hand: ${why} earns ${row.points} of ${row.most} points.`,
     points: 0,
     requirements: row.requirements.filter(({ id }) => id === "practice"),
-    remarks: [...lostPointsReasons(row), ...row.remarks],
+    remarks: [
+      ...lostPointsReasons({
+        ...row,
+        requirements: row.requirements.filter(({ id }) => id !== "practice"),
+      }),
+      ...row.remarks,
+    ],
   };
 }
 

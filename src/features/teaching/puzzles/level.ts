@@ -2,6 +2,8 @@ import { TimeSlicer } from "../../../platform/index.ts";
 import {
   Game,
   parseScenario,
+  runScenario,
+  type FailedLine,
   type ScenarioProblem,
   type Puzzle,
   type Scenario,
@@ -29,6 +31,11 @@ export function readLevel(text: string): ReadLevelResult {
   if (sceneFailures.length === 0) return { kind: "level", level: { ...scenario, puzzle } };
   const problems = sceneFailures.map(({ line, text: why }) => ({ line, column: 1, text: why }));
   return { kind: "problems", problems };
+}
+
+/** Why the solution does not win. A teacher may hand out a puzzle without one. */
+export function failureOfSolution(level: Level): FailedLine | undefined {
+  return level.puzzle.solution.length === 0 ? undefined : runScenario(level, () => {}).failures[0];
 }
 
 /** Whether the moves reach the goal. As in marking, the lines may be any texts, and those after a win do not matter. */

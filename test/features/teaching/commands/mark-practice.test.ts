@@ -78,10 +78,11 @@ Lea Pohl       ½          5/8
 Mia Roth       ½          7/8
     election: 2 right of 2 answered; the task asks for 3.
     raft-practice.json is cut off in line 23.
-Nils Sand                 0/8
+Nils Sand             by hand
     raft-practice.json has version 2, which only a newer Raft Lab can read.
-Ole Thal                  0/8
-    The submission has no raft-practice.json. It contains notes.txt.
+Ole Thal              by hand
+    To be marked by hand: Raft Lab finds no raft-practice.json that it can read,
+    only notes.txt.
 Pia Voss       ✓          8/8
     The same name is in the answers of Jon Novak. (Pia Voss.zip)
 Quinn Wolf     ✓          8/8
@@ -91,7 +92,7 @@ Rita Zorn             by hand
 Sven Adler     ✓          8/8
     Some answers were given under "Tom Bauer".
 
-19 submissions: 7 with full marks, 9 with less, 1 to be marked by hand, 2 that cannot be checked.
+19 submissions: 7 with full marks, 9 with less, 3 to be marked by hand.
 `;
 
 test("a class with right, wrong, edited and damaged files gets what its moves and answers reach", async (t) => {
@@ -148,7 +149,7 @@ test("the cluster and the practice each earn their points without the other, in 
       Cem: answersFileText("Cem", { own: [] }),
       Dora: answersFileText("Dora"),
     }),
-    "Dora/report.pdf": "",
+    "Dora/report.pdf": "%PDF",
   });
   const written = (name: string) => readFile(join(folder, name), "utf8");
   const outs = ["m.csv", "m.json", "m.md"].flatMap((name) => ["--out", join(folder, name)]);
@@ -166,7 +167,7 @@ Cem           –       –       ½         5/12
 Dora                          ✓      by hand
     To be marked by hand: Raft Lab finds no run or node files that it can read,
     only report.pdf.
-    report.pdf is empty. The practice earns 8 of 8 points.
+    The practice earns 8 of 8 points.
 
 4 submissions: 1 with full marks, 2 with less, 1 to be marked by hand.
 `,
@@ -306,6 +307,7 @@ test("a teacher's puzzle that is missing or has a mistake stops the marking with
       /has no goal/,
     ],
     [customPuzzle.replace("role leader", "role follower"), /line 5 \(.*won before the first move/],
+    [`${customPuzzle}solution\nwake n2\n`, /has a solution that does not win/],
     [null, /is missing/],
   ] as const) {
     await (text === null ? rm(path) : writeFile(path, text));

@@ -183,7 +183,7 @@ test("the log of a student's own Raft counts by the forms that the student or th
     "peer 1 成为本届领导 term=2\npeer 2 成为本届领导 term=2\n",
   );
   const unread = await run(folder);
-  assert.equal(unread.out.match(/The submission has no node files/g)?.length, 2);
+  assert.equal(unread.out.match(/To be marked by hand/g)?.length, 2);
   await writeFile(join(folder, "raft-lines.json"), forms);
   const { out } = await run(folder);
   assert.match(out, /^right +✓ +½ +– +– +✓ /m);
@@ -295,7 +295,7 @@ longTest("a submission that fills the memory costs no other its marks", async (t
     const args = ["--max-old-space-size=96", commandFile, "mark", folder];
     execFile(process.execPath, args, (_, stdout, stderr) => resolve(stdout + stderr));
   });
-  assert.match(out, /^anna +0\/10\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);
+  assert.match(out, /^anna +by hand\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);
 });
 
 const released = join(import.meta.dirname, "../../../released/225f3d1");

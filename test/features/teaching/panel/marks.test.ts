@@ -145,7 +145,7 @@ test("all answers to one question are on one page, as text, and can be exported"
   const hostile = `<img src=x onerror="alert(1)">\n${"x".repeat(200)}`;
   const row = (person: string, file: string, ...answers: readonly string[]) => {
     const summary = person === "blue" ? "node2 wins." : "";
-    return { person, folder: person, file, studentNumber: "007", answers, summary };
+    return { person, folder: person, file, studentNumber: "007", answers, summary, sameRunAs: [] };
   };
   const rows = [
     row("blue", "a.html", "Its timer.", hostile),

@@ -17,7 +17,7 @@ export async function sampleMarks(): Promise<MarksUpdate> {
     const { nodes, entries } = read.task;
     const requirements = read.task.requirements.map(({ id, points: max }) => ({ id, most: max }));
     const about = { folder: "submissions", task: "lab.jsonc", nodes, entries, requirements };
-    const answers = answerSheetOf(submissions);
+    const answers = answerSheetOf({ submissions, likenesses: [] });
     return {
       kind: "marked",
       marks: { ...about, submissions, likenesses, notes, answers },

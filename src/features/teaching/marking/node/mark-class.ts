@@ -18,6 +18,8 @@ import type { MarkedClass, MarkedSubmission } from "../marked-submission.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
 import { duplicateReportNotes } from "../duplicate-reports.ts";
 import type { SubmissionInput } from "../group-submissions.ts";
+import { formatTruncatedList } from "../reading/unmarkable-reason.ts";
+import { possibleCopiesIn } from "../results/summary.ts";
 import { separateStudents } from "../separate-students.ts";
 import { defaultTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
@@ -71,12 +73,20 @@ export async function markClass(
   const lacksTask =
     task === defaultTask &&
     marked.some(({ submission }) => submission.remarks.includes(unassignedPracticeNote));
-  const submissions = withNameRemarks(marked.map(({ submission }) => submission));
+  const rows = withNameRemarks(marked.map(({ submission }) => submission));
+  const likenesses = findDuplicateRuns(fingerprints, given.fingerprints);
+  const copies = possibleCopiesIn({ submissions: rows, likenesses });
+  const submissions = rows.map((row) => {
+    const others = copies.get(row.folder);
+    if (others === undefined) return row;
+    const remark = `Possible copy: the same run as ${formatTruncatedList(others)}.`;
+    return { ...row, remarks: [remark, ...row.remarks] };
+  });
   return {
     task,
     submissions,
     ...(strays.length > 0 && { strays }),
-    likenesses: findDuplicateRuns(fingerprints, given.fingerprints),
+    likenesses,
     notes: [
       ...(lacksTask ? [noTask] : []),
       ...problems,

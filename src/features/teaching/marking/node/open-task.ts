@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { errorName, textOfUserFile } from "../../../../cluster/index.ts";
 import { isNotFoundError, NotAFile, readRegular } from "../../../../platform/node/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
-import { readLevel } from "../../puzzles/index.ts";
+import { failureOfSolution, readLevel } from "../../puzzles/index.ts";
 import { lineOfPuzzle, readTask, type ReadTaskResult, type TaskProblem } from "../read-task.ts";
 import type { TaskFile } from "./find-task.ts";
 
@@ -43,7 +43,11 @@ async function puzzleAt(path: string): Promise<{ readonly text: string } | strin
   if (bytes === undefined) return "is larger than 100 KB.";
   const text = textOfUserFile(bytes);
   const read = readLevel(text);
-  if (read.kind === "level") return { text };
+  if (read.kind === "level") {
+    const failure = failureOfSolution(read.level);
+    if (failure === undefined) return { text };
+    return `has a solution that does not win, in line ${failure.line} (${failure.text}).`;
+  }
   if (read.kind === "noGoal") return "has no goal, so it is a scenario, not a puzzle.";
   const mistakes = read.problems.slice(0, maxMistakes).map((each) => {
     return `in line ${each.line} (${each.text})`;

@@ -1,5 +1,5 @@
-import type { FilledInReport, MarkedSubmission } from "../marked-submission.ts";
-import { uniqueSubmissionNames } from "./summary.ts";
+import type { FilledInReport, MarkedClass } from "../marked-submission.ts";
+import { possibleCopiesIn, uniqueSubmissionNames } from "./summary.ts";
 
 /** The answers of a class as a table. */
 export interface AnswerSheet {
@@ -16,6 +16,8 @@ interface AnswerRow extends Omit<FilledInReport, "answers"> {
   /** The points of the submission; null if a person must mark it. */
   readonly points: number | null;
   readonly most: number;
+  /** The people who have handed in the same run. */
+  readonly sameRunAs: readonly string[];
   /** One for each question; "" if there is none. */
   readonly answers: readonly string[];
 }
@@ -30,7 +32,11 @@ const noReport: FilledInReport = {
   summary: "",
 };
 
-export function answerSheetOf(submissions: readonly MarkedSubmission[]): AnswerSheet {
+export function answerSheetOf(
+  marked: Pick<MarkedClass, "submissions" | "likenesses">,
+): AnswerSheet {
+  const { submissions } = marked;
+  const copies = possibleCopiesIn(marked);
   const people = uniqueSubmissionNames(submissions);
   const all = submissions.flatMap(({ reports }) => reports).flatMap(({ answers }) => answers);
   const questions = [...new Set(all.map(({ question }) => question))];
@@ -41,6 +47,7 @@ export function answerSheetOf(submissions: readonly MarkedSubmission[]): AnswerS
       folder,
       points: byHand ? null : points,
       most,
+      sameRunAs: copies.get(folder) ?? [],
       answers: questions.map((question) => answerTo(question, report)),
     })),
   );

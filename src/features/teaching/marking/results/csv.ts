@@ -1,4 +1,5 @@
 import { visible } from "../../../../cluster/index.ts";
+import { parseCourseSiteFileNames } from "../course-site-file-names.ts";
 import { listPracticeItems } from "../evidence/practice.ts";
 import { lostPointsReasons, practiceOf, type MarkedClass } from "../marked-submission.ts";
 import { answerSheetOf } from "./answer-sheet.ts";
@@ -8,6 +9,7 @@ import { remarksWithReports, shownSubmissionName } from "./summary.ts";
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
   const heads = task.requirements.map(({ id }) => id).filter((id) => id !== "practice");
   const items = task.practice === undefined ? [] : listPracticeItems(task.practice);
+  const ids = siteIdsOf(submissions);
   const rows = submissions.map((submission) => {
     const { folder, points, most, requirements, byHand } = submission;
     const alike = likenesses.find(({ folders }) => folders.includes(folder));
@@ -23,6 +25,7 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
       lostPointsReasons(submission).join(" "),
       remarksWithReports(submission).join(" "),
       alike === undefined ? "" : alike.folders.filter((each) => each !== folder).join("; "),
+      ids.get(folder) ?? "",
     ];
   });
   const head = [
@@ -35,13 +38,15 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
     "reason",
     "remarks",
     "same run as",
+    "id",
   ];
   return fileText([head, ...rows].map((row) => row.map(cellText)));
 }
 
 /** The answers for a spreadsheet, with a row for each report and a column for each question. New columns go last. */
-export function answersCsvText({ submissions }: Pick<MarkedClass, "submissions">): string {
-  const sheet = answerSheetOf(submissions);
+export function answersCsvText(marked: Pick<MarkedClass, "submissions" | "likenesses">): string {
+  const sheet = answerSheetOf(marked);
+  const ids = siteIdsOf(marked.submissions);
   const head = [
     "submission",
     "folder",
@@ -52,13 +57,22 @@ export function answersCsvText({ submissions }: Pick<MarkedClass, "submissions">
     "points",
     "of",
     "run",
+    "same run as",
+    "id",
   ];
   const rows = sheet.rows.map((row) => [
     ...[row.person, row.folder, row.file].map(cellText),
     ...[row.name, row.studentNumber, ...row.answers].map(typedCell),
-    ...[row.points ?? "", row.most, row.summary].map(cellText),
+    ...[row.points ?? "", row.most, row.summary, row.sameRunAs.join("; ")].map(cellText),
+    cellText(ids.get(row.folder) ?? ""),
   ]);
   return fileText([head.map(cellText), ...rows]);
+}
+
+/** By folder, the id under which the course site knows the student. A teacher needs it to upload the marks. */
+function siteIdsOf(submissions: MarkedClass["submissions"]): ReadonlyMap<string, string> {
+  const sites = parseCourseSiteFileNames(submissions.map(({ folder }) => folder));
+  return new Map(Array.from(sites, ([folder, { id }]) => [folder, id]));
 }
 
 /** The byte order mark at the start tells Excel that the text is in UTF-8. */

@@ -92,3 +92,19 @@ export function formatDuplicateGroup(
   const last = people.pop() ?? "";
   return `${people.join(", ")} and ${last} may have handed in the same run. ${reason} Ask them.`;
 }
+
+/** For each folder with a possible copy, the people who have the same run. */
+export function possibleCopiesIn({
+  submissions,
+  likenesses,
+}: Pick<MarkedClass, "submissions" | "likenesses">): ReadonlyMap<string, readonly string[]> {
+  const names = uniqueSubmissionNames(submissions);
+  const copies = new Map<string, readonly string[]>();
+  for (const { folders } of likenesses) {
+    for (const folder of folders) {
+      const others = folders.flatMap((each) => (each === folder ? [] : (names.get(each) ?? each)));
+      copies.set(folder, [...new Set([...(copies.get(folder) ?? []), ...others])]);
+    }
+  }
+  return copies;
+}

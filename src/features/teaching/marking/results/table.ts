@@ -22,26 +22,28 @@ const indent = "    ";
 const maxNameWidth = 26;
 const pointsWidth = "by hand".length;
 
-/** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. */
+/** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. A long name has a line of its own. */
 export function formatMarksTable(marked: MarkedClass): string {
   const { task, submissions, likenesses, notes } = marked;
   const names = uniqueSubmissionNames(submissions);
   const heads = task.requirements.map(({ id }) => id);
   const rest = ["", ...heads, " ".repeat(pointsWidth)].join("  ").length;
   const room = Math.min(maxNameWidth, columns - rest);
-  const shown = submissions.map(({ folder }) => cut(visible(names.get(folder) ?? folder), room));
-  const width = Math.max("submission".length, ...shown.map(widthOf));
+  const shown = submissions.map(({ folder }) => visible(names.get(folder) ?? folder));
+  const width = Math.max("submission".length, ...shown.map(widthOf).filter((each) => each <= room));
   const lines = submissions.flatMap((submission, at) => {
     const cells = heads.map((head) => {
       const found = submission.requirements.find(({ id }) => id === head);
       return centred(found === undefined ? " " : verdictSymbol(found), head.length);
     });
+    const name = shown[at] ?? "";
+    const ownLine = widthOf(name) > width ? [name] : [];
     const row = [
-      padded(shown[at] ?? "", width),
+      padded(ownLine.length === 0 ? name : "", width),
       ...cells,
       formatPoints(submission).padStart(pointsWidth),
     ];
-    return [row.join("  "), ...reasonLines(submission, names)];
+    return [...ownLine, row.join("  "), ...reasonLines(submission, names)];
   });
   const said = [
     ...likenesses.map((duplicateGroup) => formatDuplicateGroup(duplicateGroup, names)),
@@ -105,16 +107,6 @@ function wrapped(words: readonly string[], start = indent): readonly string[] {
     } else line += isFirst ? word : ` ${word}`;
   }
   return [...lines, line];
-}
-
-function cut(name: string, room: number): string {
-  if (widthOf(name) <= room) return name;
-  let start = "";
-  for (const character of name) {
-    if (widthOf(start + character) >= room) break;
-    start += character;
-  }
-  return `${start}…`;
 }
 
 function padded(text: string, width: number): string {

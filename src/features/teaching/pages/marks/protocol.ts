@@ -35,6 +35,8 @@ export interface ClassAnswers {
     readonly studentNumber: string;
     /** What the report says about its run; "" if it shows none. */
     readonly summary: string;
+    /** The people who have handed in the same run. */
+    readonly sameRunAs: readonly string[];
     /** One for each question; "" if there is none. */
     readonly answers: readonly string[];
   }[];

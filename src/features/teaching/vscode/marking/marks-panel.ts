@@ -174,7 +174,7 @@ function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
       submissions: marked.submissions,
       likenesses: marked.likenesses,
       notes: marked.notes,
-      answers: answerSheetOf(marked.submissions),
+      answers: answerSheetOf(marked),
     },
     strings: pageStrings(),
   };

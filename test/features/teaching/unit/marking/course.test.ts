@@ -76,10 +76,10 @@ test("the exported answers stand under their questions, and each cell stays text
     "red.html": pageWith("1234", { "How?": "2/3", "@Own?": "Größe <b>" }),
   });
   assert.deepEqual(answersCsvText(await markClass(folder, defaultTask)).split("\r\n"), [
-    "\ufeffsubmission,folder,report,name,student number,Why?,How?,'@Own?,points,of,run",
-    `blue,blue.html,blue.html,Team,'007,"'=HYPERLINK(""x"")","One,\ntwo",,,10,`,
-    "green,green.pdf,,,,,,,,10,",
-    "red,red.html,red.html,Team,1234,,'2/3,Größe <b>,,10,",
+    "\ufeffsubmission,folder,report,name,student number,Why?,How?,'@Own?,points,of,run,same run as,id",
+    `blue,blue.html,blue.html,Team,'007,"'=HYPERLINK(""x"")","One,\ntwo",,,10,,,`,
+    "green,green.pdf,,,,,,,,10,,,",
+    "red,red.html,red.html,Team,1234,,'2/3,Größe <b>,,10,,,",
     "",
   ]);
 });
@@ -89,7 +89,7 @@ test("the exported answers end with the points, the first leader and the time of
   const marked = await markClass(await folderWith(context, { "a.html": report }), defaultTask);
   assert.match(
     answersCsvText(marked),
-    /,10,10,"node3 wins the first election\. .* node2 takes over 2\.02 s later\..*"\r\n$/,
+    /,10,10,"node3 wins the first election\. .* node2 takes over 2\.02 s later\..*",,\r\n$/,
   );
   assert.deepEqual(marked.submissions[0]?.remarks, []);
 });

@@ -14,6 +14,10 @@ import {
   questionHtml,
 } from "../../../../../src/features/teaching/report/page/fields.ts";
 import { longTest } from "../../../../support/long-test.ts";
+import {
+  answersCsvText,
+  csvText,
+} from "../../../../../src/features/teaching/marking/results/csv.ts";
 import { Lab, lab } from "../../support/class-of-30.ts";
 import {
   folderWith,
@@ -142,8 +146,13 @@ test("the marks give a report's name and count its answers, and neither changes 
   assert.deepEqual(
     submissions.map((each) => [each.name, each.points, ...remarksWithReports(each)]),
     [
-      ["anna", 10, "anna.html: no name, 0 of 5 answered."],
-      ["ben", 10, 'r.html: name "Ben Ode", 1 of 2 answered.'],
+      ["anna", 10, "Possible copy: the same run as ben.", "anna.html: no name, 0 of 5 answered."],
+      [
+        "ben",
+        10,
+        "Possible copy: the same run as anna.",
+        'r.html: name "Ben Ode", 1 of 2 answered.',
+      ],
     ],
   );
 });
@@ -160,4 +169,24 @@ longTest("a copied run is found behind a run that meets all requirements", async
   };
   const complete = { ...files, "a.rafttrace": runOf(whole, 2e12) };
   assert.deepEqual([await likenessesWith({}), await likenessesWith(complete)], [1, 1]);
+});
+
+test("a simulation from another student's link is flagged in its row, and the CSV has the site's id", async (t) => {
+  const saved = (date: number, seed: number) =>
+    whole.traceOf({ date, run: { kind: "simulation", recipe: { seed } } });
+  const result = await marked(t, {
+    "A_101_assignsubmission_file/run.rafttrace": saved(1e12, 7),
+    "B_102_assignsubmission_file/run.rafttrace": saved(2e12, 7),
+    "C_103_assignsubmission_file/run.rafttrace": saved(3e12, 8),
+  });
+  const flags = result.submissions.map(({ remarks }) =>
+    remarks.filter((each) => each.includes("copy")).join(),
+  );
+  assert.deepEqual(flags, [
+    "Possible copy: the same run as B.",
+    "Possible copy: the same run as A.",
+    "",
+  ]);
+  assert.match(answersCsvText(result), /,B,101\r\n.*,A,102\r\n.*,,103\r\n$/);
+  assert.match(csvText(result), /,103\r\n$/);
 });

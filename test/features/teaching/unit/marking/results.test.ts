@@ -62,7 +62,7 @@ test("no cell of a CSV becomes a formula, and Excel sees that it is UTF-8", () =
   const text = csvText(marked);
   assert(text.startsWith("\ufeffsubmission,folder,points,of,"));
   const [, first, second, third] = text.split("\r\n");
-  assert.equal(first, '山田太郎,山田太郎_1,10,10,2,2,2,2,2,,,"Anna, B._1"');
+  assert.equal(first, '山田太郎,山田太郎_1,10,10,2,2,2,2,2,,,"Anna, B._1",');
   assert.match(second ?? "", /^"Anna, B\.","Anna, B\._1",10,/);
   assert.match(third ?? "", /^"'=cmd\|""\/c calc""!A1 .*\\u202e","'=cmd/);
   for (const begin of ["=1", "+1", "-1", "@a", " =1", "\t=1", "＝1"]) {
@@ -159,7 +159,7 @@ test("a submission to be marked by hand shows no points in any form", () => {
   assert.match(formatMarksTable(one), /^Anna +by hand\n[^]*1 to be marked by hand\.\n$/m);
   assert.match(markdownText(one), /^\| Anna (?:\| +){5}\| by hand \|/m);
   assert.equal(formatSubmissionMarks(anna), `${problem}\n`);
-  assert.equal(csvText(one).split("\r\n")[1], `Anna,Anna_1,,10,,,,,,${problem},,`);
+  assert.equal(csvText(one).split("\r\n")[1], `Anna,Anna_1,,10,,,,,,${problem},,,`);
   assert.equal(JSON.parse(jsonText(one)).submissions[0].byHand, true);
   const [notice, ...tests] = JSON.parse(gradescopeText(anna, defaultTask)).tests;
   assert.deepEqual(notice, {
@@ -189,4 +189,10 @@ test("every form has a column for each requirement of the task, and the table st
     assert(csvText(one).includes(`,of,${ids.join()},reason,`));
     assert.equal(JSON.parse(gradescopeText(anna, task)).tests.length, ids.length);
   }
+});
+
+test("a name is never cut to make room for the columns", () => {
+  const name = "Maximiliane Alexandra von Beispielhausen";
+  const table = formatMarksTable({ ...marked, submissions: [submission(name)], likenesses: [] });
+  assert(table.split("\n").includes(name), table);
 });

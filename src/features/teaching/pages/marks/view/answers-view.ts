@@ -27,7 +27,7 @@ export function answersView(
       ${at + 1}
     </button>`;
   const answerView = (row: ClassAnswers["rows"][number]) => {
-    const { person, folder, file, studentNumber, answers, summary } = row;
+    const { person, folder, file, studentNumber, answers, summary, sameRunAs } = row;
     const hasSeveral = rows.some((other) => other !== row && other.folder === folder);
     const answer = answers[shown] ?? "";
     return html`<div class="submission answered">
@@ -37,6 +37,7 @@ export function answersView(
         </button>
         ${studentNumber === "" ? nothing : html`<span class="remark">${studentNumber}</span>`}
         ${hasSeveral ? html`<span class="remark">${file}</span>` : nothing}
+        ${sameRunAs.length === 0 ? nothing : html`<span class="remark">${t("Possible copy: the same run as {0}.", sameRunAs.join(", "))}</span>`}
       </dt>
       ${
         answer === ""

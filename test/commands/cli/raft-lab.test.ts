@@ -344,9 +344,19 @@ test("raft-lab alone and raft-lab help print the help", async () => {
   assert.match((await run("help", "checks")).out, /^Usage: raft-lab checks /);
 });
 
+test("no property holds in a run that was not read whole", async (t) => {
+  const runs = "test/released/bc53a7f/2-sittings/lab/kept-runs";
+  const [part = ""] = await readdir(runs);
+  const lines = (await readFile(join(runs, part), "utf8")).split("\n").with(40, "{");
+  const folder = await folderWith(t, { "a.rafttrace": lines.join("\n") });
+  const { code, out } = await run("checks", join(folder, "a.rafttrace"));
+  assert.match(out, /^holds: 0, broken: 0/m);
+  assert.equal(code, 3);
+});
+
 test("checks says so if a folder decides no property", async (t) => {
   const { code, err } = await run("checks", await folderWith(t, { "a.txt": "" }));
-  assert.equal(code, 0);
+  assert.equal(code, 3);
   assert.match(err, /nothing in .* decides any of these properties/);
 });
 

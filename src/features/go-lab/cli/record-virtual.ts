@@ -14,6 +14,8 @@ import {
   type VirtualTask,
 } from "../index.ts";
 import { UsageError } from "../../../hosts/cli/failure.ts";
+import { exitCodeOf } from "../../../hosts/cli/check/exit-code.ts";
+import { accountOfRecording } from "./recording-exit-code.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { RecordArguments } from "./record-arguments.ts";
 import { runRecordingSource, type Recording } from "./run-recording-source.ts";
@@ -87,7 +89,7 @@ export async function recordInVirtualTime(
       : report + formatVirtualReport(options, recorded, virtual),
   );
   const recording = { ...fed, result: recorded, run: virtual.seed === null ? undefined : fed.run };
-  return { kind: "reported", recording, exitCode: exitCodeOf(recorded, virtual) };
+  return { kind: "reported", recording, exitCode: exitCodeOfSeed(recorded, virtual) };
 }
 
 function aimOf(
@@ -154,7 +156,8 @@ function virtualJson({ seed, search, notices }: VirtualOutcome, seeds: readonly 
 }
 
 /** A seed that has failed in the search is a failure, even if it passes when it is recorded. */
-function exitCodeOf(recorded: RecordedTests, { seed, search }: VirtualOutcome): number | null {
+function exitCodeOfSeed(recorded: RecordedTests, { seed, search }: VirtualOutcome): number | null {
   if (recorded.exitCode === null) return null;
-  return hasFailureOrBrokenRule(recorded) || (seed !== null && search !== null) ? 1 : 0;
+  if (search === null) return exitCodeOf(accountOfRecording(recorded));
+  return exitCodeOf({ hasError: seed !== null || hasFailureOrBrokenRule(recorded), doubts: [] });
 }

@@ -19,6 +19,7 @@ import {
   type LabCheckArguments,
   type RecordArguments,
 } from "./record-arguments.ts";
+import { exitCodeOfRecording } from "./recording-exit-code.ts";
 import { runLabCheck } from "./run-lab-check.ts";
 import { recordInVirtualTime } from "./record-virtual.ts";
 import { runRecordingSource, type Recording } from "./run-recording-source.ts";
@@ -65,8 +66,9 @@ The command changes no file in FOLDER, and nothing leaves this machine.
   --format FORM      text or json; with json, the output of the tests goes to stderr
 
 The exit code is that of go test. It is 1 if the command ends a test because a node hangs.
-With --virtual, it is also 1 if a rule is broken although the test passes. If a loop never
-waits, virtual time stands still: that test then runs once in real time, and that run counts.
+It is also 1 if a rule is broken although the tests pass, and 3 if no test ran or checking
+was cut off. If a loop never waits,
+virtual time stands still: that test then runs once in real time, and that run counts.
 With --check, it is 0 if all parts pass and no bug was found, and otherwise 1. With --run,
 only the chosen tests count. It is also 1 if your code changes during the check.
 It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot be written.
@@ -128,9 +130,7 @@ async function record(options: RecordArguments, terminal: Terminal): Promise<num
       ? recordingJson(result, chapters, virtual?.json)
       : recordingText(result, chapters) + summaryText(result, null, virtual?.notes),
   );
-  // With --virtual a broken rule is a failure, also where the tests had to run in real time.
-  const isBroken = options.isVirtual && result.exitCode === 0 && hasFailureOrBrokenRule(result);
-  return finish(recording, isBroken ? 1 : result.exitCode);
+  return finish(recording, exitCodeOfRecording(result));
 }
 
 /** Finds the `go` program for the tests in the folder. A `UsageError` says why they cannot run. */

@@ -31,6 +31,8 @@ import {
   type ReportedTest,
 } from "../../message-checks/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
+import { formatUndecided } from "../../../hosts/cli/check/exit-code.ts";
+import { accountOfRecording } from "./recording-exit-code.ts";
 
 /**
  * The text that follows the output of the tests: the findings that no diagnosis names, and the diagnosis of
@@ -126,6 +128,11 @@ export function summaryText(
 ): string {
   const findings = recorded.findings.map(exportedFinding);
   const summary = recordingSummary({ ...recorded, findings }, search, inEnglish);
-  const lines = [...verdictLines(summary, inEnglish), ...notes];
+  const undecided = search === null ? formatUndecided(accountOfRecording(recorded)) : "";
+  const lines = [
+    ...verdictLines(summary, inEnglish),
+    ...notes,
+    ...(undecided === "" ? [] : [undecided]),
+  ];
   return `\n${lines.map((line) => oneLine(line)).join("\n")}\n`;
 }

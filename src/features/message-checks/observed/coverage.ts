@@ -40,7 +40,16 @@ export function joinCoverage(parts: readonly Coverage[]): Coverage {
     (first) => first,
   );
   const exercised = parts.map((part) => part.exercised).reduce(sum, noActivity);
-  return { exercised, judged: checked, idle, unjudged: unchecked, unread, guesses };
+  const cut = parts.find((part) => part.cut !== undefined)?.cut;
+  return {
+    exercised,
+    judged: checked,
+    idle,
+    unjudged: unchecked,
+    unread,
+    guesses,
+    ...(cut && { cut }),
+  };
 }
 
 function merged<Item>(

@@ -7,6 +7,7 @@ import {
   type Finding,
   type UncheckedReason,
 } from "../../../rules/index.ts";
+import { maxRememberedEntries } from "./model/create-bounded-map.ts";
 import { joinCoverage, noCoverage } from "./coverage.ts";
 import {
   observedElectionSafety,
@@ -185,6 +186,11 @@ const foreignLogs: UncheckedReason = {
   text: "The nodes agree with each other about their logs, but Raft Lab could not follow how they count or send entries.",
 };
 
+const forgottenEntries = {
+  text: "The run has more than 20,000 entries. An entry was not compared with those that lie further back.",
+  rules: ["log-matching", "state-machine-safety"],
+} as const;
+
 interface Suspicion {
   readonly finding: Finding;
   readonly rule: BookRuleId;
@@ -218,6 +224,7 @@ export class ObservedChecker {
   #reported = new Set<string>();
   /** The detectors for which this test has ended in the way that they explain. */
   #explaining: readonly ObservedDetector[] = [];
+  #newestApplied = 0;
   #earlierTests = noCoverage;
 
   constructor(
@@ -242,6 +249,7 @@ export class ObservedChecker {
   take(fact: ClusterFact, at: TraceEvent): void {
     this.#time = fact.time;
     if (isTranslationFact(fact)) return this.state(fact);
+    if (fact.kind === "applied") this.#newestApplied = Math.max(this.#newestApplied, fact.index);
     if (fact.kind === "variablesRead") return this.#read(fact, at);
     if (fact.kind === "testBegan") this.#beginTest();
     this.#assumptionTracker.take(fact, this.#cluster);
@@ -336,7 +344,11 @@ export class ObservedChecker {
       )
       .map((rule) => ({ ...noCoverage, ...this.#statusOf(rule) }));
     const exercised = { ...this.#activity.counts };
-    return { ...joinCoverage(parts), exercised, unread: this.#assumptionTracker.unread };
+    const hasForgotten = Math.max(exercised.entries, this.#newestApplied) > maxRememberedEntries;
+    if (hasForgotten) parts.push({ ...noCoverage, unjudged: [forgottenEntries] });
+    const cut = this.#assumptionTracker.cut?.text ?? (hasForgotten && forgottenEntries.text);
+    const { unread } = this.#assumptionTracker;
+    return { ...joinCoverage(parts), exercised, unread, ...(cut && { cut }) };
   }
 
   #statusOf(rule: ObservedDetector): Partial<Coverage> {

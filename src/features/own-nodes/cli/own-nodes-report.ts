@@ -3,6 +3,7 @@ import type { OwnNodesSummary } from "../../../rules/index.ts";
 import { oneLine } from "../../../sources/node-files/node/index.ts";
 import { commandLinesOf, setupName } from "../index.ts";
 import { toTerminalSafeJson } from "../../../sources/file-text/index.ts";
+import { formatUndecided, type CheckAccount } from "../../../hosts/cli/check/exit-code.ts";
 import type { FinishedOwnNodesRun } from "./execute-own-nodes.ts";
 import {
   causeLines,
@@ -14,12 +15,21 @@ import { alignColumns, causeHeading, rowStatusText } from "../../../views/wordin
 import { ownNodesSummary } from "../wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
-export function hasRuleViolation({ findings }: FinishedOwnNodesRun): boolean {
-  return findings.some(({ certainty }) => certainty === "proved");
+/** A row that says "not tested" is an honest limit of the run that the user has asked for, so it is no doubt. */
+export function accountOfRun(ended: FinishedOwnNodesRun): CheckAccount {
+  const failed = summaryOf(ended).rows.filter(({ status }) => status === "no");
+  return {
+    hasError: ended.findings.some(({ certainty }) => certainty === "proved"),
+    doubts: [
+      ...(isRunUnchecked(ended) ? ["no node was seen to lead"] : []),
+      ...failed.map(({ title }) => `the row "${title}" says no`),
+      ...(ended.result.coverage.cut === undefined ? [] : ["checking was cut off"]),
+    ],
+  };
 }
 
 /** Most rules are about what a leader does, so they say nothing about a run without one. */
-export function isRunUnchecked({ leaders }: FinishedOwnNodesRun): boolean {
+function isRunUnchecked({ leaders }: FinishedOwnNodesRun): boolean {
   return leaders.length === 0;
 }
 
@@ -30,9 +40,12 @@ export function ownNodesText(ended: FinishedOwnNodesRun, isVerbose = false): str
   const pointer = details.length === 0 ? [] : ["Add --verbose to see what was not checked."];
   const parts = [
     alignColumns(table),
-    [...printable(result), ...leaderLines(ended)],
+    [...printable(result), ...leaderLines(ended), formatUndecided(accountOfRun(ended))].filter(
+      Boolean,
+    ),
     ...findingParts(ended),
     printable(notes),
+    shortTestLines(ended),
     learnedLines(ended),
     // A wrong guess may be why no leader was seen.
     isVerbose || isRunUnchecked(ended) ? guessLines(ended) : [],
@@ -103,6 +116,15 @@ function leaderLines({ leaders }: FinishedOwnNodesRun): readonly string[] {
   const listed = leaders.slice(0, listedLeaders).map(({ node, term }) => `${node} in term ${term}`);
   const more = leaders.length - listed.length;
   return [oneLine(`Leaders: ${listed.join(", ")}${more > 0 ? `, and ${more} more` : ""}.`)];
+}
+
+/** Five times "yes" looks like a proof, but a bug in the rule for votes can pass five such runs. */
+function shortTestLines({ series, findings, steps }: FinishedOwnNodesRun): readonly string[] {
+  if (series.aims === undefined || findings.length > 0) return [];
+  const seconds = Math.round(steps.at(-1)?.seconds ?? 0);
+  return [
+    `This was one seed and ${seconds} s of faults, and many bugs need more. Try --seconds ${Math.max(300, 2 * seconds)}, --nodes 5 and other seeds.`,
+  ];
 }
 
 function learnedLines({ result }: FinishedOwnNodesRun): readonly string[] {

@@ -17,16 +17,12 @@ import {
 } from "../index.ts";
 import { embeddedRunName } from "../../../sources/saved/index.ts";
 import { escapeJsonForTerminal } from "../../../sources/file-text/index.ts";
+import { exitCodeOf } from "../../../hosts/cli/check/exit-code.ts";
 import { errorExitCode, UsageError } from "../../../hosts/cli/failure.ts";
 import { subcommand } from "../../../hosts/cli/subcommand.ts";
 import { readRunArguments, runOptions, type RunArguments } from "./run-arguments.ts";
 import { executeOwnNodes } from "./execute-own-nodes.ts";
-import {
-  hasRuleViolation,
-  isRunUnchecked,
-  ownNodesJson,
-  ownNodesText,
-} from "./own-nodes-report.ts";
+import { accountOfRun, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
 import { refuseUnwritable } from "../../../hosts/cli/out-file.ts";
 import { saveRunToOutFile } from "../../../hosts/cli/save-run-file.ts";
 import type { Terminal } from "../../../hosts/cli/terminal.ts";
@@ -64,12 +60,12 @@ What the nodes write in their copies of the project is kept in raft-lab-runs.
 
 The exit code is 0 if no broken rule is found, and 1 if one is, or if a node
 dies of an error. It is 2 if the command or the file is wrong, if the nodes cannot start,
-or if FILE cannot be written. It is 3 if there was too little to check, because no node was
-seen to lead. It is 130 if you stop the command; it then ends all nodes, and still reports
-and saves.
+or if FILE cannot be written. It is 3 if no node was seen to lead, if a row says "no", or if
+checking was cut off. It is 130 if you stop the command; it then ends all nodes, and still
+reports and saves.
 `;
 
-const exitCodes = { fine: 0, broken: 1, wrong: errorExitCode, unchecked: 3, stopped: 130 } as const;
+const exitCodes = { wrong: errorExitCode, stopped: 130 } as const;
 
 export const runSubcommand = subcommand({
   name: "run",
@@ -125,8 +121,7 @@ async function runOwnNodes(options: RunArguments, terminal: Terminal): Promise<n
     return exitCodes.wrong;
   }
   if (signal.aborted) return exitCodes.stopped;
-  if (hasRuleViolation(ended)) return exitCodes.broken;
-  return isRunUnchecked(ended) ? exitCodes.unchecked : exitCodes.fine;
+  return exitCodeOf(accountOfRun(ended));
 }
 
 /** Reads the setup of the current folder. Without one, it says why, and returns the exit code. */

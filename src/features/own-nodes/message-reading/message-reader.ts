@@ -288,7 +288,9 @@ export class MessageReader {
   #checkGuess({ from, name, fields, correction }: ParsedMessage, kind: RequestKind): void {
     if (correction?.is === undefined) this.#fieldSets.noteGuess(name, fields);
     this.#ruleRunner.doubt(this.#fieldSets.doubted);
-    if (this.#senders.admit(from, kind, fields.numbers.get("term") ?? 0)) return;
+    const term = fields.numbers.get("term") ?? 0;
+    if (this.#senders.admit(from, kind, term)) return;
+    if (!this.#gaps.has("unelected")) this.#ruleRunner.suspectSecondLeader(from, term, name);
     this.#gaps.cut("unelected", name);
   }
 

@@ -1,5 +1,6 @@
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import {
+  citeRule,
   exportedFinding,
   uncheckedReasonText,
   unreadMessagesText,
@@ -308,6 +309,15 @@ export class MessageRuleRunner {
     if (kept !== "nothing") return;
     this.#nodeWithoutTerm ??= this.#run.nodes[happened.call.from];
     this.#gaps.cut("lostTerm", this.#run.nodes[happened.call.from]);
+  }
+
+  /** The rules stop before this message, so they would not report it. */
+  suspectSecondLeader(node: NodeNumber, term: Term, name: string): void {
+    if (this.#at === undefined) return;
+    const sender = displayNameOfNodeId(this.#run.nodes[node] ?? "");
+    const text = `${sender} sends ${name} in term ${term}, which has another leader, and it has never asked for votes`;
+    const cited = citeRule("observed", "election-safety");
+    this.#run.found({ ...cited, certainty: "likely", text, at: this.#at, because: [] });
   }
 
   #follow(happened: UntimedFact): void {

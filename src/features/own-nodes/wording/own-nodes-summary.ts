@@ -77,6 +77,8 @@ function resultText(
   if (result.clients.writes > 0 && result.coverage.exercised.entries === 0)
     return t("Writes were confirmed, but no entry was seen to reach another node: {0}.", counts);
   if (findings.length > 0) return t("Your nodes may have broken a rule of Raft: {0}.", counts);
+  if (result.coverage.cut !== undefined)
+    return t("Only a part of the run was checked: {0}.", counts);
   if (rows.some(({ status }) => status === "no"))
     return t("Not everything works yet: {0}.", counts);
   if (rows.some(({ status }) => status === "notTested"))
@@ -137,6 +139,7 @@ function endTexts({ result, series }: OwnNodesSummaryInput, t: Translate): reado
   const errors = warnings.filter(({ kind }) => kind === "traceback");
   return [
     result.selfCall,
+    result.coverage.cut,
     series?.ending === "cancelled" && t("You stopped the run before its end."),
     series?.ending === "nodesEnded" && t("The run ended early, because no node was running."),
     ends[0]?.text,

@@ -52,7 +52,7 @@ test("the nodes of raft-nodes.jsonc run, and their saved run becomes a report", 
     folder,
     "run --seconds 0.5 --verbose --out a.rafttrace".split(" "),
   );
-  assert.deepEqual([code, err], [0, ""], out);
+  assert.deepEqual([code, err], [/^Replicates +no /m.test(out) ? 3 : 0, ""], out);
   assert.match(out, /^Starting 3 nodes on the wire maelstrom, with the seed \d+:\n.*fixed-leader/);
   assert.doesNotMatch(out, /What the messages seem to be/);
   assert.match(out, /^Leaders: \S+ in term 1\.$/m);
@@ -249,5 +249,9 @@ test("a node that dies with a stack trace leaves no path of its project in the s
   await raftLab(folder, [...flags, process.execPath, "node.mjs"]);
   const saved = await readFile(join(folder, "a.rafttrace"), "utf8");
   assert(/Error: \.[\\/]+node\.mjs/.test(saved));
+  assert.match(
+    (await raftLab(folder, ["checks", "a.rafttrace"])).out,
+    /^broken +node-keeps-running/m,
+  );
   assert(!new RegExp(`[\\\\/]${basename(folder)}`).test(saved));
 });

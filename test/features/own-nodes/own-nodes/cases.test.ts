@@ -9,7 +9,7 @@ import {
   type FinishedOwnNodesRun,
 } from "../../../../src/features/own-nodes/cli/execute-own-nodes.ts";
 import {
-  hasRuleViolation,
+  accountOfRun,
   ownNodesText,
 } from "../../../../src/features/own-nodes/cli/own-nodes-report.ts";
 import type { Run } from "../../../../src/run/index.ts";
@@ -50,21 +50,21 @@ const cases: readonly Case[] = [
     setup: maelstrom(),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !accountOfRun(ended).hasError),
   },
   {
     name: "bodies without a type are carried, and show a leader",
     setup: maelstrom("untyped"),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !accountOfRun(ended).hasError),
   },
   {
     name: "a Python that ignores its environment calls through the router with {peers}",
     setup: { wire: "http", command: http().command.toSpliced(1, 0, "-I") },
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !accountOfRun(ended).hasError),
   },
   {
     name: "a leader that exits with 1 at its twelfth entry breaks a rule, and its last line is shown",
@@ -72,7 +72,7 @@ const cases: readonly Case[] = [
     seconds: 120,
     until: ({ history }) => history.findings.length > 0,
     verify(text, ended) {
-      assert.ok(hasRuleViolation(ended));
+      assert.ok(accountOfRun(ended).hasError);
       assert.match(text, /^error .* dies with exit code 1\.\n +\| the leader gives up at/m);
       assert.match(
         text,
@@ -87,7 +87,7 @@ const cases: readonly Case[] = [
     seconds: 60,
     until: hasLeader,
     verify(text, ended) {
-      assert.ok(!hasRuleViolation(ended));
+      assert.ok(!accountOfRun(ended).hasError);
       assert.match(text, /^Elects a leader +yes .*\nReplicates +not tested .* "client" in /m);
       assert.doesNotMatch(text, /Not checked|save and apply/);
     },
@@ -109,7 +109,7 @@ const cases: readonly Case[] = [
     setup: maelstrom("odd-beat"),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !accountOfRun(ended).hasError),
   },
   {
     name: "a finding names its message, and guesses no line of code",

@@ -116,4 +116,6 @@ export interface Coverage {
   })[];
   /** The assumptions that are still guesses. A rule that needs one gives only hints. */
   readonly guesses: readonly ClusterAssumption[];
+  /** Why the rules have not checked the run to its end, in whole sentences. */
+  readonly cut?: string;
 }

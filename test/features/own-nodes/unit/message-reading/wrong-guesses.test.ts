@@ -77,14 +77,14 @@ test("a request that a node passes on shows no leader and no candidate", () => {
   assert.match(talk.missing, /pass on request_vote[^]{1,200}pass on append_entries/);
 });
 
-test("a second leader that has never asked for votes is our mistake, and any other is named", () => {
+test("a second leader that has never asked for votes is only a hint, and any other is an error", () => {
   const [misread, wrong] = [new ScriptedMessages(), new ScriptedMessages()];
   wrong.elect(1, 2, 1);
   for (const talk of [misread, wrong]) {
     talk.elect(0, 2, 2);
     for (const leader of [0, 1]) talk.t(leader, 2, "append_entries", appendOf(2, [0, 0], []));
   }
-  assert.deepEqual(misread.broken, []);
+  assert.deepEqual(misread.broken, ["election-safety?"]);
   assert.match(misread.missing, /has never asked for votes sends append_entries/);
   assert(wrong.broken.includes("election-safety"));
 });

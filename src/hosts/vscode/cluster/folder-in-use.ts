@@ -40,8 +40,8 @@ export async function stopForOtherWindow(
 }
 
 function folderInUseText(folder: string, used: FolderInUse): string {
-  const { holder, host, processId, isUncertain } = used;
-  if (isUncertain || (host !== null && holder !== "canBeAsked")) {
+  const { holder, host, processId } = used;
+  if (host !== null && holder !== "canBeAsked") {
     return stopItThereText(folder, used);
   }
   switch (holder) {
@@ -69,26 +69,16 @@ function folderInUseText(folder: string, used: FolderInUse): string {
   }
 }
 
-function stopItThereText(
-  folder: string,
-  { processId, file, host, isUncertain }: FolderInUse,
-): string {
+function stopItThereText(folder: string, { processId, host }: FolderInUse): string {
   if (host !== null) {
     return l10n.t(
       "The cluster in {0} is running on another computer or in a container. Stop it there. If that computer was switched off, try again in a minute.",
       folder,
     );
   }
-  return isUncertain
-    ? l10n.t(
-        "Another window is running the cluster in {0} (process {1}). Stop it there, or delete {2} if no such window is open.",
-        folder,
-        processId,
-        file,
-      )
-    : l10n.t(
-        "Another window is running the cluster in {0} (process {1}). Stop it there.",
-        folder,
-        processId,
-      );
+  return l10n.t(
+    "Another window is running the cluster in {0} (process {1}). Stop it there.",
+    folder,
+    processId,
+  );
 }

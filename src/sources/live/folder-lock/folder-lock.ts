@@ -5,13 +5,11 @@ import {
   FolderLost,
   hasFolderLease,
   noopFolderListener,
-  removeWithRetry,
   setFolderLease,
   type FolderListener,
 } from "../../../platform/node/index.ts";
 import { folderIdentity, RenewingLease } from "./renewing-lease.ts";
 import { isSameMachine, thisMachine, type Machine } from "./machine.ts";
-import { readHolderProcessId } from "./process-file.ts";
 import {
   checkHolderStatus,
   createExclusively,
@@ -33,31 +31,15 @@ type Holder = "canBeAsked" | "cannotBeAsked" | "didNotStop";
 export class FolderInUse extends Error {
   override readonly name = "FolderInUse";
   readonly processId: number;
-  readonly file: string;
   /** Identifies the computer on which that process runs; null if it runs beside us on this computer. */
   readonly host: string | null;
-  /**
-   * True if `file` may be a leftover. It is our only evidence, and the process that now has this id may
-   * be another program.
-   */
-  readonly isUncertain: boolean;
   readonly holder: Holder;
 
-  constructor(
-    processId: number,
-    file: string,
-    {
-      host = null,
-      isUncertain = false,
-      holder = "cannotBeAsked",
-    }: Partial<Pick<FolderInUse, "host" | "isUncertain" | "holder">> = {},
-  ) {
+  constructor(processId: number, host: string | null, holder: Holder) {
     const where = host === null ? "" : " on another computer";
-    super(`process ${processId}${where} runs the cluster of this folder (${file} says so)`);
+    super(`process ${processId}${where} runs the cluster of this folder`);
     this.processId = processId;
-    this.file = file;
     this.host = host;
-    this.isUncertain = isUncertain;
     this.holder = holder;
   }
 }
@@ -87,8 +69,6 @@ export interface LockOptions {
   readonly signal?: AbortSignal;
 }
 
-/** This file holds only our process id. Version 0.1.0 takes a file with any other text for a leftover. */
-const processFile = ".running";
 /**
  * This file describes the process that holds the folder. The process that creates this file gets the folder.
  */
@@ -96,7 +76,7 @@ const markFile = ".running.json";
 
 /**
  * Makes sure that no other process appends to the same wal. That may be another window, or another
- * computer, a container or WSL with the same folder. If a killed process has left its files, we take the
+ * computer, a container or WSL with the same folder. If a killed process has left its mark, we take the
  * folder over: at once if it ran beside us, else when it does not answer.
  *
  * @throws FolderInUse
@@ -109,10 +89,9 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
     askedToStop,
     stopsHolder = false,
   } = options;
-  const paths = { process: join(folder, processFile), mark: join(folder, markFile) };
+  const path = join(folder, markFile);
   const mark = await newMark(machine, askedToStop !== undefined);
-  if (hasFolderLease(folder))
-    throw new FolderInUse(machine.processId, paths.process, { holder: "canBeAsked" });
+  if (hasFolderLease(folder)) throw new FolderInUse(machine.processId, null, "canBeAsked");
   // No `await` stands between this and the check. Otherwise two callers here could both get the folder.
   setFolderLease(folder, { confirm: () => undefined, look: () => Promise.resolve(), listener });
   ownMarks.add(mark.id);
@@ -122,7 +101,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
   };
   try {
     const timeouts = { millis, stopMillis: options.stopMillis ?? stopMillis };
-    await acquireMark(paths, mark, { machine, signal, stopsHolder, ...timeouts });
+    await acquireMark(path, mark, { machine, signal, stopsHolder, ...timeouts });
     const identity = await folderIdentity(folder);
     const { asked, unlock } = deferUnlockDuringStop(askedToStop, async () => {
       try {
@@ -134,7 +113,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
     const lease: RenewingLease = new RenewingLease({
       folder,
       identity,
-      paths,
+      path,
       mark,
       machine,
       lost,
@@ -195,47 +174,31 @@ function deferUnlockDuringStop(
 /** The ids of the marks by which this process holds folders. */
 const ownMarks = new Set<string>();
 
-export interface LockPaths {
-  readonly process: string;
-  readonly mark: string;
-}
-
 /** Who wants a folder, and how long it waits for a response of the process that may have it. */
 interface AcquireOptions extends StopRequestOptions {
   readonly millis: number;
   readonly stopsHolder: boolean;
 }
 
-async function acquireMark(
-  paths: LockPaths,
-  mark: RunningMark,
-  taker: AcquireOptions,
-): Promise<void> {
+async function acquireMark(path: string, mark: RunningMark, taker: AcquireOptions): Promise<void> {
   const { machine } = taker;
   // We ask only the first holder. If two processes ask at once, the slower one must not stop the faster one.
   let mayAsk = taker.stopsHolder;
-  while (!(await createExclusively(paths.mark, encodeMark(mark)))) {
-    const found = await readMark(paths.mark);
-    if (found !== undefined && (await isInUse(paths.mark, found, taker))) {
+  while (!(await createExclusively(path, encodeMark(mark)))) {
+    const found = await readMark(path);
+    if (found !== undefined && (await isInUse(path, found, taker))) {
       if (found.mark !== undefined) {
-        if (!found.mark.stopsIfAsked)
-          throw folderInUseError(paths, found.mark, machine, "cannotBeAsked");
-        if (!mayAsk) throw folderInUseError(paths, found.mark, machine, "canBeAsked");
+        if (!found.mark.stopsIfAsked) throw folderInUseError(found.mark, machine, "cannotBeAsked");
+        if (!mayAsk) throw folderInUseError(found.mark, machine, "canBeAsked");
         mayAsk = false;
-        if (!(await askToStop(paths.mark, found, taker)))
-          throw folderInUseError(paths, found.mark, machine, "didNotStop");
+        if (!(await askToStop(path, found, taker)))
+          throw folderInUseError(found.mark, machine, "didNotStop");
       }
     } else if (found !== undefined) {
-      await removeStale(paths.mark, found, machine, () => removeProcessFile(paths, found));
+      await removeStale(path, found, machine);
     }
     // Another process may be creating or removing the mark right now.
     await timers.setTimeout(10);
-  }
-  try {
-    await acquireProcessFile(paths, machine);
-  } catch (error) {
-    await removeWithRetry(paths.mark);
-    throw error;
   }
 }
 
@@ -252,36 +215,7 @@ async function isInUse(path: string, found: FoundMark, taker: AcquireOptions): P
   return use === "running" || (use === "silent" && (await pingHolder(path, found, taker)));
 }
 
-/**
- * Creates our process file. Version 0.1.0 knows only this file and no mark. So if the file holds the id of
- * a running process, we must stay out. Our own file keeps version 0.1.0 out.
- */
-async function acquireProcessFile({ process: path }: LockPaths, machine: Machine): Promise<void> {
-  while (!(await createExclusively(path, `${machine.processId}\n`))) {
-    const holder = await readHolderProcessId(path);
-    if (holder !== undefined && holder !== machine.processId) {
-      const found = await machine.lookFor(holder);
-      if (found.kind === "alive") throw new FolderInUse(holder, path, { isUncertain: true });
-    }
-    await removeWithRetry(path);
-  }
-}
-
-/**
- * Removes the process file of a process that has ended. Otherwise, if another program gets the same process
- * id, nobody could take the folder.
- */
-async function removeProcessFile({ process: path }: LockPaths, { mark }: FoundMark): Promise<void> {
-  if (mark !== undefined && (await readHolderProcessId(path)) === mark.processId)
-    await removeWithRetry(path);
-}
-
-function folderInUseError(
-  paths: LockPaths,
-  mark: RunningMark,
-  machine: Machine,
-  holder: Holder,
-): FolderInUse {
+function folderInUseError(mark: RunningMark, machine: Machine, holder: Holder): FolderInUse {
   const host = isSameMachine(mark, machine) ? null : mark.host;
-  return new FolderInUse(mark.processId, paths.process, { host, holder });
+  return new FolderInUse(mark.processId, host, holder);
 }

@@ -13,7 +13,6 @@ import {
   type FolderLossReason,
 } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
-import { readHolderProcessId } from "./process-file.ts";
 import {
   createExclusively,
   decodeMark,
@@ -31,7 +30,8 @@ export interface RenewingLeaseOptions {
   readonly folder: string;
   /** See `folderIdentity`. */
   readonly identity: string | null;
-  readonly paths: { readonly process: string; readonly mark: string };
+  /** The file of the mark. */
+  readonly path: string;
   readonly mark: RunningMark;
   readonly machine: Machine;
   readonly lost: (error: FolderLost) => void;
@@ -99,17 +99,14 @@ export class RenewingLease implements FolderLease {
     clearInterval(this.#timer);
     this.#isOver = true;
     await this.#pendingCheck?.catch(() => {});
-    const { paths, mark } = this.#options;
-    const found = await readMark(paths.mark);
+    const { path, mark } = this.#options;
+    const found = await readMark(path);
     if (this.#lost !== undefined) return;
     if (found !== undefined && found.key !== mark.id) {
       await this.#removeIfRestored(found);
       return;
     }
-    // Remove the mark last. As long as it exists, no other process can take the folder.
-    if ((await readHolderProcessId(paths.process)) === mark.processId)
-      await removeWithRetry(paths.process);
-    await removeWithRetry(paths.mark);
+    await removeWithRetry(path);
   }
 
   async look(): Promise<void> {
@@ -119,10 +116,10 @@ export class RenewingLease implements FolderLease {
   }
 
   async #watch(): Promise<void> {
-    const { paths, mark, asked } = this.#options;
+    const { path, mark, asked } = this.#options;
     await this.#check();
     if (!mark.stopsIfAsked) return;
-    if ((await takeStopRequest(paths.mark, mark.id)) && !this.#isOver) await asked();
+    if ((await takeStopRequest(path, mark.id)) && !this.#isOver) await asked();
   }
 
   #check(): Promise<void> {
@@ -137,7 +134,7 @@ export class RenewingLease implements FolderLease {
     if (this.#lost !== undefined) throw this.#lost;
     if (this.#isOver) return;
     const now = machine.now();
-    const loss = (await this.#checkMark(now)) ?? (await this.#checkProcessFile());
+    const loss = await this.#checkMark(now);
     if (loss === undefined) {
       this.#lastCheckedAt = now;
       return;
@@ -150,22 +147,22 @@ export class RenewingLease implements FolderLease {
 
   /** Checks that the mark in the folder is ours, and renews it if that is needed. */
   async #checkMark(now: number): Promise<FolderLossReason | undefined> {
-    const { folder, identity, paths, mark } = this.#options;
+    const { folder, identity, path, mark } = this.#options;
     const isDue = this.#isUsed && Math.abs(now - this.#renewedAt) >= renewMillis;
     const next = encodeMark({ ...mark, beats: this.#beats + 1 });
     for (let attempt = 0; attempt <= maxAttempts; attempt++) {
-      const found = await renew(paths.mark, { id: mark.id, next, isDue });
+      const found = await renew(path, { id: mark.id, next, isDue });
       if (found === "unchanged") return undefined;
       if (found === "missing") {
         if ((await folderIdentity(folder)) !== identity) return { kind: "moved" };
         // Somebody has deleted the mark. The folder is still ours if we are the first to create a new one.
-        if (!(await createExclusively(paths.mark, next))) continue;
+        if (!(await createExclusively(path, next))) continue;
       } else if (found === "empty" && attempt < maxAttempts - 1) {
         // Another process has created the file, but has not written into it yet.
         await timers.setTimeout(10);
         continue;
       } else if (found !== "renewed") {
-        const other = await readMark(paths.mark);
+        const other = await readMark(path);
         if (other === undefined || (await this.#removeIfRestored(other))) continue;
         return found === "empty" ? { kind: "taken", host: null } : found;
       }
@@ -183,28 +180,12 @@ export class RenewingLease implements FolderLease {
    * may have asked us in vain, and taken the folder.
    */
   async #removeIfRestored(found: FoundMark): Promise<boolean> {
-    const { paths, mark, machine } = this.#options;
+    const { path, mark, machine } = this.#options;
     const wasAwake = Math.abs(machine.now() - this.#lastCheckedAt) < responseTimeoutMillis;
     const isOlder = (found.mark?.began ?? Infinity) < (mark.began ?? 0);
     if (!wasAwake || (found.mark !== undefined && !isOlder)) return false;
-    await removeStale(paths.mark, found, machine, () => removeWithRetry(paths.process));
+    await removeStale(path, found, machine);
     return true;
-  }
-
-  /**
-   * Checks the process file, and returns who has taken the folder, if anybody has. Version 0.1.0
-   * ignores our mark: it reads only the process id, and thinks that the id of a process on another
-   * computer is a leftover.
-   */
-  async #checkProcessFile(): Promise<FolderLossReason | undefined> {
-    const { folder, identity, paths, mark } = this.#options;
-    const holder = await readHolderProcessId(paths.process);
-    if (holder === mark.processId) return undefined;
-    if (holder !== undefined) return { kind: "taken", host: null };
-    if ((await folderIdentity(folder)) !== identity) return { kind: "moved" };
-    await removeWithRetry(paths.process);
-    await createExclusively(paths.process, `${mark.processId}\n`);
-    return undefined;
   }
 }
 

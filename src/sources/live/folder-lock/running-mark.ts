@@ -249,12 +249,7 @@ export async function isYoungerThan(millis: number, path: string): Promise<boole
  * create that file. If this process is killed before it is done, its claim is stale, too, and is
  * removed in the same way.
  */
-export async function removeStale(
-  path: string,
-  found: FoundMark,
-  machine: Machine,
-  before: () => Promise<void> = async () => {},
-): Promise<void> {
+export async function removeStale(path: string, found: FoundMark, machine: Machine): Promise<void> {
   const claim = temporaryBeside(path, found.key);
   if (!(await createExclusively(claim, encodeMark(await newMark(machine))))) {
     const other = await readMark(claim);
@@ -266,7 +261,6 @@ export async function removeStale(
     // Another process may have had the claim before us. Then the old mark is gone, and there may be
     // a new one.
     if ((await readMark(path))?.key !== found.key) return;
-    await before();
     await removeWithRetry(path);
   } finally {
     await removeWithRetry(claim);

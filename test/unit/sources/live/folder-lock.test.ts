@@ -65,6 +65,10 @@ function spelt(path: string, way: number): string {
 /** For a process whose question nobody answers: the other process has ended without a word. */
 const responseTimeoutMillis = 30;
 
+async function holderOf(folder: string): Promise<unknown> {
+  return JSON.parse(await readFile(join(folder, ".running.json"), "utf8")).processId;
+}
+
 const alive = (start: string | null = "100"): FoundProcess => ({ kind: "alive", start });
 
 function machine(host: string, processId: number, more: Partial<Machine> = {}): Machine {
@@ -74,15 +78,13 @@ function machine(host: string, processId: number, more: Partial<Machine> = {}): 
 
 test("of many that start at once, one gets the folder, whatever was left behind", async (t) => {
   const { folder, path, mark, age } = await sharedFolder(t);
-  for (const leftover of ["nothing", "a stale mark", "half a mark", "a process id"]) {
+  for (const leftover of ["nothing", "a stale mark", "half a mark"]) {
     if (leftover === "a stale mark") {
       await lockFolder(await path(), { machine: machine("gone", 7) });
       await age(2);
     } else if (leftover === "half a mark") {
       await writeFile(mark, '{"id": ');
       await age(2);
-    } else if (leftover === "a process id") {
-      await writeFile(join(folder, ".running"), "4194305\n");
     }
     const paths = await Promise.all(Array.from({ length: 12 }, path));
     const lookFor = async (id: number): Promise<FoundProcess> =>
@@ -132,7 +134,7 @@ test("a folder is left alone at rest, and marked anew while it is written to", a
   const { folder, mark } = await sharedFolder(t);
   const files = (): Promise<[string, bigint][]> =>
     Promise.all(
-      [folder, mark, join(folder, ".running")].map(async (path) => {
+      [folder, mark].map(async (path) => {
         const { mtimeNs } = await stat(path, { bigint: true });
         return [path, mtimeNs];
       }),
@@ -164,7 +166,7 @@ test("of a killed process nothing is left, even if another program has its id", 
   await lockFolder(await path(), { machine: machine("desk", 7) });
   const lookFor = async (): Promise<FoundProcess> => alive("200");
   const unlock = await lockFolder(await path(), { machine: machine("desk", 8, { lookFor }) });
-  assert.equal(await readFile(join(folder, ".running"), "utf8"), "8\n");
+  assert.equal(await holderOf(folder), 8);
   await unlock();
   assert.deepEqual(await readdir(folder), []);
 });
@@ -187,7 +189,7 @@ test("where a system does not tell such a program apart, the mark does, a minute
   const lookFor = async (): Promise<FoundProcess> => alive(null);
   await lockFolder(await path(), { machine: machine("desk", 7, { lookFor }) });
   const next = { machine: machine("desk", 8, { lookFor }), responseTimeoutMillis };
-  await assert.rejects(lockFolder(await path(), next), { host: null, isUncertain: false });
+  await assert.rejects(lockFolder(await path(), next), { host: null });
   await age(2);
   await lockFolder(await path(), next);
 });
@@ -234,7 +236,7 @@ test("who slept while another took the folder writes nothing more, and is told o
   assert.equal(lost.length, 1);
 
   await unlock();
-  assert.equal(await readFile(join(folder, ".running"), "utf8"), "8\n");
+  assert.equal(await holderOf(folder), 8);
   await other();
   assert.deepEqual(await readdir(folder), ["a.wal"]);
 });
@@ -252,10 +254,9 @@ test("who slept alone goes on, and so does who finds the mark deleted", async (t
   await write();
   await rm(wal);
   await rm(mark);
-  await rm(join(folder, ".running"));
   now += 60 * 60_000;
   await write();
-  assert.equal(await readFile(join(folder, ".running"), "utf8"), "7\n");
+  assert.equal(await holderOf(folder), 7);
   await assert.rejects(lockFolder(await path(), { machine: machine("desk", 8) }), FolderInUse);
 });
 
@@ -270,7 +271,6 @@ async function withMarkOfDesk(t: TestContext, began: number, text?: string) {
   const own = await path();
   const clock = { now: 1000 };
   const unlock = await lockFolder(own, { machine: machine("laptop", 7, { now: () => clock.now }) });
-  await writeFile(join(folder, ".running"), "8\n");
   await writeFile(mark, text ?? ofDesk);
   const look = async () => await findFolderLease(join(own, "a.wal"))?.look();
   return { folder, mark, clock, look, unlock };
@@ -278,11 +278,10 @@ async function withMarkOfDesk(t: TestContext, began: number, text?: string) {
 
 test("an older mark that git restores, or an emptied one, does not take the folder", async (t) => {
   for (const text of [undefined, ""]) {
-    const { folder, mark, clock, look } = await withMarkOfDesk(t, 999, text);
+    const { mark, clock, look } = await withMarkOfDesk(t, 999, text);
     clock.now += 5999;
     await look();
     assert.equal(JSON.parse(await readFile(mark, "utf8")).host, "laptop");
-    assert.equal(await readFile(join(folder, ".running"), "utf8"), "7\n");
     t.mock.timers.reset();
   }
 });
@@ -432,7 +431,7 @@ test("a folder is taken where there are no hard links", async (t) => {
   syncBuiltinESMExports();
   t.after(syncBuiltinESMExports);
   const unlock = await lockFolder(folder);
-  assert.equal(await readFile(join(folder, ".running"), "utf8"), `${process.pid}\n`);
+  assert.equal(await holderOf(folder), process.pid);
   await unlock();
 });
 

@@ -219,7 +219,7 @@ test("after closing, no socket, timer or file is left", async (context) => {
   await lab.cluster.close();
   await new Promise((resolve) => setTimeout(resolve, 50));
   assert.deepEqual(resources(), before);
-  assert(!(await readdir(folder)).includes(".running"));
+  assert(!(await readdir(folder)).includes(".running.json"));
   for (const name of await readdir("/proc/self/fd").catch(() => [])) {
     const target = await stat(`/proc/self/fd/${name}`).catch(() => undefined);
     for (const { id } of lab.cluster.members) {
@@ -239,7 +239,7 @@ test("a cluster that is closed while a node starts again leaves nothing open", a
   await new Promise((resolve) => setImmediate(resolve));
   await lab.cluster.close();
   assert.equal(lab.cluster.portOf("n2"), null);
-  assert(!(await readdir(folder)).includes(".running"));
+  assert(!(await readdir(folder)).includes(".running.json"));
   for (const name of await readdir("/proc/self/fd").catch(() => [])) {
     const target = await readlink(`/proc/self/fd/${name}`).catch(() => "");
     assert(!target.startsWith(folder), `${target} is still open`);

@@ -23,7 +23,6 @@ import {
   lockFolder,
   type FolderLost,
 } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
-import { thisMachine } from "../../../../src/sources/live/folder-lock/machine.ts";
 import { until } from "../../../support/until.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -149,12 +148,6 @@ test("a folder is run by one cluster at a time", async (context) => {
   const first = await Lab.open(context, folder, { size: 1 });
   await assert.rejects(Lab.open(context, folder, { size: 1 }), FolderInUse);
   await first.cluster.close();
-  await Lab.open(context, folder, { size: 1 });
-});
-
-test("what a process that is gone left behind does not keep a folder from being started", async (context) => {
-  const folder = await folderOf(context);
-  await writeFile(join(folder, ".running"), "4194305\n");
   await Lab.open(context, folder, { size: 1 });
 });
 
@@ -391,18 +384,10 @@ test("a folder that is a link is refused", async (context) => {
 
 test("of two that start at once, one gets the folder", async (context) => {
   const folder = await folderOf(context);
-  for (const leftover of ["", "4194305\n"]) {
-    await writeFile(join(folder, ".running"), leftover);
-    const first = await lockFolder(folder);
-    await assert.rejects(lockFolder(folder), FolderInUse);
-    await first();
-    assert.deepEqual(await readdir(folder), []);
-  }
-  // Stands for another process, which sees that this one is alive.
-  const machine = { ...(await thisMachine()), processId: 4194305 };
-  await writeFile(join(folder, ".running"), `${process.pid}\n`);
-  await assert.rejects(lockFolder(folder, { machine }), FolderInUse);
-  assert.equal(await readFile(join(folder, ".running"), "utf8"), `${process.pid}\n`);
+  const first = await lockFolder(folder);
+  await assert.rejects(lockFolder(folder), FolderInUse);
+  await first();
+  assert.deepEqual(await readdir(folder), []);
 });
 
 /** Opens a cluster of three nodes. `lost` says later why it had to give up its folder. */

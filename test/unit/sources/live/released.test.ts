@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { suite, test } from "node:test";
 import * as v from "valibot";
@@ -30,11 +30,6 @@ suite("opened by this version", { concurrency: true }, () => {
       const expected = await readExpectation(stored);
       const folder = join(await folderOf(context), "raft-lab");
       await cp(join(stored, "raft-lab"), folder, { recursive: true });
-      // If the process was killed, its id is still in the folder. No process has an id as high as
-      // this one.
-      if ((await readdir(folder)).includes(".running")) {
-        await writeFile(join(folder, ".running"), "2000000000\n");
-      }
       const contents = await inspectFolder(folder);
       assert("size" in contents && contents.size === expected.size, JSON.stringify(contents));
       const lab = await Lab.open(context, folder, { size: expected.size });

@@ -9,7 +9,6 @@ import { recordSchema, type RecordToStore, type StoredRecord } from "./schema-re
 import { storedEventSchema } from "./schema.ts";
 import { LogReader, LogWriter } from "./stored-logs.ts";
 import { MomentReader, momentToRecords } from "./stored-moment.ts";
-import { minFormatVersion } from "./run-origin.ts";
 
 // A trace is stored as JSON Lines. Its first line has the version. In version 1, every other line has one
 // event. In version 2, a line can also have another record (schema-records.ts): for example what the
@@ -24,7 +23,7 @@ const version = 4;
 export const traceHeader = `{"rafttrace":1}`;
 
 /** The first line of a trace that also has other records. */
-const recordsHeader = `{"rafttrace":2}`;
+const recordsHeader = `{"rafttrace":${version}}`;
 
 /** The longest line that is read, in characters. */
 export const lineLimit = 4 * 1024 * 1024;
@@ -74,7 +73,7 @@ export class TraceEncoder {
     from: Moment,
     landed: ReadonlyMap<MessageId, Message> = new Map(),
   ): Generator<string, void> {
-    yield about.run === null ? recordsHeader : `{"rafttrace":${minFormatVersion(about.run)}}`;
+    yield recordsHeader;
     yield* this.#lines({ record: "about", ...about });
     for (const [id, message] of landed) yield* this.#lines({ record: "landed", id, message });
     if (from.seq === 0) return;

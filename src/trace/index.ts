@@ -1,4 +1,4 @@
-export { formatByRunKind, seedOf, type RunOrigin } from "./run-origin.ts";
+export { isObservedByRunKind, seedOf, type RunOrigin } from "./run-origin.ts";
 export {
   decodeTrace,
   encodeEvent,

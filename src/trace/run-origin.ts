@@ -20,27 +20,15 @@ export const runOriginSchema = v.variant("kind", [
 
 export type RunOrigin = Readonly<v.InferOutput<typeof runOriginSchema>>;
 
-/**
- * How a run of each kind is saved. `version` is the oldest version of the format that has the kind, so that
- * as many releases as possible can read the file. The nodes of an observed run are another program's.
- */
-export const formatByRunKind: Readonly<
-  Record<RunOrigin["kind"], { readonly version: number; readonly isObserved: boolean }>
-> = {
-  live: { version: 2, isObserved: false },
-  simulation: { version: 2, isObserved: false },
-  scenario: { version: 2, isObserved: false },
-  recording: { version: 2, isObserved: true },
-  logs: { version: 4, isObserved: true },
-  ownNodes: { version: 3, isObserved: true },
+/** Whether the nodes of such a run are another program's. */
+export const isObservedByRunKind: Readonly<Record<RunOrigin["kind"], boolean>> = {
+  live: false,
+  simulation: false,
+  scenario: false,
+  recording: true,
+  logs: true,
+  ownNodes: true,
 };
-
-/** The oldest version of the format that can hold the run. A run in virtual time has newer events. */
-export function minFormatVersion(about: RunOrigin): number {
-  return about.kind === "recording" && about.seed !== undefined
-    ? 4
-    : formatByRunKind[about.kind].version;
-}
 
 /** The seed of a simulation; null for other runs, and if a saved run does not have it. */
 export function seedOf(about: RunOrigin | null): number | null {

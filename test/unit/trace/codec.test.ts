@@ -84,7 +84,7 @@ test("every release can read a trace that has only events, unless an event is to
     kind: "testBegan",
     name: "x".repeat(200_000),
   });
-  assert.match(traceText([long]), /^\{"rafttrace":2\}\n/);
+  assert.match(traceText([long]), /^\{"rafttrace":4\}\n/);
 });
 
 test("the trace of a cluster in a storm is read back whole", () => {

@@ -9,7 +9,7 @@ import {
 import { citeRule, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import type { Bookmark, RunSink, RunSource } from "../../../run/index.ts";
 import {
-  formatByRunKind,
+  isObservedByRunKind,
   lineLimit,
   parseDiagnosis,
   parseLogSummary,
@@ -256,7 +256,7 @@ class RunReader {
     const members = about?.members ?? (isNamed ? first.members.map(named) : []);
     const kind = about?.run?.kind;
     const isObserved =
-      (kind !== undefined && formatByRunKind[kind].isObserved) || first?.kind === "testBegan";
+      (kind !== undefined && isObservedByRunKind[kind]) || first?.kind === "testBegan";
     const recorded = isObserved ? observedEventKinds : "everything";
     this.#into.describe({ about: about?.run ?? null, date: about?.date ?? null, recorded });
     this.#into.begin({ members, landed, isSaved: true, ...(from && { from }) });

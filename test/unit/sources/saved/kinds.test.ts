@@ -73,16 +73,16 @@ test("a recorded test keeps its diagnoses in version 2, as remarks that releases
   assert.deepEqual(await diagnosesIn(), diagnoses);
 
   const text = await readFile(path, "utf8");
-  assert.match(text, /^\{"rafttrace":2\}\n/);
+  assert.match(text, /^\{"rafttrace":4\}\n/);
   assert.match(text, /\n\{"record":"remark","by":"diagnosis",/);
   await writeFile(path, text.replace("probable", "unheard of"));
   assert.deepEqual(await diagnosesIn(), [undiagnosed]);
 });
 
-test("every other run is still saved in version 2, which earlier releases read", async (context) => {
+test("a run of our own nodes is saved in version 4, too", async (context) => {
   const { run } = await tourRun();
   assert.deepEqual(await reopened(context, run), {
-    header: '{"rafttrace":2}',
+    header: '{"rafttrace":4}',
     about: run.description.about,
     recorded: "everything",
     findings: [],

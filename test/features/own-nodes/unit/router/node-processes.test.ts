@@ -312,7 +312,7 @@ test("a wire's warning is told once for each topic and node", async (context) =>
   );
 });
 
-test("a saved run has version 3, and opens with its events, findings, diagnoses and gaps", async (context) => {
+test("a saved run has version 4, and opens with its events, findings, diagnoses and gaps", async (context) => {
   const nodes = await memoryNodes(context, {
     perform: async (node) => (node === 0 ? { kind: "ok" } : { kind: "refused", leader: 0 }),
   });
@@ -328,7 +328,7 @@ test("a saved run has version 3, and opens with its events, findings, diagnoses 
   const path = join(folder, "run.rafttrace");
   await saveRun(nodes.run.history, path, runMetadataOf(nodes.run));
 
-  assert((await readFile(path, "utf8")).startsWith('{"rafttrace":3}\n'));
+  assert((await readFile(path, "utf8")).startsWith('{"rafttrace":4}\n'));
   const opened = await openRun(path);
   assert(opened.kind === "run" && opened.problem === null);
   const kept = ({

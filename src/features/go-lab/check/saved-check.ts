@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { isNotFoundError, withFileLock, writeAtomically } from "../../../platform/node/index.ts";
 import type { LabCheck } from "../lab-check/index.ts";
 import { userCacheFolder } from "../virtual/index.ts";
-import { decodeCheck, isNewerCheck } from "./check-schema.ts";
+import { decodeCheck } from "./check-schema.ts";
 
 /** The last check of the lab in this folder; undefined if there is none, or if it cannot be read. */
 export async function loadSavedCheck(folder: string): Promise<LabCheck | undefined> {
@@ -17,8 +17,8 @@ export async function loadSavedCheck(folder: string): Promise<LabCheck | undefin
 
 export type SaveCheckResult =
   | { readonly kind: "kept"; readonly check: LabCheck }
-  /** `declined`: the change has answered undefined. `newer`: a newer Raft Lab has written the file. */
-  | { readonly kind: "declined" | "newer" | "unwritable" };
+  /** `declined`: the change has answered undefined. */
+  | { readonly kind: "declined" | "unwritable" };
 
 /** Changes the check in the user's cache. The terminal and VS Code may both do so at the same time. */
 export async function updateSavedCheck(
@@ -28,9 +28,7 @@ export async function updateSavedCheck(
   try {
     const path = await pathFor(folder);
     return await withFileLock(path, async (): Promise<SaveCheckResult> => {
-      const json = await jsonAt(path);
-      if (isNewerCheck(json)) return { kind: "newer" };
-      const saved = decodeCheck(json);
+      const saved = decodeCheck(await jsonAt(path));
       const check = change(saved);
       if (check === undefined) return { kind: "declined" };
       if (check !== saved) await writeAtomically(path, JSON.stringify(check), "user");

@@ -67,7 +67,5 @@ function changed(first: LabCheck, changes: readonly Change[]): LabCheck {
 const notSavedNotes = {
   declined:
     "This result is not saved, because the saved one is for a different version of your code.",
-  newer:
-    "This result is not saved, because it would replace that of a newer Raft Lab. Update this Raft Lab.",
   unwritable: "This result is not saved, because your cache folder cannot be written.",
 };

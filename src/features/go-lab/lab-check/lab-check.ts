@@ -4,17 +4,7 @@ import type { CounterexampleReplay, ShortTestRecord } from "./short-test-record.
 /**
  * All that is known about one state of a student's lab. It is plain data, and `labResultOf` reads it.
  *
- * The versions of its stored form:
- *
- * - 1: `tests` lists the course's tests, and `failures` their failures. `before` lists the bugs found before the
- *   last edit.
- * - 2: Adds `unread`, `unjudged` and `short`. `tests` also includes the short tests, which are Raft
- *   Lab's own fuzz tests.
- * - 3: Moves the short tests' runs and failures into `short`. Adds `replays`, the counterexamples found in earlier
- *   versions of the code.
- * - 4: Adds `waiting`, the tests that have no part in their names and need an unwritten function.
- * - 5: Adds `others` to each replay: the runs that failed in another way. A cause's `parts` may have `reason`, a
- *   stable id, and `mayRestOnWrongState`. Causes without them are compared by their words.
+ * It is stored as it is. Raise `version` when its form changes.
  */
 export interface LabCheck {
   readonly version: 5;

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdir, mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -65,13 +65,16 @@ test("a check of old code does not replace that of the new code", async (context
   assert.deepEqual(await saved(), newer);
 });
 
-test("a result of a newer version is not replaced, and the check says so", async (context) => {
-  const { open, file } = await labFor(context);
-  await writeFile(file, '{"version":6}');
-  const { tests, notes } = await finish(await open(), onePass);
-  assert.equal(tests[0]?.runs.own, 1);
-  assert.match(notes.join(), /newer Raft Lab/);
-  assert.equal(await readFile(file, "utf8"), '{"version":6}');
+test("a result of another version counts as missing", async (context) => {
+  const { open, saved, file } = await labFor(context);
+  for (const version of [4, 6]) {
+    await writeFile(
+      file,
+      JSON.stringify({ ...checkOf(drawnTests, onePass), digest: "a", version }),
+    );
+    await finish(await open(), onePass);
+    assert.equal((await saved()).tests[0]?.runs.own, 1);
+  }
 });
 
 test("a damaged file and the lock of a killed check hold up no later one", async (context) => {
@@ -80,55 +83,4 @@ test("a damaged file and the lock of a killed check hold up no later one", async
   await mkdir(`${file}.lock`);
   await utimes(`${file}.lock`, 1, 1);
   assert.deepEqual(await finish(await open(), onePass), await saved());
-});
-
-test("a result of version 1 opens whole, but does not claim that all rules were checked", async (context) => {
-  const { open, saved, file } = await labFor(context);
-  const released = new URL(
-    "../../../../released/393e0ce/2-lab-answer/answer.json",
-    import.meta.url,
-  );
-  const text = await readFile(released, "utf8");
-  await writeFile(file, text);
-  const { unread, unjudged, ...rest } = await saved();
-  // The reader adds the parts of each cause.
-  const read = JSON.stringify(rest, (key, value: unknown) => (key === "parts" ? undefined : value));
-  assert.deepEqual(JSON.parse(read), {
-    ...JSON.parse(text),
-    version: 5,
-    short: null,
-    replays: [],
-    isReplayOnly: false,
-  });
-  assert.deepEqual([unread, unjudged.map(({ runs }) => runs)], [[], [91]]);
-  await finish(await open(rest.digest), passing("TestInitialElection2A", 1));
-  const { version, tests } = JSON.parse(await readFile(file, "utf8"));
-  assert.deepEqual([version, tests[0].runs.own], [5, 38]);
-});
-
-test("the short tests of version 2 become one row, which is replayed after an edit", async (context) => {
-  const { open, saved, file } = await labFor(context);
-  const released = new URL(
-    "../../../../released/6086e86/2-lab-answer/answer.json",
-    import.meta.url,
-  );
-  const old = JSON.parse(await readFile(released, "utf8"));
-  const [failure] = old.failures;
-  const before = [{ key: "", failure, isEarlier: false, tests: [failure.test], shown: 1, runs: 9 }];
-  await writeFile(file, JSON.stringify({ ...old, before }));
-  const { bugs, verdicts } = labResultOf(await saved());
-  assert.deepEqual(
-    bugs.map(({ shown, runs }) => [shown, runs]),
-    [[2, 24]],
-  );
-  assert.deepEqual(
-    verdicts.map((each) => [each.kind, each.before]),
-    [["stillFails", { failed: 1, runs: 9 }]],
-  );
-  await open("edited");
-  const { replays } = await saved();
-  assert.deepEqual(
-    replays.map(({ counterexample }) => counterexample.seed),
-    [failure.seed],
-  );
 });

@@ -3,11 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import {
-  checklistViewId,
-  walkthroughStepKeys,
-  walkthroughStepName,
-} from "../../src/hosts/vscode/ui/manifest.ts";
+import { checklistViewId, walkthroughStepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
 import {
   defaultLabTask,
   extraStep,
@@ -61,12 +57,11 @@ test("the walkthrough has the steps of the list, and then the extra one", () => 
   const keys: Readonly<Record<string, string>> = walkthroughStepKeys;
   const manifest = JSON.parse(read("package.json"));
   manifest.contributes.walkthroughs[0].steps = allSteps.map(({ id }) => {
-    const name = walkthroughStepName(id);
     return {
-      id: `raftLab.start.${name}`,
-      title: `%walkthrough.${name}.title%`,
-      description: `%walkthrough.${name}%`,
-      media: { svg: `media/walkthrough/${name}.svg`, altText: `%walkthrough.${name}.picture%` },
+      id: `raftLab.start.${id}`,
+      title: `%walkthrough.${id}.title%`,
+      description: `%walkthrough.${id}%`,
+      media: { svg: `media/walkthrough/${id}.svg`, altText: `%walkthrough.${id}.picture%` },
       completionEvents: [`onContext:${keys[id]}`],
     };
   });
@@ -80,9 +75,9 @@ test("the walkthrough has the words of the steps, and leaves their buttons and q
       id === "extra"
         ? "[Break a Copy of a Log](command:raftLab.breakFile)"
         : `[Go to Your Lab](command:${checklistViewId}.focus)`;
-    texts[`walkthrough.${walkthroughStepName(id)}.title`] = title;
+    texts[`walkthrough.${id}.title`] = title;
     // A walkthrough shows text as code between two backticks on each side.
-    texts[`walkthrough.${walkthroughStepName(id)}`] = `${text.replaceAll("`", "``")}\n${button}`;
+    texts[`walkthrough.${id}`] = `${text.replaceAll("`", "``")}\n${button}`;
   }
   assertHolds("package.nls.json", jsonText(texts));
 });

@@ -125,7 +125,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
       .getByText(/node\d is still down, so it lacks entry \d/)
       .waitFor();
     await workbench.picture("lab-still-down");
-    await walkthroughTicks("tour leader crash rules");
+    await walkthroughTicks("tour leader crash majority");
     // With motion, the walkthrough takes the focus after it has slid in. That would close the palette.
     await workbench.page.locator(".getting-started-step:focus").waitFor();
     await workbench.showPanel();
@@ -257,7 +257,7 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
 
   test("the walkthrough has ticked the same steps, also after the reload", async () => {
     // The changed line has also done the extra step.
-    await walkthroughTicks("tour leader crash rules files agree report break");
+    await walkthroughTicks("tour leader crash majority entries agree report extra");
     await workbench.picture("lab-walkthrough");
   });
 

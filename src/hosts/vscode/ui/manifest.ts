@@ -103,18 +103,6 @@ export const walkthroughStepKeys = {
   extra: "raftLab.findingSeen",
 } as const;
 
-/** VS Code remembers a tick by the name of its step, so these names of a release stay. */
-const releasedStepNames: Readonly<Record<string, string>> = {
-  majority: "rules",
-  entries: "files",
-  extra: "break",
-};
-
-/** The last part of the id that a step has in the walkthrough. */
-export function walkthroughStepName(step: string): string {
-  return releasedStepNames[step] ?? step;
-}
-
 export const progressKeys = Object.values(walkthroughStepKeys);
 
 /** The source that the language server gives to its diagnostics. */

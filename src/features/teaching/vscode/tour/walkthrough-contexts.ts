@@ -11,7 +11,6 @@ import {
   diagnosticSource,
   walkthroughId,
   walkthroughStepKeys,
-  walkthroughStepName,
 } from "../../../../hosts/vscode/ui/manifest.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 
@@ -80,7 +79,7 @@ export class WalkthroughContexts implements Disposable {
       if (isDone) flash(key);
       // A key ticks a step only once in a session, and never clears it. Only these internal commands do.
       const command = isDone ? "welcome.markStepComplete" : "welcome.markStepIncomplete";
-      const id = `${nameIn(this.#extension)}#${walkthroughId}.${walkthroughStepName(step)}`;
+      const id = `${nameIn(this.#extension)}#${walkthroughId}.${step}`;
       // They fail until VS Code has read the walkthrough.
       commands.executeCommand(command, id).then(undefined, () => {});
     }

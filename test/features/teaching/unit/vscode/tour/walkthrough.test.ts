@@ -80,9 +80,9 @@ test("the walkthrough loses the ticks that the list loses, and gets them again",
     contexts.follow(done);
     return [...ticked].map((id) => id.replace(`${prefix}${walkthroughId}.`, "")).toSorted();
   };
-  assert.deepEqual(ticksAfter("leader", "majority", "partition"), ["break", "leader", "rules"]);
-  assert.deepEqual(ticksAfter(), ["break"]);
-  assert.deepEqual(ticksAfter("leader"), ["break", "leader"]);
+  assert.deepEqual(ticksAfter("leader", "majority", "partition"), ["extra", "leader", "majority"]);
+  assert.deepEqual(ticksAfter(), ["extra"]);
+  assert.deepEqual(ticksAfter("leader"), ["extra", "leader"]);
 });
 
 test("the pictures are there, wear the theme's colours, and run nothing", () => {

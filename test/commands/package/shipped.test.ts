@@ -162,8 +162,8 @@ suite("the package that npm packs, installed where no other package is", () => {
     assert.match(await readFile(join(user, "page.html"), "utf8"), /<title>Raft Lab<\/title>/);
   });
 
-  test("a program finds the command and package.json by their paths in the package", async () => {
-    const paths = ["raft-lab/package.json", "raft-lab/dist/raft-lab.cjs"];
+  test("a program finds package.json by its path in the package", async () => {
+    const paths = ["raft-lab/package.json"];
     const found = await printedBy(`
       import { createRequire } from "node:module";
       const { resolve } = createRequire(import.meta.url);

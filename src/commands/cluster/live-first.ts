@@ -1,6 +1,6 @@
 import { invariant } from "../../raft/index.ts";
 import type { Refused } from "../host/command-results.ts";
-import { callerProperties } from "../host/caller.ts";
+import { seesPanel } from "../host/caller.ts";
 import type { CallContext } from "../lab/command.ts";
 import { kindOfOtherRun, type OtherRunKind } from "../lab/other-run.ts";
 import type { Panel } from "../lab/panel.ts";
@@ -21,7 +21,7 @@ export function panelContentKind(panel: Panel): PanelContentKind {
 
 /** What the caller of a command sees. The side bar shows the cluster as it is now, and a program sees no panel. */
 export function contentSeenBy({ caller, panel }: CallContext): PanelContentKind {
-  return callerProperties[caller].seesPanel ? panelContentKind(panel) : "live";
+  return seesPanel[caller] ? panelContentKind(panel) : "live";
 }
 
 /**

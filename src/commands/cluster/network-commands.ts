@@ -20,10 +20,10 @@ import { pickLinkFault } from "./link-fault-choice.ts";
 type Result = Promise<NetworkStanding | Refused | undefined>;
 
 /**
- * Splits the network into the given groups, or cuts some nodes off from all others. A user gets exactly these two
- * sides. For a program, the links that are cut already stay cut.
+ * Splits the network into the given groups, or cuts some nodes off from all others. That gives exactly these two
+ * sides, whichever links were cut before.
  */
-export async function partition(raw: unknown, { running, host, isByUser }: ClusterCall): Result {
+export async function partition(raw: unknown, { running, host }: ClusterCall): Result {
   const members = running.cluster.members.map(({ id }) => id);
   const named = (names: readonly string[]) => names.map((name) => resolveNodeId(name, running));
   const given = groupsArgument(raw)?.map(named);
@@ -45,8 +45,7 @@ export async function partition(raw: unknown, { running, host, isByUser }: Clust
   }
   const isApart = (from: NodeId, to: NodeId) => nodes.includes(from) !== nodes.includes(to);
   const cuts = isolationActions(nodes, running);
-  const healsLinks =
-    isByUser() && networkStatus(running).cutLinks.some(({ from, to }) => !isApart(from, to));
+  const healsLinks = networkStatus(running).cutLinks.some(({ from, to }) => !isApart(from, to));
   if (healsLinks) {
     dropMessagesOnCutLinks(({ from, to }) => !isApart(from, to), running);
     return changeNetwork([{ kind: "partition", groups: [nodes, others] }], running, host);
@@ -84,9 +83,8 @@ function isolationActions(nodes: readonly NodeId[], { cluster, watch }: RunningC
 }
 
 /** Heals all cut links, and ends all delay and loss. */
-export function healEverything(_raw: unknown, { running, host, caller }: ClusterCall): Result {
-  // Heal asks nothing, so no answer would show that the palette's caller is a user.
-  if (caller !== "program") dropMessagesOnCutLinks(() => true, running);
+export function healEverything(_raw: unknown, { running, host }: ClusterCall): Result {
+  dropMessagesOnCutLinks(() => true, running);
   return changeNetwork([{ kind: "healAll" }], running, host);
 }
 
@@ -156,7 +154,7 @@ interface LinkChange {
 /** Cuts or heals a link. It does so in both directions, unless only one is meant. */
 async function changeLink(
   raw: unknown,
-  { running, host, isByUser }: ClusterCall,
+  { running, host }: ClusterCall,
   options: LinkChange,
 ): Result {
   const { kind, title, none } = options;
@@ -166,7 +164,7 @@ async function changeLink(
   const change = (links: readonly DirectedLink[]) => {
     const isChosen = ({ from, to }: DirectedLink) =>
       links.some((link) => link.from === from && link.to === to);
-    if (kind === "healLink" && isByUser()) dropMessagesOnCutLinks(isChosen, running);
+    if (kind === "healLink") dropMessagesOnCutLinks(isChosen, running);
     return changeNetwork(links.map(withKind(kind)), running, host);
   };
   const given = linkArgument(raw);

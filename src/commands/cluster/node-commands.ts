@@ -16,7 +16,7 @@ import { performAction, performAll } from "./perform-action.ts";
 
 export async function crashNode(
   raw: unknown,
-  { running, host, caller }: ClusterCall,
+  { running, host }: ClusterCall,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Crash Node"),
@@ -25,8 +25,7 @@ export async function crashNode(
   });
   if (typeof node !== "string") return node;
   const title = host.t("Crashing {0}", running.format.nameOf(node));
-  const how = caller === "program" ? {} : ({ afterWrite: true } as const);
-  const action = { kind: "crash", node, ...how } as const;
+  const action = { kind: "crash", node, afterWrite: true } as const;
   return (await performAction(running, action, title, host)) ?? { node };
 }
 
@@ -96,7 +95,7 @@ export async function crashMidWrite(
 /** Lets the election timeout of a node run out now, so that it stands for election. */
 export async function timeOutNode(
   raw: unknown,
-  { running, host, isByUser }: ClusterCall,
+  { running, host }: ClusterCall,
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
   const node = await resolveOrPickNode(raw, running, host, {
@@ -106,8 +105,11 @@ export async function timeOutNode(
   });
   if (typeof node !== "string") return node;
   const title = host.t("Forcing an election timeout on {0}", running.format.nameOf(node));
-  const how = isByUser() ? ({ withWrite: true } as const) : {};
-  return (await performAction(running, { kind: "timeOut", node, ...how }, title, host)) ?? { node };
+  return (
+    (await performAction(running, { kind: "timeOut", node, withWrite: true }, title, host)) ?? {
+      node,
+    }
+  );
 }
 
 /** Makes the leader hand the leadership over to another node. */

@@ -55,17 +55,19 @@ export async function submitEntry(
     argument.text === null
       ? await askEntry(named, running, host)
       : { node: named, text: argument.text, isObject: argument.isObject === true };
-  return entry && (await submitTyped(entry, call));
+  const isByUser = call.caller !== "program" || argument.text === null;
+  return entry && (await submitTyped(entry, isByUser, call));
 }
 
+/** A user can cancel the wait for a leader, and a program cannot. So only a program's entry has a timeout. */
 async function submitTyped(
   { node, ...given }: AddressedEntry,
+  isByUser: boolean,
   call: ClusterCall,
 ): Promise<Stored | Confirmed | Refused | undefined> {
-  const { running, host, panel, caller, isByUser } = call;
+  const { running, host, panel, caller } = call;
   // The button of a notification repeats an entry that the user has chosen already.
-  const typed =
-    isByUser() && caller !== "notification" ? await offerSuggestion(given, host) : given;
+  const typed = isByUser && caller !== "notification" ? await offerSuggestion(given, host) : given;
   if (typed === undefined) return undefined;
 
   const parsed = parseCommand(typed);
@@ -73,8 +75,8 @@ async function submitTyped(
   const since = running.history.count;
   // The panel cannot be sure what became of an entry in a student's own nodes.
   const isWatched = () => !running.isOwnProgram && showsPresentOf(running, panel);
-  const isOnce = node !== null && isByUser();
-  const submission = { typed, command: parsed.command, since, isOnce, isWatched };
+  const isOnce = node !== null && isByUser;
+  const submission = { typed, command: parsed.command, since, isOnce, isByUser, isWatched };
   const submitted = await submitAndWait(node, submission, call);
   const note = clientNotes[submitted.kind];
   if (note !== undefined) noteClient(note, parsed.command, call);
@@ -119,20 +121,20 @@ function noteClient(
  */
 async function submitAndWait(
   node: NodeId | null,
-  { command, isOnce, isWatched }: Submission,
+  { command, isOnce, isByUser, isWatched }: Submission,
   call: ClusterCall,
 ): Promise<SubmitResult> {
-  const { running, host, isByUser } = call;
+  const { running, host } = call;
   const { watch, waitingEntries } = running;
   const cancelling = new AbortController();
   const cancel = () => cancelling.abort();
   abandonPausedPlan(running);
-  const remove = isByUser() && node === null ? waitingEntries.add({ command, cancel }) : undefined;
+  const remove = isByUser && node === null ? waitingEntries.add({ command, cancel }) : undefined;
   const result = submit(running, {
     node,
     command,
     isOnce,
-    waitsUntilCancelled: isByUser(),
+    waitsUntilCancelled: isByUser,
     signal: cancelling.signal,
     timeoutMillis,
     onWait: () => noteClient("waiting", command, call),
@@ -223,7 +225,7 @@ export async function submitEntryToNode(
       : resolveNodeId(named, running);
   if (node === undefined) return undefined;
   const entry = await askEntry(node, running, host);
-  return entry && (await submitTyped(entry, call));
+  return entry && (await submitTyped(entry, true, call));
 }
 
 /** The text of an entry, and how to read it. */
@@ -344,6 +346,7 @@ interface Submission {
   readonly command: string;
   readonly since: number;
   readonly isOnce: boolean;
+  readonly isByUser: boolean;
   /** Whether the user sees in the panel what becomes of the entry. */
   readonly isWatched: () => boolean;
 }

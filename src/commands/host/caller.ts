@@ -6,20 +6,14 @@ import { argumentFields, isSelectedArgument } from "./arguments.ts";
  */
 export type Caller = "panel" | "more" | "sideBar" | "notification" | "palette" | "program";
 
-export interface CallerProperties {
-  /** The command acts on what the panel shows, which may be the past. Otherwise it acts on the present. */
-  readonly seesPanel: boolean;
-  /** The caller is certainly a user. Any other call keeps the behaviour on which programs rely. */
-  readonly isUser: boolean;
-}
-
-export const callerProperties: Readonly<Record<Caller, CallerProperties>> = {
-  panel: { seesPanel: true, isUser: true },
-  more: { seesPanel: true, isUser: true },
-  sideBar: { seesPanel: false, isUser: true },
-  notification: { seesPanel: false, isUser: true },
-  palette: { seesPanel: true, isUser: false },
-  program: { seesPanel: false, isUser: false },
+/** Whether a command acts on what the panel shows, which may be the past. Otherwise it acts on the present. */
+export const seesPanel: Readonly<Record<Caller, boolean>> = {
+  panel: true,
+  more: true,
+  sideBar: false,
+  notification: false,
+  palette: true,
+  program: false,
 };
 
 /** Our own code passes this after a command's argument, to say for whom it calls. */
@@ -55,5 +49,5 @@ export function decodeCall(given: readonly unknown[]): DecodedCall {
 }
 
 function isCaller(name: unknown): name is Caller {
-  return typeof name === "string" && Object.hasOwn(callerProperties, name);
+  return typeof name === "string" && Object.hasOwn(seesPanel, name);
 }

@@ -17,7 +17,7 @@ import {
 } from "../../views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
 import { commandText } from "../../views/wording/sentences/index.ts";
-import { calledBy, callerProperties, type Caller } from "../host/caller.ts";
+import { calledBy, seesPanel, type Caller } from "../host/caller.ts";
 import { showOutputAction, type Host } from "../host/host.ts";
 import { Emitter } from "./emitter.ts";
 import type { Lab } from "./lab.ts";
@@ -222,8 +222,7 @@ export abstract class Panel {
   /** Whether a command of this caller moves through the past by whole steps of a node, and not by events. */
   movesByWholeSteps(caller: Caller): boolean {
     const { run, session } = this;
-    const { isUser, seesPanel } = callerProperties[caller];
-    if (!isUser || !seesPanel || run === undefined || session === undefined) return false;
+    if (!seesPanel[caller] || run === undefined || session === undefined) return false;
     const source = sessionOptionsOf(run, this.#guides.has(run)).source();
     const showsDetails = this.#showsDetailsInRun ?? opensWithDetails(source) ?? this.prefersDetails;
     return !source.isObserved && !showsDetails;

@@ -1,6 +1,6 @@
 import type { PanelSession } from "../../views/presenter/index.ts";
 import { argumentFields } from "../host/arguments.ts";
-import { callerProperties } from "../host/caller.ts";
+import { seesPanel } from "../host/caller.ts";
 import type { CommandContext, CommandHandler } from "../lab/command.ts";
 import { stepCluster } from "./run-until.ts";
 
@@ -29,14 +29,13 @@ export async function playOrPause(
 /** Moves on in the past. In the present of a paused cluster, a user's step lets it run a little. */
 export const stepForward: CommandHandler = (raw, context) => {
   const { lab, panel, caller } = context;
-  const { seesPanel, isUser } = callerProperties[caller];
   const { running } = lab;
   const isPausedNow =
     running?.watch.view.paused === true &&
     panel.run === running.run &&
     panel.session?.isPast === false;
-  return seesPanel && isPausedNow
-    ? stepCluster(running, isUser, context)
+  return seesPanel[caller] && isPausedNow
+    ? stepCluster(running, context)
     : stepInPast(1)(raw, context);
 };
 export const stepBack = stepInPast(-1);

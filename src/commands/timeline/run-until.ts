@@ -96,23 +96,22 @@ const otherChanges: readonly TraceEvent["kind"][] = [
 ];
 
 /**
- * Lets a paused cluster run until a node has changed, and saved that. With `isWhole`, it stops where Step Back does:
- * after a wave of messages. A move of a plan is a step too. If nothing happens within an election timeout, the cluster is idle.
+ * Lets a paused cluster run until a node has changed, and saved that. It stops where Step Back does: after a
+ * wave of messages. A move of a plan is a step too. If nothing happens within an election timeout, the cluster is idle.
  */
 export async function stepCluster(
   running: RunningCluster,
-  isWhole: boolean,
   { host, lab, panel }: CommandContext,
 ): Promise<void> {
   const { history, cluster, run } = running;
   const { timing, states } = history.moment(history.count);
   // No event would ever end the step.
-  if (isWhole && states.size === 0 && history.view.nodes.size > 0 && cluster.isPlayingPlan !== true)
+  if (states.size === 0 && history.view.nodes.size > 0 && cluster.isPlayingPlan !== true)
     return host.showDoneStatus(host.t("No node is running."));
   const deadline = cluster.readTime() + (timing ?? paperTiming).electionTimeoutMillis.max;
   const start = history.count;
-  const step = isWhole ? new StepTracker(start, history) : undefined;
-  let saving: TraceEvent["node"] = null;
+  const step = new StepTracker(start, history);
+  let isSaving = false;
   // A real disk may be so slow that no event comes before a new message arrives.
   let cancelPause: (() => void) | undefined;
   const pauseBefore = (time: Millis) => {
@@ -121,17 +120,13 @@ export async function stepCluster(
     cancelPause = Number.isFinite(time) ? cluster.before?.(time, act) : undefined;
   };
   const take = (event: TraceEvent) => {
-    const { kind, time, node } = event;
+    const { kind, time } = event;
     if (isPlanMove(event)) return true;
-    if (durableChanges.includes(kind)) saving ??= node;
-    if (saving === null && time > deadline) return true;
-    if (step !== undefined) {
-      const isOver = step.take(event);
-      pauseBefore(isOver ? Infinity : step.latestEnd);
-      return isOver;
-    }
-    if (saving === null) return otherChanges.includes(kind);
-    return node === saving && (kind === "saved" || kind === "crashed" || kind === "failed");
+    isSaving ||= durableChanges.includes(kind);
+    if (!isSaving && time > deadline) return true;
+    const isOver = step.take(event);
+    pauseBefore(isOver ? Infinity : step.latestEnd);
+    return isOver;
   };
   const stopping = (current = new AbortController());
   panel.showStepping(run);

@@ -66,7 +66,7 @@ const withoutTarget: Readonly<Record<Caller, readonly unknown[]>> = {
   program: [{}],
 };
 
-test("a user's Heal loses an entry that has left over a cut link, and a program's lets it arrive", async (context) => {
+test("Heal loses an entry that has left over a cut link, whoever calls it", async (context) => {
   const copies: Record<string, number> = {};
   for (const [caller, given] of Object.entries(withoutTarget)) {
     const { run, leader, nodes, running } = await pausedNodes(context);
@@ -85,7 +85,7 @@ test("a user's Heal loses an entry that has left over a cut link, and a program'
     sideBar: 0,
     notification: 0,
     palette: 0,
-    program: 2,
+    program: 0,
   });
 });
 
@@ -102,20 +102,20 @@ test("while the panel shows the past, the side bar acts on the present, and More
   assert.deepEqual(branches, { more: true, sideBar: false });
 });
 
-test("a user's forced timeout sends its requests at once, and a program's waits for the disk", async (context) => {
+test("a forced timeout sends its requests at once, whoever calls it", async (context) => {
   type Call = (follower: { readonly id: string }) => readonly unknown[];
-  const calls: readonly (readonly [string, Call, number])[] = [
-    ["the panel", ({ id }) => [{ node: id }, calledBy("panel")], 2],
-    ["the side bar", (item) => [asTreeItem(item), undefined], 2],
-    ["a program with a member", (item) => [item], 0],
-    ["an answered question", () => [], 2],
-    ["a program", ({ id }) => [id], 0],
+  const calls: readonly (readonly [string, Call])[] = [
+    ["the panel", ({ id }) => [{ node: id }, calledBy("panel")]],
+    ["the side bar", (item) => [asTreeItem(item), undefined]],
+    ["a program with a member", (item) => [item]],
+    ["an answered question", () => []],
+    ["a program", ({ id }) => [id]],
   ];
-  for (const [name, call, requests] of calls) {
+  for (const [name, call] of calls) {
     const { run, host, follower, events } = await pausedNodes(context);
     host.press(0);
     await run("raftLab.timeOutNode", ...call(follower));
-    assert.equal(events().filter(({ kind }) => kind === "sent").length, requests, name);
+    assert.equal(events().filter(({ kind }) => kind === "sent").length, 2, name);
   }
 });
 

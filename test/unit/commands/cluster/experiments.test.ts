@@ -168,7 +168,7 @@ test("a user's partition replaces the one before, but Isolate adds its cuts", as
   assert.deepEqual([cuts(), view().cutLinks.has(linkName("n2", "n3"))], [4, false]);
 });
 
-test("a message that has left over a cut link is lost, unless a program heals the link", async (context) => {
+test("a message that has left over a cut link is lost, however the link is healed", async (context) => {
   type Parts = Awaited<ReturnType<typeof threeNodes>>;
   const heals: readonly (readonly [(parts: Parts) => Promise<unknown>, number])[] = [
     [({ press }) => press("healEverything"), 2],
@@ -177,7 +177,7 @@ test("a message that has left over a cut link is lost, unless a program heals th
       1,
     ],
     [({ press, follower }) => press("partition", { nodes: [follower.node] }), 1],
-    [({ run }) => run("raftLab.healEverything", {}), 0],
+    [({ run }) => run("raftLab.healEverything", {}), 2],
   ];
   for (const [heal, dropped] of heals) {
     const parts = await threeNodes(context);

@@ -104,11 +104,11 @@ test("a cluster in two parts has two leaders; healed, the conflict is replaced",
   assert(kinds.has("partitioned") && kinds.has("allHealed"));
 });
 
-test("nodes that are cut off later do not heal those that were cut off before", async (context) => {
+test("a partition replaces the one before it", async (context) => {
   const { run, network, refused } = await fiveNodes(context);
   await run("partition", { nodes: ["node1", "node2"] });
   const { cutLinks } = await network("partition", { nodes: ["node3"] });
-  assert.equal(cutLinks.length, 2 * (2 * 3 + 2));
+  assert.equal(cutLinks.length, 2 * 4);
   assert.match(await refused("partition", { nodes: ["node3"] }), /already cut off/);
 });
 

@@ -157,9 +157,9 @@ test("a Step is one wave of messages, so five nodes elect a leader in two after 
   for (let step = 0; step < 4 && commits().includes(1); step++) await press("stepForward");
   assert.deepEqual(commits(), [2, 2, 2, 2, 2]);
 
-  // The palette and Details move by single events.
+  // A program and Details move by single events.
   const { count } = history();
-  await run("raftLab.stepBack");
+  await run("raftLab.stepBack", {});
   panel.prefersDetails = true;
   await press("stepBack");
   assert.equal(session().seq, count - 2);

@@ -1,5 +1,5 @@
 /**
- * `node test/released/check.mjs CHECKOUT`: checks that a checkout keeps the interface of the newest release, and
+ * `node test/released/check.mjs`: checks that this checkout keeps the interface of the newest release, and
  * opens what was stored with any release.
  * Exits with code 0 only if all these promises hold. A promise that cannot be checked counts as broken.
  */
@@ -37,12 +37,7 @@ const releases = {
 };
 
 const here = import.meta.dirname;
-const [path, ...rest] = process.argv.slice(2);
-if (path === undefined || rest.length > 0) {
-  console.error("usage: node test/released/check.mjs CHECKOUT");
-  process.exit(2);
-}
-const root = resolve(path);
+const root = resolve(here, "../..");
 
 try {
   builtCommand(root);
@@ -102,7 +97,7 @@ async function runInTurn(waiting) {
 function passes({ name, script, words }) {
   const options = { cwd: here, timeout: 1_200_000 };
   return new Promise((done) => {
-    execFile(process.execPath, [script, root, ...words], options, (error, stdout, stderr) => {
+    execFile(process.execPath, [script, ...words], options, (error, stdout, stderr) => {
       console.log(`== ${name}: ${script}\n${stdout}${stderr}`.trimEnd());
       if (error !== null) console.log(`FAILED the script ended with ${error.signal ?? error.code}`);
       done(error === null);

@@ -107,7 +107,7 @@ export const forAll = [
   {
     name: "released",
     kind: "timed",
-    parameters: ["test/released/check.mjs", "."],
+    parameters: ["test/released/check.mjs"],
     needs: ["go", "python"],
     after: ["build"],
   },

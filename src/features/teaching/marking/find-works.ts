@@ -1,9 +1,11 @@
-import { storyFolderName } from "../../../cluster/index.ts";
+import { storyFolderName, textOfBytes } from "../../../cluster/index.ts";
 import { runFoldersName } from "../../../platform/node/index.ts";
-import { nodeOfFileName } from "../../../sources/file-text/index.ts";
+import { fileKindOfName, nodeOfFileName } from "../../../sources/file-text/index.ts";
+import { LabFolder } from "../../../sources/node-files/index.ts";
 import type { LineForm } from "../../../sources/other-logs/index.ts";
 import { hasOmittedFiles, htmlOfReport } from "../../../sources/saved/index.ts";
 import { checkSubmission, type SubmissionEvidence } from "./check-submission.ts";
+import { doubtAboutRuns } from "./evidence/findings.ts";
 import { isSavedRunFile } from "./file-types.ts";
 import { isOfEarlierAttempt } from "./group-submissions.ts";
 import { formatTruncatedList } from "./reading/unmarkable-reason.ts";
@@ -100,8 +102,16 @@ class WorkFinder implements FoundWorks {
     for (const path of read) this.read.add(path);
     this.damaged.push(...plain.damaged);
     const isOnlyNotes = !isFirst && read.length === 0;
-    if (work !== undefined && !isOnlyNotes) this.works.push(work);
     const folder = foldersWithNodes(files)[0]?.path ?? plain.folder;
+    if (work !== undefined && !isOnlyNotes) {
+      const isBeside = (file: SubmissionFile) => folderOf(file) === (folder ?? work.folder);
+      const logs = files.filter(
+        (file) => file.contentKind === "log" && (read.includes(file.path) || isBeside(file)),
+      );
+      const hasOthers = logs.some(({ path }) => !read.includes(path));
+      const doubt = work.doubt ?? (hasOthers ? await this.#doubtAmong(logs) : undefined);
+      this.works.push({ ...work, doubt });
+    }
     const isTaken = (file: SubmissionFile) =>
       this.read.has(file.path) ||
       this.damaged.includes(file.path) ||
@@ -109,6 +119,17 @@ class WorkFinder implements FoundWorks {
       (folder !== undefined && folderOf(file) === joinSubmissionPath(folder, storyFolderName)) ||
       (work !== undefined && isSuperseded(file, work));
     return files.filter((file) => !isTaken(file));
+  }
+
+  /** The marks rest on the logs whose names tell their nodes. Another log beside them may be of the same run. */
+  async #doubtAmong(logs: readonly SubmissionFile[]): Promise<string | undefined> {
+    const lab = new LabFolder();
+    for (const file of logs) {
+      const name = submissionFileName(file);
+      const bytes = await file.read().catch(() => new Uint8Array());
+      lab.set(fileKindOfName(name) === "log" ? name : file.path, textOfBytes(bytes), "detectedLog");
+    }
+    return doubtAboutRuns(lab, this.#task);
   }
 
   async takeReport(page: SubmissionFile): Promise<void> {

@@ -1,5 +1,6 @@
 import { checkSubmission, type CheckedSubmission } from "./check-submission.ts";
 import { runFingerprint, type RunFingerprint } from "./duplicate-runs.ts";
+import { doubtAboutRuns } from "./evidence/findings.ts";
 import { showsRuleViolation } from "./marked-submission.ts";
 import { folderOf } from "./reading/submission-file.ts";
 import type { SubmissionContents } from "./reading/submission.ts";
@@ -44,7 +45,7 @@ export function workOf(read: SubmissionContents, report: string | null, task: Ta
     doubt:
       kind === "scenario" && pointsOf(checked) > 0
         ? "the marks rest on a lesson or a scenario, which gives everybody the same run. It"
-        : ownLines.doubt,
+        : (ownLines.doubt ?? (lab === null ? undefined : doubtAboutRuns(lab, task))),
     remarks: [
       // A task may ask for a real cluster. Only the teacher knows, so the points stay.
       ...(kind === "simulation" ? ["The marks rest on a simulation, not on a real cluster."] : []),

@@ -1,6 +1,7 @@
 import { leaderHistoriesIn } from "../../../../sources/other-logs/index.ts";
-import type { FolderView } from "../../../../sources/node-files/index.ts";
+import type { FolderView, LabFolder } from "../../../../sources/node-files/index.ts";
 import type { Problem } from "../../../../sources/file-text/index.ts";
+import type { Task } from "../task.ts";
 import { unreadableLogFormatEvidence } from "./entries.ts";
 import {
   requirementMet,
@@ -127,6 +128,7 @@ function doubtIn(
     const { rule, at, certainty } = problem;
     const isCompared = problem.costsNoPoints !== true && !restsOnInterpretation(view, problem);
     if (penalizedRules[rule]?.against !== against || !isCompared) return false;
+    if (mayBeOfTwoRuns(view, problem)) return false;
     const isHere = ({ file }: { readonly file: string }) => file === at.file;
     return (
       (against === "rules" && view.labLogs.some(isHere)) ||
@@ -136,6 +138,25 @@ function doubtIn(
   if (hint === undefined) return undefined;
   const { file, range } = hint.at;
   return requirementUnchecked(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
+}
+
+/** A conflict between logs that may be of two runs takes no points away. If it could, a person must decide. */
+export function doubtAboutRuns(lab: LabFolder, { requirements }: Task): string | undefined {
+  const hasPoints = ({ rule }: Problem) =>
+    requirements.some(({ id, points }) => id === penalizedRules[rule]?.against && points > 0);
+  const note = [...lab.allProblems().values()]
+    .flat()
+    .find((each) => mayBeOfTwoRuns(lab.view(), each) && !each.costsNoPoints && hasPoints(each));
+  if (note === undefined) return undefined;
+  const { file, range } = note.at;
+  return `${file}, line ${range.start.line + 1}: ${note.fact} Without that, the work`;
+}
+
+function mayBeOfTwoRuns({ labLogs }: FolderView, { isUndecided, certainty, at }: Problem): boolean {
+  const isInGuessedFolder = labLogs.some(
+    ({ file, folderGroup }) => file === at.file && folderGroup?.isGuess === true,
+  );
+  return isUndecided === true || (certainty === "likely" && isInGuessedFolder);
 }
 
 /** Problems that cost no points, but that the teacher may want to know. */

@@ -1,4 +1,5 @@
 import { storyFolderName, textOfBytes, textOfUserFile } from "../../../../cluster/index.ts";
+import { groupBy } from "../../../../platform/index.ts";
 import {
   fileKindOfName,
   findDuplicateCopies,
@@ -13,6 +14,7 @@ import {
   findLogsOfEarlierRuns,
   groupNodeFolders,
   isLogOfRaft,
+  logsOfNodeGroup,
   type LineForm,
 } from "../../../../sources/other-logs/index.ts";
 import {
@@ -224,11 +226,15 @@ function together(
       ),
     ),
   );
+  const lab = labOf(texts, [...forms, ...(own?.forms ?? [])]);
+  const ofFolders = groupBy(lab?.view().labLogs ?? [], ({ file }) => folderOf({ path: file }));
+  for (const log of logsOfNodeGroup(Array.from(ofFolders, ([path, logs]) => ({ path, logs }))))
+    lab?.put(log);
   return {
     path: "",
     texts,
     own,
-    lab: labOf(texts, [...forms, ...(own?.forms ?? [])]),
+    lab,
     problems: folders.flatMap(({ problems }) => problems),
     remarks: [...new Set(folders.flatMap(({ remarks }) => remarks))],
   };

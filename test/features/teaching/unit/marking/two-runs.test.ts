@@ -68,3 +68,36 @@ test("an entry whose copies differ keeps its points, but is not called committed
     [2, "1 submitted entry is on every node, but the copies differ."],
   );
 });
+
+const wins = (node: number) =>
+  ["candidate", "leader"]
+    .map((role) => `10:00:0${node}.000 node ${node} becomes ${role} in term 1\n`)
+    .join("");
+const { "localhost_8000.log": other = "" } = logsOf("localhost", 9);
+
+for (const [title, id, files] of [
+  ["a log beside the nodes' logs", "agree", { ...logsOf("localhost", 1, 1, 1), "mine.log": other }],
+  ["folders of any name", "rules", { "oak/out.log": wins(1), "elm/out.log": wins(2) }],
+  ["numbered folders", "rules", { "data1/out.log": wins(1), "data2/out.log": wins(2) }],
+] as const) {
+  test(`a conflict with ${title} is marked by hand if it could cost points, and costs none`, async (t) => {
+    const folder = await folderWith(t, files);
+    const taskWith = (points: number) => ({
+      ...defaultTask,
+      requirements: [{ id, points }],
+    });
+    const marked = await markSubmission(folder, taskWith(2));
+    assert.match(
+      marked.problem ?? "",
+      /^To be marked by hand: .*, line \d+: .* earns 2 of 2 points/,
+    );
+    assert.equal((await markSubmission(folder, taskWith(0))).byHand, false);
+  });
+}
+
+test("a log that agrees with the nodes' logs leaves the mark a number", async (t) => {
+  const files = logsOf("localhost", 9, 9, 9);
+  const task = { ...defaultTask, requirements: [{ id: "agree", points: 2 }] } as const;
+  const marked = await markSubmission(await folderWith(t, { ...files, "mine.log": other }), task);
+  assert.deepEqual([marked.byHand, marked.points], [false, 2]);
+});

@@ -5,7 +5,7 @@ import {
   examineFile,
   hasOwnCluster,
 } from "../../sources/node-files/node/index.ts";
-import { fileKindOfName, formatDetectionBytes } from "../../sources/file-text/index.ts";
+import { fileKindOfName, formatDetectionBytes, groupLogs } from "../../sources/file-text/index.ts";
 import { QuietFiles, type QuietTiming } from "./quiet-files.ts";
 
 /** What a look at a file has shown. A short file `mayBecomeLog`, so a change is worth another look. */
@@ -29,13 +29,17 @@ export class EntryLogSearch {
   async next(isOneCluster: boolean, open: readonly string[]): Promise<readonly string[]> {
     const isLog = async (file: string) =>
       open.includes(file) || (await this.#examine(file, isOneCluster)) === "log";
-    const own = await entryLogsIn(this.#path, "", isLog);
+    const found = [...(await entryLogsIn(this.#path, "", isLog))];
     const searchesBelow =
-      open.some((file) => file.includes("/")) || (this.#isFirstLook && !hasOwnCluster(own));
+      open.some((file) => file.includes("/")) || (this.#isFirstLook && !hasOwnCluster(found));
     this.#isFirstLook = false;
-    if (!searchesBelow) return own;
-    const takesAnyFolder = isOneCluster && own.length === 0;
-    return [...own, ...(await entryLogsOfNodeFolders(this.#path, takesAnyFolder, isLog))];
+    const takesAnyFolder = isOneCluster && found.length === 0;
+    if (searchesBelow)
+      found.push(...(await entryLogsOfNodeFolders(this.#path, takesAnyFolder, isLog)));
+    // A neighbour of an open log may get its first entry later, without a file event.
+    const groups = groupLogs([...new Set([...open, ...this.#examined.keys()])], (file) => file);
+    const neighbours = groups.filter(({ logs }) => logs.some((file) => open.includes(file)));
+    return [...found, ...neighbours.flatMap(({ logs }) => logs)];
   }
 
   async #examine(file: string, isOneCluster: boolean): Promise<Examined | undefined> {

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { CodeLens } from "vscode-languageserver";
@@ -195,6 +196,21 @@ test("a folder with a number is a node's only if a folder like it has the same f
   const ofNodes = { "b1/raft.log": forged, "b1/out.txt": "started\n", "b2/raft.log": right };
   const node = await shown(t, ofNodes, "b1/raft.log");
   await hasLevels(node.editor, node.uri, "warning");
+});
+
+test("a neighbour that gets its first entries later is compared, even without a file event", async (t) => {
+  const stateOf = (text: string) =>
+    JSON.stringify({ votedFor: 1, log: text ? entriesOf(text) : [] });
+  const folder = await folderWith(t, {
+    "n1/state.json": stateOf(right),
+    "n2/state.json": stateOf(""),
+  });
+  const editor = await TestEditor.open(t, { ...testTiming, settleMillis: 0, poll: 20 });
+  const uri = uriOf(join(folder, "n1/state.json"));
+  await editor.show(uri, stateOf(right), "json");
+  await waitUntilQuiet();
+  await writeFile(join(folder, "n2/state.json"), stateOf(forged));
+  await editor.hasCodes(uri, "log-matching");
 });
 
 test("an open log keeps its error, whichever neighbour is open", async (t) => {

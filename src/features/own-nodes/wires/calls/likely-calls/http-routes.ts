@@ -84,9 +84,10 @@ function namesAddress(parameter: string): boolean {
 }
 
 function verbsIn(line: string, served: string | undefined): readonly string[] {
+  // In a handler for one method, a word such as "put" belongs to the command.
+  if (served !== undefined) return [served];
   const named = Array.from(line.matchAll(verbName), ([, verb = ""]) => verb.toUpperCase());
   if (named.length > 0) return named;
-  if (served !== undefined) return [served];
   return line.includes("curl") && line.includes("-d") ? ["POST"] : [];
 }
 

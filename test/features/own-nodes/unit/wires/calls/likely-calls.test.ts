@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { httpRoutesIn } from "../../../../../../src/features/own-nodes/wires/calls/likely-calls/http-routes.ts";
 import { purposeOf } from "../../../../../../src/features/own-nodes/wires/calls/likely-calls/call-names.ts";
 import { likelyCallsOf } from "../../../../../../src/features/own-nodes/wires/calls/likely-calls/index.ts";
 
@@ -142,4 +143,10 @@ test("a write with a key comes before one that only a handler suggests", () => {
     express("/pin", ifLeader, "add(req.body.pin);") +
     express("/put", ifLeader, "const { key, value } = req.body;");
   assert.equal(callsIn(text, "js")[0]?.[0], 'POST /put {"key":"{key}","value":"{value}"}');
+});
+
+test("a path in Python's do_POST is served by POST, whatever else its line says", () => {
+  const lines = ["def do_POST(self):", '    if self.path == "/put": submit({"op": "put"})'];
+  const [route] = httpRoutesIn([{ lines, isManual: false }]);
+  assert.deepEqual([...(route?.verbs ?? [])], ["POST"]);
 });

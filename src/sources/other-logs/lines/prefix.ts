@@ -19,6 +19,7 @@ const maxLayers = 3;
 
 /** Reads the text in front of a line. Without such text, the line itself begins at 0. */
 export function parseLinePrefix(line: string): LinePrefix {
+  if (line.startsWith("{")) return none;
   let all = none;
   for (let layers = 0; layers < maxLayers; layers++) {
     const rest = line.slice(all.end);

@@ -91,7 +91,7 @@ test("record saves the run that breaks a rule, and the file can be opened", asyn
   const path = join(await emptyFolder(t), "run.rafttrace");
   const words = [lab, "--run", "TestBasicAgree2B", "--until-failure", "3", "--out", path];
   const ended = await run(folder, [...words, "--format", "json"], { rule: "entries-are-saved" });
-  assert.equal(ended.code, 0);
+  assert.equal(ended.code, 1);
   assert.equal(JSON.parse(ended.out).findings[0].check, "entries-are-saved");
   const opened = await openRun(path);
   assert(opened.kind === "run");
@@ -206,8 +206,8 @@ test("record sees a test pass although GOFLAGS asks for coverage, and prints its
 
 test("record does not report a clean run if no test has the name", async (t) => {
   const { code, out } = await run(await emptyFolder(t), [lab, "--run", "TestNothing"]);
-  assert.equal(code, 0);
-  assert.match(out, /\n\nNo test ran, so nothing was checked\.\n$/);
+  assert.equal(code, 3);
+  assert.match(out, /\n\nNo test ran, so nothing was checked\.\nUndecided: no test ran\.\n$/);
 });
 
 test("record says why a lab with another network cannot be recorded", async (t) => {

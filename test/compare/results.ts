@@ -31,7 +31,7 @@ export const resultsPart: Part = {
 
 /** For each subcommand, the part of its output that is compared beside its exit code. */
 const subcommands = [
-  [["check"], /\d+ errors?, \d+ warnings?(?=\.$)/gm],
+  [["check"], /\d+ errors?, \d+ warnings?(?=\.(?: Undecided: .*)?$)/gm],
   [["leaders"], /(?<=^Leaders: ).*?leaderships?/gm],
   [["mark", "--single"], /\d+(?:\/| of )\d+(?= points|$)|by hand$/gm],
   [["mark"], /\d+\/\d+$|by hand$/gm],

@@ -74,6 +74,10 @@ const cases: readonly (readonly [
     "a log was compared with none of the others",
     "--recursive",
   ],
+  [
+    "the nodes' folders of a test, which nobody asked for",
+    { "mine.log": right, "src/a.c": "", "test/n1/raft.log": right, "test/n2/raft.log": forged },
+  ],
   ["logs of any name that agree", { "leader.log": right, "follower.log": right }],
   ["logs of any name that conflict", { "leader.log": right, "follower.log": forged }, twoRuns],
   [

@@ -81,11 +81,17 @@ export async function entryLogsOfNodeFolders(
 
 /** The node's folder is `depth` levels above each file. Its name may recur, as in `oak/oak.json`. */
 function foldersOfNodes(files: readonly string[], depth: number): readonly string[] {
-  const alike = groupBy(files, (path) => {
-    const node = path.split("/").at(-1 - depth) ?? "";
-    const below = path.split("/").slice(-depth).join("/");
-    return [runNamesIn(path), withoutLabels(below.replaceAll(`${node}.`, "*."))].join();
-  });
+  // A folder that holds the folders of nodes is a cluster of its own.
+  const isOfCluster = (path: string) =>
+    isInNodeFolder(path) && (findNodeInPath(path)?.depth ?? 0) < depth;
+  const alike = groupBy(
+    files.filter((path) => !isOfCluster(path)),
+    (path) => {
+      const node = path.split("/").at(-1 - depth) ?? "";
+      const below = path.split("/").slice(-depth).join("/");
+      return [runNamesIn(path), withoutLabels(below.replaceAll(`${node}.`, "*."))].join();
+    },
+  );
   const ofNodes = [...alike.values()].flatMap((paths) => {
     const folders = new Set(paths.map((path) => posix.dirname(path)));
     return folders.size > 1 || paths.some(isInNodeFolder) ? [...folders] : [];

@@ -11,7 +11,9 @@ export function foldersEnteredBy(line: string): readonly string[] {
 
 /** The folder that a prompt shows: a whole path, or only its last name. Empty if it shows none. */
 export function folderInPrompt(prompt: string): string {
-  const bare = prompt.replace(/^\([\w.-]{1,40}\) ?/, "").replace(/ (?:git:)?\(.{0,100}$/, "");
+  const bare = prompt
+    .replace(/^\([\w.-]{1,40}\) ?/, "")
+    .replace(/ (?:git:)?\([\w./-]{1,100}\)(?:>| ✗)?$/, "");
   const path = /(?:^|[ :])((?:[~/]|[A-Z]:\\)[^$%#>❯➜λ\]]{0,200})/.exec(bare);
   const name = /^(?:\[?[\w.-]{1,40}@[\w.-]{1,80}|➜) {1,2}([^$%#>\]]{1,200})/.exec(bare);
   return (path ?? name)?.[1]?.trim() ?? "";

@@ -3,16 +3,15 @@ import { join, posix } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import { runFoldersIn } from "../../../platform/node/index.ts";
 import { hasNumberedSibling, type LabLog, type LineForm } from "../../other-logs/index.ts";
-import { fileKindOfName, maxNodeFolderDepth, type UndecodedBytes } from "../../file-text/index.ts";
+import { fileKindOfName, type UndecodedBytes } from "../../file-text/index.ts";
 import {
   entryLogsOfNodeFolders,
-  foldersIn,
   groupAcrossFolders,
   hasOwnCluster,
   isInNodeFolder,
   logsOfOneNode,
-  maxNodeFolders,
-} from "./entry-logs.ts";
+  levelsOfNodeFolders,
+} from "./node-folder-search.ts";
 import { isLabFileName } from "./lab-files.ts";
 import { withBudget } from "./lab-log-file.ts";
 import { addArchives, foldersOfArchive, markOf } from "./find-in-archives.ts";
@@ -72,10 +71,7 @@ export async function logsOfNodeFolders(
 
 /** Adds what `findInFolders` finds below a folder, if that is one cluster with a folder for each node. */
 async function addNodeFolders(found: FoundFiles, folder: string, options: Search): Promise<void> {
-  const nodes = await foldersIn(folder, "");
-  let level = nodes;
-  for (let depth = 1; depth <= maxNodeFolderDepth && nodes.length > 1; depth++) {
-    if (level.length > depth * maxNodeFolders) return;
+  for await (const { nodes, level } of levelsOfNodeFolders(folder)) {
     const [below, clusters]: [FoundFiles[], FoundFiles[]] = [[], []];
     let isReadable = true;
     const read = eachFolder(folder, level, () => (isReadable = false), options);
@@ -90,15 +86,15 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
     const [cluster, ...others] = clusters;
     if (!isReadable || others.length > 0) return;
     if (cluster !== undefined) {
-      const [first = "", ...more] = new Set(cluster.logs.map(({ file }) => file.split("/")[0]));
+      const [first = "", ...more] = nodes.filter((node) =>
+        cluster.logs.some(({ file }) => file.startsWith(`${node}/`)),
+      );
       // The lines of the other nodes may not be understood. Then only the names show that these are nodes.
       if (more.length === 0 && !hasNumberedSibling(first, nodes)) return;
       found.logs.push(...cluster.logs);
       for (const each of below) addRemarks(found, each);
       return;
     }
-    const deeper = level.map((path) => foldersIn(folder, path).catch(() => []));
-    level = (await Promise.all(deeper)).flat();
   }
 }
 

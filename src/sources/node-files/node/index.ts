@@ -17,7 +17,12 @@ export { findInArchives } from "./find-in-archives.ts";
 export { findInFolder, findInFolders, folderWithFiles, logsOfNodeFolders } from "./find-files.ts";
 export { readNamedFiles, standardInput } from "./named-files.ts";
 export type { FoundFiles, SkippedFile, UncomparedFile } from "./found-files.ts";
-export { entryLogsIn, entryLogsOfNodeFolders, entryLogTest, hasOwnCluster } from "./entry-logs.ts";
+export {
+  entryLogsIn,
+  entryLogsOfNodeFolders,
+  entryLogTest,
+  hasOwnCluster,
+} from "./node-folder-search.ts";
 export {
   classifyUnreadFiles,
   findUnreadLogs,

@@ -16,7 +16,7 @@ import { examineFile } from "./examine-file.ts";
 import { maxLabFiles } from "./lab-files.ts";
 
 /** A folder with more folders than this is not taken for one cluster. */
-export const maxNodeFolders = 32;
+const maxNodeFolders = 32;
 
 /** Says whether the file at a path from the searched folder is a log of entries. Never rejects. */
 export type EntryLogTest = (path: string) => Promise<boolean>;
@@ -46,25 +46,42 @@ export function hasOwnCluster(names: readonly string[]): boolean {
 }
 
 /**
- * The search for the logs of folders that each hold one node, for the editor and `check`. The folders may lie in a
- * lone subfolder, such as `data`. Files are opened only in a folder that is named after a node, or has a file like
- * that of another folder, unless the search `takesAnyFolder`.
+ * The one search for folders that may each hold a node, for entries and for printed logs. It yields them, and then the
+ * folders within them, a level at a time. They may lie in a lone subfolder, such as `data`.
+ */
+export async function* levelsOfNodeFolders(root: string): AsyncGenerator<NodeFolderLevel> {
+  const foldersBelow = async (paths: readonly string[]) =>
+    (await Promise.all(paths.map((path) => foldersIn(root, path).catch(() => [])))).flat();
+  let nodes = await foldersBelow([""]);
+  for (let depth = 1; depth < maxNodeFolderDepth && nodes.length === 1; depth++)
+    nodes = await foldersBelow(nodes);
+  const named = nodes.filter((path) => mayNameNode(posix.basename(path)));
+  const isNamed = (path: string) => named.some((node) => `${path}/`.startsWith(`${node}/`));
+  for (let [depth, level] = [1, nodes]; depth <= maxNodeFolderDepth; depth++) {
+    if (depth > 1) level = await foldersBelow(level);
+    if (level.length > depth * maxNodeFolders) level = level.filter(isNamed);
+    if (level.length > depth * maxNodeFolders) return;
+    yield { nodes, level, depth };
+  }
+}
+
+interface NodeFolderLevel {
+  readonly nodes: readonly string[];
+  /** The same folders if `depth` is 1. */
+  readonly level: readonly string[];
+  readonly depth: number;
+}
+
+/**
+ * The logs of entries in such folders, for the editor and `check`. Files are opened only in a folder that is named after
+ * a node, or has a file like that of another folder, unless the search `takesAnyFolder`.
  */
 export async function entryLogsOfNodeFolders(
   root: string,
   takesAnyFolder = false,
   isLog = entryLogTest(root, takesAnyFolder),
 ): Promise<readonly string[]> {
-  const foldersBelow = async (paths: readonly string[]) =>
-    (await Promise.all(paths.map((path) => foldersIn(root, path).catch(() => [])))).flat();
-  let level = await foldersBelow([""]);
-  for (let depth = 1; depth < maxNodeFolderDepth && level.length === 1; depth++)
-    level = await foldersBelow(level);
-  const named = level.filter((path) => mayNameNode(posix.basename(path)));
-  for (let depth = 1; depth <= maxNodeFolderDepth; depth++) {
-    const isNamed = (path: string) => named.some((node) => `${path}/`.startsWith(`${node}/`));
-    if (level.length > depth * maxNodeFolders) level = level.filter(isNamed);
-    if (level.length > depth * maxNodeFolders) break;
+  for await (const { level, depth } of levelsOfNodeFolders(root)) {
     const files = (await Promise.all(level.map((path) => candidatesIn(root, path)))).flat();
     const folders = takesAnyFolder ? level : foldersOfNodes(files, depth);
     const logs = await Promise.all(folders.map((path) => entryLogsIn(root, path, isLog)));
@@ -74,7 +91,6 @@ export async function entryLogsOfNodeFolders(
           .filter((set) => set.length > 1 || set.some(isInNodeFolder))
           .flat();
     if (ofNodes.length > 0) return ofNodes;
-    level = await foldersBelow(level);
   }
   return [];
 }
@@ -144,7 +160,7 @@ async function candidatesIn(root: string, below: string): Promise<readonly strin
 }
 
 /** The paths from `root` of the folders in one folder. */
-export async function foldersIn(root: string, below: string): Promise<readonly string[]> {
+async function foldersIn(root: string, below: string): Promise<readonly string[]> {
   const entries = await listFolder(join(root, below));
   return entries
     .filter((each) => each.isDirectory() && !isIgnoredName(each.name))

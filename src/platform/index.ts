@@ -2,6 +2,6 @@ export { conflictOriginalOf } from "./conflict-copies.ts";
 export { countWhile } from "./count-while.ts";
 export { withLfEnds, withoutCr } from "./line-ends.ts";
 export { runInTimeSlices, TimeSlicer } from "./time-slicer.ts";
-export { addToGroup, getOrInsert, groupBy } from "./maps.ts";
+export { addToGroup, getOrInsert } from "./maps.ts";
 export { sleep } from "./sleep.ts";
 export { firstSentence } from "./first-sentence.ts";

@@ -15,13 +15,3 @@ export function addToGroup<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: 
   if (group === undefined) groups.set(key, [item]);
   else group.push(item);
 }
-
-/** Does what `Map.groupBy` does, which Node 20 lacks. The items of a group keep their order. */
-export function groupBy<Key, Item>(
-  items: Iterable<Item>,
-  keyOf: (item: Item) => Key,
-): ReadonlyMap<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) addToGroup(groups, keyOf(item), item);
-  return groups;
-}

@@ -1,5 +1,4 @@
 import { diffArrays } from "diff";
-import { groupBy } from "../../src/platform/index.ts";
 
 /** Adjacent lines of a text that differ between two versions. */
 export interface Change {
@@ -31,7 +30,7 @@ export function changesBetween(subject: string, before: string, now: string): re
 
 /** Lists equal changes once, with their count and a few of their subjects. The most frequent come first. */
 export function formatChanges(changes: readonly Change[]): string {
-  const groups = groupBy(changes, ({ removed, added }) => JSON.stringify([removed, added]));
+  const groups = Map.groupBy(changes, ({ removed, added }) => JSON.stringify([removed, added]));
   return [...groups.values()]
     .toSorted((a, b) => b.length - a.length)
     .map(formatGroup)

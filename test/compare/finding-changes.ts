@@ -1,5 +1,4 @@
 import * as v from "valibot";
-import { groupBy } from "../../src/platform/index.ts";
 import { changesBetween, formatChanges, type Change } from "./changes.ts";
 import { paragraphs } from "./part.ts";
 
@@ -69,7 +68,7 @@ export function hasErrorOrWarning({ findings }: Checked): boolean {
 /** The lines of a change are those of its first subject. For the others, they differ in numbers and names. */
 export function formatFindingChanges(all: readonly FindingChanges[]): string {
   const list = (title: string, key: keyof FindingChanges) => {
-    const kinds = groupBy(
+    const kinds = Map.groupBy(
       all.flatMap((each) => each[key]),
       ({ kind }) => kind,
     );
@@ -92,8 +91,8 @@ type Pair = readonly [before: Finding | undefined, now: Finding | undefined];
 function changedPairs(before: readonly Finding[], now: readonly Finding[]): readonly Pair[] {
   const keyOf = (finding: Finding) => `${locationOf(finding)} ${finding.code}`;
   const [earlier, later] = [
-    groupBy(without(before, now), keyOf),
-    groupBy(without(now, before), keyOf),
+    Map.groupBy(without(before, now), keyOf),
+    Map.groupBy(without(now, before), keyOf),
   ];
   return [...new Set([...earlier.keys(), ...later.keys()])].flatMap((key) => {
     const [one = [], other = []] = [earlier, later].map((findings) =>
@@ -107,7 +106,9 @@ function changedPairs(before: readonly Finding[], now: readonly Finding[]): read
 /** Each of `others` removes at most one equal finding. */
 function without(findings: readonly Finding[], others: readonly Finding[]): readonly Finding[] {
   const textOf = (finding: Finding) => linesOf(finding).join("\n");
-  const left = new Map([...groupBy(others, textOf)].map(([text, { length }]) => [text, length]));
+  const left = new Map(
+    [...Map.groupBy(others, textOf)].map(([text, { length }]) => [text, length]),
+  );
   return findings.filter((finding) => {
     const count = left.get(textOf(finding)) ?? 0;
     left.set(textOf(finding), count - 1);

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { escapeHtmlText } from "../../src/features/teaching/report/page/escape-html.ts";
-import { groupBy } from "../../src/platform/index.ts";
 import type { Screen } from "../panel/scenes/screens.ts";
 import { formatChanges, type Change } from "./changes.ts";
 import type { Area } from "./pixels.ts";
@@ -42,7 +41,7 @@ export async function writeGallery(
   folder: string,
   browser: Browser,
 ): Promise<void> {
-  const byScene = groupBy(changed, ({ scene }) => scene);
+  const byScene = Map.groupBy(changed, ({ scene }) => scene);
   const file = join(folder, "index.html");
   await writeFile(
     file,

@@ -1,5 +1,4 @@
 import { runSeed } from "../../tools/fuzz/index.ts";
-import { groupBy } from "../../src/platform/index.ts";
 import type { Millis, Term } from "../../src/raft/index.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
@@ -65,7 +64,7 @@ export function disguisedLogs(seed: number): DisguisedLogs {
     return damage === "dropped" ? [] : { ...line, text: reworded(line.text) };
   });
   const isByNode = layout === "a file for each node" || layout === "files joined";
-  const parts = [...groupBy(changed, ({ node }) => (isByNode ? node : 0)).values()];
+  const parts = [...Map.groupBy(changed, ({ node }) => (isByNode ? node : 0)).values()];
   const victim = random.below(parts.length);
   const kept = parts.map((part, at) => (at === victim ? cut(part, damage, random) : part));
   return {

@@ -4,7 +4,6 @@ import { builtinModules } from "node:module";
 import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
 import { visibleNamesIn } from "../support/visible-names.ts";
-import { groupBy } from "../../src/platform/index.ts";
 import { layerTable } from "./layer-table.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -244,7 +243,7 @@ function exportedTwice(all: readonly Pick<SourceFile, "path" | "text">[]): reado
       const found = [...text.matchAll(declaration), ...lists.matchAll(renamed)];
       return [...new Set(found.map(([, name = ""]) => name))].map((name) => ({ name, path }));
     });
-  return [...groupBy(names, ({ name }) => name)]
+  return [...Map.groupBy(names, ({ name }) => name)]
     .filter(([, places]) => places.length > 1)
     .map(([name, places]) => `${name}: ${places.map(({ path }) => path).join(", ")}`);
 }

@@ -1,6 +1,6 @@
 import { CodeActionKind, type CodeAction, type Diagnostic } from "vscode-languageserver";
 import type { TextDocument } from "vscode-languageserver-textdocument";
-import { groupBy, runInTimeSlices } from "../../platform/index.ts";
+import { runInTimeSlices } from "../../platform/index.ts";
 import {
   captionsOf,
   compareFolderCommand,
@@ -44,7 +44,7 @@ async function lineActions(
   await lab.ready();
   const textDocument = { uri: document.uri, version: document.version };
   const analysis = lab.folder.analysis();
-  const byLine = [...groupBy(all, ({ range }) => range.start.line)];
+  const byLine = [...Map.groupBy(all, ({ range }) => range.start.line)];
   const actions: CodeAction[] = [];
   for (const [line, diagnostics] of byLine.slice(0, maxFixedLines)) {
     // An array may have all its entries in one line.

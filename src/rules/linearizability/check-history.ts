@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/index.ts";
 import type { Operation } from "./operation.ts";
 import { StepBudget } from "./step-budget.ts";
 import { isLinearizable } from "./one-key.ts";
@@ -46,7 +45,7 @@ export interface SearchBudget {
  */
 export function checkHistory(history: readonly Operation[], budget: SearchBudget): HistoryVerdict {
   let verdict: HistoryVerdict = { kind: "linearizable" };
-  for (const [key, operations] of groupBy(history, (operation) => operation.key)) {
+  for (const [key, operations] of Map.groupBy(history, (operation) => operation.key)) {
     const found = checkKey(operations, budget);
     if (found === undefined) verdict = { kind: "unknown", key };
     if (found !== false) continue;

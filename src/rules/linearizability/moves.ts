@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/index.ts";
 import { partitionPoint, type InternedValue } from "./value-table.ts";
 
 /** An operation as the search sees it. */
@@ -123,7 +122,7 @@ export function linkMovesInRing(all: readonly PendingMove[]): PendingMove {
 
 /** Groups the moves that do the same. `moves` must be in the order of their calls. */
 export function groupOptionalMoves(moves: readonly SearchMove[]): readonly OptionalMoveGroup[] {
-  const same = groupBy(
+  const same = Map.groupBy(
     moves,
     ({ endless, needs, sets, appends }) =>
       `${endless === null} ${needs?.id} ${sets?.id} ${appends}`,

@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/index.ts";
 import type { StepBudget } from "./step-budget.ts";
 import {
   changesValue,
@@ -98,9 +97,9 @@ class OrderSearch {
     this.#canBeLate = this.#optionalGroups.some(({ untils }) =>
       untils.some((each) => Number.isFinite(each)),
     );
-    this.#appending = groupBy(this.#optionalGroups, ({ move }) => move.appends);
+    this.#appending = Map.groupBy(this.#optionalGroups, ({ move }) => move.appends);
     this.#lengths = [...new Set(Array.from(this.#appending.keys(), (text) => text?.length ?? 0))];
-    this.#setting = groupBy(this.#optionalGroups, ({ move }) => move.sets);
+    this.#setting = Map.groupBy(this.#optionalGroups, ({ move }) => move.sets);
   }
 
   run(): boolean | undefined {

@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/index.ts";
 import { checkHistory, type SearchBudget } from "./check-history.ts";
 import type { Operation } from "./operation.ts";
 
@@ -18,7 +17,7 @@ type Part = readonly VersionedOperation[];
 
 /** A few operations that cannot all be true, in the order of their calls; undefined if we find none. */
 export function findVersionedViolation(history: Part, budget: SearchBudget): Part | undefined {
-  const keys = [...groupBy(history, ({ key }) => key).values()];
+  const keys = [...Map.groupBy(history, ({ key }) => key).values()];
   // The search can show these, too, but it needs more operations for that.
   const part =
     firstFound(keys, wrongValueIn) ??
@@ -31,7 +30,7 @@ export function findVersionedViolation(history: Part, budget: SearchBudget): Par
 /** Exactly one put makes each version, so each get of that version returns the value of that put. */
 function wrongValueIn(operations: Part): Part | undefined {
   const puts = operations.filter(({ outcome }) => outcome !== "read");
-  const putsFor = groupBy(puts, ({ version }) => version + 1);
+  const putsFor = Map.groupBy(puts, ({ version }) => version + 1);
   const firstGets = new Map<number, VersionedOperation>();
   for (const get of operations) {
     if (get.outcome !== "read" || get.version === 0) continue;
@@ -84,7 +83,7 @@ function onVersions({ client, key, call, ret, version, outcome }: VersionedOpera
  * This holds for `ErrMaybe`, too: either the put has taken effect, or another one was faster.
  */
 function skippedPutIn(operations: Part): Part | undefined {
-  const byVersion = groupBy(operations, ({ version }) => version);
+  const byVersion = Map.groupBy(operations, ({ version }) => version);
   return firstFound(operations, (put) => {
     const { version, call, ret } = put;
     if (isSeen(put) || ret === null) return undefined;

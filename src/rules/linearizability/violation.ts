@@ -1,5 +1,4 @@
 import { visible } from "../../cluster/index.ts";
-import { groupBy } from "../../platform/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
 import type { StepBudget } from "./step-budget.ts";
@@ -56,7 +55,7 @@ export function shrinkViolation(
  */
 export function writeSpansOf(operations: readonly Operation[]): ReadonlyMap<Operation, WriteSpan> {
   const spans = new Map<Operation, WriteSpan>();
-  for (const same of groupBy(operations, writtenBy).values()) {
+  for (const same of Map.groupBy(operations, writtenBy).values()) {
     for (const operation of same) {
       const isAlone = same.length === 1;
       const from = isAlone ? Number.NEGATIVE_INFINITY : operation.call;

@@ -1,4 +1,4 @@
-import { addToGroup, getOrInsert, groupBy } from "../../platform/index.ts";
+import { addToGroup, getOrInsert } from "../../platform/index.ts";
 import type { Millis, NodeId } from "../../raft/index.ts";
 import type { ClusterView, TraceEvent, VariableWrite } from "../../trace/index.ts";
 import { firstIndexAfter } from "./sliding-list.ts";
@@ -24,7 +24,7 @@ export class AssignmentHistory {
     const { node, seq, time, changes } = event;
     const known = view.nodes.get(node)?.variables;
     const byName = getOrInsert(this.#byNode, node, () => new Map());
-    const writesByName = groupBy(event.writes ?? [], (write) => write.name);
+    const writesByName = Map.groupBy(event.writes ?? [], (write) => write.name);
     for (const [name, value] of changes) {
       const writes = writesByName.get(name) ?? [];
       const assignment = { seq: seq + 1, time, value, before: known?.get(name) ?? null, writes };

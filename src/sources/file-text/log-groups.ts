@@ -1,4 +1,3 @@
-import { groupBy } from "../../platform/index.ts";
 import { findNodeInPath, nodeInName } from "./node-in-path.ts";
 import { findDuplicateCopies } from "./original-name.ts";
 import { namesOtherSeries, runNamesIn } from "./run-names.ts";
@@ -23,7 +22,7 @@ export function groupLogs<Log>(
   const alone = new Set(all);
   for (const { keyOf, isGuess } of groupings) {
     const candidates = [...alone].filter((log) => !copies.has(pathOf(log)));
-    for (const logs of groupBy(candidates, (log) => keyOf(pathOf(log))).values()) {
+    for (const logs of Map.groupBy(candidates, (log) => keyOf(pathOf(log))).values()) {
       if (logs.length === 1 || (isGuess && !mayBeNodes(logs.map(pathOf)))) continue;
       groups.push({ logs, isGuess });
       for (const log of logs) alone.delete(log);

@@ -1,5 +1,3 @@
-import { groupBy } from "../../platform/index.ts";
-
 // Only the user's own names show that two logs are of different runs.
 
 /**
@@ -28,7 +26,7 @@ export function possibleRuns<Item>(
   const named = items.map((item) => ({ item, names: namesOf(item) }));
   const isWithin = (part: readonly string[], whole: readonly string[]) =>
     part.every((name) => whole.includes(name)) && part.includes(backup) === whole.includes(backup);
-  const runs = [...groupBy(named, ({ names }) => names.toSorted().join()).values()].flatMap(
+  const runs = [...Map.groupBy(named, ({ names }) => names.toSorted().join()).values()].flatMap(
     ([first]) => (first === undefined ? [] : [first.names]),
   );
   return runs

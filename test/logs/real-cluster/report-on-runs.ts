@@ -1,7 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { alignColumns } from "../../../src/views/wording/index.ts";
-import { groupBy } from "../../../src/platform/index.ts";
 import { checkRun, type CheckedEnd, type RunVerdict } from "./check-run.ts";
 import { readSavedRealRun } from "./saved-run.ts";
 import type { OperatorForm } from "./operator-forms.ts";
@@ -73,7 +72,7 @@ function problemLines(checked: readonly CheckedRun[]): readonly string[] {
       return { form, key, text: `${key} ${text}` };
     }),
   ]);
-  return [...groupBy(problems, ({ key }) => key).values()].map((all) => {
+  return [...Map.groupBy(problems, ({ key }) => key).values()].map((all) => {
     const text = all[0]?.text;
     const forms = [...new Set(all.map(({ form }) => form))];
     const others = checked.map(({ form }) => form).filter((form) => !forms.includes(form));
@@ -86,9 +85,9 @@ const resultTexts = { none: "no answer", doubted: "read without certainty" };
 
 function widthTable(checked: readonly CheckedRun[]): readonly string[] {
   const ends = checked.flatMap(({ program, ends: all }) => all.map((end) => ({ ...end, program })));
-  const rows = [...groupBy(ends, ({ program, fault }) => `${program} ${fault}`)].map(
+  const rows = [...Map.groupBy(ends, ({ program, fault }) => `${program} ${fault}`)].map(
     ([name, all]) => {
-      const kinds = [...groupBy(all, ({ kind }) => kind)].map(
+      const kinds = [...Map.groupBy(all, ({ kind }) => kind)].map(
         ([kind, each]) => `${kind} ${each.length}`,
       );
       return [name, ...widthCells(all), kinds.join(", ")];
@@ -115,7 +114,7 @@ function formTable(checked: readonly CheckedRun[]): readonly string[] {
   };
   return alignColumns([
     ["form", "runs", "no answer", "doubted", "false", "too wide", "kind unknown", ...widthHeads],
-    ...[...groupBy(checked, ({ form }) => form.replace(/-n?\d+$/, ""))].map(([form, all]) =>
+    ...[...Map.groupBy(checked, ({ form }) => form.replace(/-n?\d+$/, ""))].map(([form, all]) =>
       rowOf(form, all),
     ),
     rowOf("all", checked),

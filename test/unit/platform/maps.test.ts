@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { getOrInsert, groupBy } from "../../../src/platform/index.ts";
+import { getOrInsert } from "../../../src/platform/index.ts";
 
 test("a value is made once and then kept, even if it is 0 or null", () => {
   for (const value of [0, null, "text"]) {
@@ -8,10 +8,4 @@ test("a value is made once and then kept, even if it is 0 or null", () => {
     const answers = [value, "later"].map((made) => getOrInsert(map, "key", () => made));
     assert.deepEqual(answers, [value, value]);
   }
-});
-
-test("groups and their items keep the order in which they came", () => {
-  const groups = groupBy(["bb", "a", "aa", "c"], (word) => word.length);
-  assert.deepEqual([...groups.keys()], [2, 1]);
-  assert.deepEqual([...groups.values()].map(String), ["bb,aa", "a,c"]);
 });

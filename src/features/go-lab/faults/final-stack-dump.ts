@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { GoroutineWait, Hang, ProgramLine, RpcWaitFault } from "../../message-checks/index.ts";
 import { parseGoroutines, type StackFrame } from "../output/goroutines.ts";
@@ -94,7 +93,7 @@ export class FinalStackDump {
 
   /** The locks that are held, and then the lines at which goroutines wait, the most unusual first. */
   get facts(): readonly TestEndObservation[] {
-    const locations = groupBy(this.#workers, ({ own: [top], wait }) => {
+    const locations = Map.groupBy(this.#workers, ({ own: [top], wait }) => {
       return `${top.file}:${top.line} ${wait.kind}`;
     });
     const waits = [...locations.values()]

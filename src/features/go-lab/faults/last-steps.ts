@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type {
   NodeNumber,
   FieldValue,
@@ -89,7 +88,7 @@ export class LastSteps {
 
   get #appliedTexts(): readonly string[] {
     const byNode = [...this.#applied].toSorted(([one], [other]) => one - other);
-    return [...groupBy(byNode, ([, message]) => appliedText(message))].map(([text, nodes]) => {
+    return [...Map.groupBy(byNode, ([, message]) => appliedText(message))].map(([text, nodes]) => {
       return `the last ApplyMsg of ${numberedNodesText(nodes.map(([node]) => node))} had ${text}`;
     });
   }

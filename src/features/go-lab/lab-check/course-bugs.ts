@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Cause } from "../../../rules/index.ts";
 import { causeKeyOf, causeVaguenessRank } from "./causes.ts";
 import {
@@ -29,7 +28,7 @@ export function courseBugsIn(check: LabCheck): readonly CourseBug[] {
   const occurrences = confirmedFailures(check).flatMap(occurrencesIn);
   const keys = joinedKeysOf(occurrences);
   const rank = ({ tests }: CourseBug) => check.tests.findIndex(({ name }) => name === tests[0]);
-  return [...groupBy(occurrences, ({ cause }) => keys.get(causeKeyOf(cause)) ?? "")]
+  return [...Map.groupBy(occurrences, ({ cause }) => keys.get(causeKeyOf(cause)) ?? "")]
     .flatMap(([key, same]) => bugOf(key, same, check) ?? [])
     .toSorted((one, other) => rank(one) - rank(other) || other.shown - one.shown);
 }
@@ -58,19 +57,21 @@ function joinedKeysOf(occurrences: readonly Occurrence[]): ReadonlyMap<string, s
 function sameBugsIn(occurrences: readonly Occurrence[]): readonly (readonly string[])[] {
   const causes = occurrences.flatMap(({ cause }) => cause ?? []);
   const withLine = causes.filter(hasLine);
-  const byLine = groupBy(
+  const byLine = Map.groupBy(
     withLine,
     ({ places: [location] }) => `${location?.file}:${location?.line}`,
   );
   // One wrong line may break several rules.
   const atOneLine = [...byLine.values()].map((same) => same.map(causeKeyOf).toSorted());
   // A cause without a location belongs to the same cause with one.
-  const withoutLocation = [...groupBy(causes, ({ check }) => check)].flatMap(([check, same]) => {
-    const placed = same.find(({ places }) => places.length > 0);
-    return placed === undefined ? [] : [[causeKeyOf(placed), check]];
-  });
+  const withoutLocation = [...Map.groupBy(causes, ({ check }) => check)].flatMap(
+    ([check, same]) => {
+      const placed = same.find(({ places }) => places.length > 0);
+      return placed === undefined ? [] : [[causeKeyOf(placed), check]];
+    },
+  );
   // One run may show the line, and another only its function.
-  const byFunction = groupBy(causes, ({ check, places }) => `${check} ${places[0]?.function}`);
+  const byFunction = Map.groupBy(causes, ({ check, places }) => `${check} ${places[0]?.function}`);
   const withoutLine = [...byFunction.values()].flatMap((same) => {
     const line = same.find(hasLine);
     const whole = same.find((each) => !hasLine(each));

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
 import { fixVerdictsIn, isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
 import {
@@ -80,7 +79,7 @@ export function labResultOf(check: LabCheck): LabCheckResult {
     return testResult(each, check.failures, failures, inDoubt.has(each.name));
   });
   const short = check.short && shortResult(check.short, check);
-  const groups = groupBy(tests, ({ name }) =>
+  const groups = Map.groupBy(tests, ({ name }) =>
     check.waiting?.tests.includes(name) === true ? "waiting" : labPartOfTest(name),
   );
   const parts = [...groups.values()].map((own) => {

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { LabBug } from "./bugs.ts";
 import {
@@ -56,7 +55,7 @@ export function resultItemsOf(
 }
 
 function foldItems(items: readonly PastItem[]): readonly PastItem[] {
-  const groups = groupBy(items, (item) => {
+  const groups = Map.groupBy(items, (item) => {
     const { kind, sequel } = item.verdict;
     if (kind === "noLongerFails") return kind;
     return sequel === undefined ? item : `${sequel.kind} ${item.successor}`;
@@ -94,7 +93,7 @@ function isShownBy(diagnosis: Diagnosis, bugs: readonly LabBug[]): boolean {
 }
 
 function groupByMistake<Example extends BugExample>(examples: readonly Example[]) {
-  const groups = groupBy(examples, (each) => mistakeKeyOf(causeOfBug(each)) ?? each);
+  const groups = Map.groupBy(examples, (each) => mistakeKeyOf(causeOfBug(each)) ?? each);
   return [...groups.values()].flatMap(([first, ...others]) =>
     first === undefined ? [] : [[first, ...others] as const],
   );

@@ -12,7 +12,6 @@ import {
   type TextDocument,
   type Uri,
 } from "vscode";
-import { groupBy } from "../../../platform/index.ts";
 import { bugKeyOf } from "../lab-check/index.ts";
 import type { Diagnosis, Finding, SourceLocation } from "../../../rules/index.ts";
 import type { Run } from "../../../run/index.ts";
@@ -220,7 +219,7 @@ export class Problems {
       ),
       ...[...this.#bugs.values()].flat(),
     ];
-    const bugs = groupBy(all, ({ uri, bug }) => `${uri.toString()}\n${bug}`);
+    const bugs = Map.groupBy(all, ({ uri, bug }) => `${uri.toString()}\n${bug}`);
     const shown = [...bugs.values()].flatMap((same) => same.slice(0, 1));
     this.#collection.clear();
     this.#collection.set(shown.map(({ uri, diagnostic }) => [uri, [diagnostic]]));

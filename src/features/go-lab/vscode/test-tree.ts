@@ -6,7 +6,6 @@ import {
   type TestItem,
   type TestRunRequest,
 } from "vscode";
-import { groupBy } from "../../../platform/index.ts";
 import { labPartOfTest, shortTestName } from "../lab-check/index.ts";
 import { testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
@@ -108,5 +107,5 @@ export function groupTestsBy(
   tests: readonly LabTest[],
   keyOf: (test: LabTest) => string,
 ): readonly (readonly LabTest[])[] {
-  return [...groupBy(tests, keyOf).values()];
+  return [...Map.groupBy(tests, keyOf).values()];
 }

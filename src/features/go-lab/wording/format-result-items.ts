@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
 import type { FixVerdict, LabCheckResult, ResultItem } from "../lab-check/index.ts";
@@ -93,7 +92,7 @@ function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: 
 
 /** The headline after a save, such as "Items 1 and 2 still fail. Item 3 no longer fails." */
 export function verdictsSentence(items: readonly ResultItem[], t: Translate): string {
-  const byKind = [...groupBy([...items.keys()], (at) => shownKindOf(items[at]))];
+  const byKind = [...Map.groupBy([...items.keys()], (at) => shownKindOf(items[at]))];
   const onlyKind = byKind[0]?.[0] ?? "unsure";
   if (byKind.length <= 1 && onlyKind !== "new") return labelOf(onlyKind, t);
   return byKind.map(([kind, indexes]) => numberedLabelOf(kind, indexes, t)).join(" ");

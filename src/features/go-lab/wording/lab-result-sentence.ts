@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabCheckResult, LabPartResult } from "../lab-check/index.ts";
 import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
@@ -12,7 +11,7 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
   if (result.isReplayOnly) return verdictsSentence(result.items, t);
   if (parts.length === 0 && short === null) return t("The lab has no tests.");
   const byVerdict = (some: readonly LabPartResult[]) =>
-    groupBy(some, (part) => verdictOn(part, unread));
+    Map.groupBy(some, (part) => verdictOn(part, unread));
   const verdicts = byVerdict(parts);
   const named = byVerdict(parts.filter(({ name }) => name !== ""));
   const unnamed = parts.filter(({ name }) => name === "");

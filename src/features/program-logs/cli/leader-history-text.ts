@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { addToGroup, groupBy } from "../../../platform/index.ts";
+import { addToGroup } from "../../../platform/index.ts";
 import {
   countGaps,
   elapsedText,
@@ -150,7 +150,7 @@ function foldText(
   to: number,
 ): string {
   const rows = history.leaderships.slice(from, to);
-  const counts = [...groupBy(rows, ({ leader }) => leader)]
+  const counts = [...Map.groupBy(rows, ({ leader }) => leader)]
     .toSorted(([, one], [, other]) => other.length - one.length)
     .map(([leader, { length }]) => `${oneLine(leader)} (${length})`);
   const [first, last] = [rows[0], rows.at(-1)];

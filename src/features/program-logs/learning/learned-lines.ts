@@ -1,5 +1,4 @@
 import { counted } from "../../../cluster/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 import {
   clustersInSteps,
   termNamedIn,
@@ -164,7 +163,7 @@ export function* previewWithForms(
 ): Generator<void, LearnedFormsPreview> {
   const forms = [...sample.forms, ...added];
   const logs: LabLog[] = [];
-  for (const [file, lines] of groupBy(sample.lines, (each) => each.file)) {
+  for (const [file, lines] of Map.groupBy(sample.lines, (each) => each.file)) {
     const statements: StatementAtLine[] = [];
     for (const { text, line } of lines) {
       const statement = readStatement(text, 0, text.length, forms);

@@ -1,4 +1,4 @@
-import { addToGroup, countWhile, getOrInsert, groupBy } from "../../../platform/index.ts";
+import { addToGroup, countWhile, getOrInsert } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 import { valueAt, type ValuePositions } from "./value-positions.ts";
@@ -59,9 +59,9 @@ function ownersOf(
   nodeIn: (line: SampledLine) => string | null,
 ): ReadonlyMap<string, string | null> {
   const owners = new Map<string, string | null>();
-  for (const [stream, own] of groupBy(lines, (line) => line.stream)) {
+  for (const [stream, own] of Map.groupBy(lines, (line) => line.stream)) {
     const named = own.flatMap((line) => nodeIn(line) ?? []);
-    const [commonest = []] = [...groupBy(named, (node) => node).values()].toSorted(
+    const [commonest = []] = [...Map.groupBy(named, (node) => node).values()].toSorted(
       (one, other) => other.length - one.length,
     );
     // If few lines name a node, they speak of other nodes.
@@ -136,7 +136,7 @@ export function isLikeHeartbeat(lines: readonly LineOccurrence[]): boolean {
 export function firstLinesPerNodeAndTerm(
   lines: readonly LineOccurrence[],
 ): readonly LineOccurrence[] {
-  const terms = groupBy(lines, ({ writer, term }) => `${writer} ${term}`);
+  const terms = Map.groupBy(lines, ({ writer, term }) => `${writer} ${term}`);
   return [...terms.values()].flatMap((each) => each.slice(0, 1));
 }
 
@@ -155,7 +155,9 @@ export function pairWithNearestLines(
   others: readonly LineOccurrence[],
   reach: number,
 ): readonly LinePair[] {
-  const byWriter = getOrInsert(ofWriters, others, () => groupBy(others, ({ writer }) => writer));
+  const byWriter = getOrInsert(ofWriters, others, () =>
+    Map.groupBy(others, ({ writer }) => writer),
+  );
   return lines.slice(0, maxCompared).map((line) => {
     const own = byWriter.get(line.writer) ?? [];
     const after = countWhile(own, (each) => each.own <= line.own);

@@ -1,4 +1,4 @@
-import { getOrInsert, groupBy } from "../../../platform/index.ts";
+import { getOrInsert } from "../../../platform/index.ts";
 import type { LineGroup } from "./log-sample.ts";
 
 /** These words take turns in one position of a line, too, but name no node. */
@@ -35,7 +35,9 @@ function* namesAt(
   const shared = [...families.values()].filter(({ size }) => size >= 2 && size <= 12);
   const words = shared.flatMap((family) => [...family.keys()]);
   // Each node prints several kinds of lines, and most lines are of some node.
-  const names = [...groupBy(words, String)].flatMap(([word, all]) => (all.length > 1 ? word : []));
+  const names = [...Map.groupBy(words, String)].flatMap(([word, all]) =>
+    all.length > 1 ? word : [],
+  );
   const named = shared.flatMap((family) => names.flatMap((name) => family.get(name) ?? []));
   const isMost = linesOf(new Set(named)) * 2 > linesOf(groups);
   return names.length >= 3 && names.length <= 12 && isMost ? names : [];

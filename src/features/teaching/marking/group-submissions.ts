@@ -1,6 +1,6 @@
 import { isMembersFile } from "../../../sources/node-files/index.ts";
 import { nodeOfFileName } from "../../../sources/file-text/index.ts";
-import { addToGroup, groupBy } from "../../../platform/index.ts";
+import { addToGroup } from "../../../platform/index.ts";
 import {
   isDocument,
   isHtmlFile,
@@ -89,7 +89,7 @@ function stemOfEntry({ name, kind }: ClassFolderEntry): string {
 function sharedOwners(entries: readonly ClassFolderEntry[]): ReadonlyMap<string, string> {
   const owners = new Map<string, string>();
   const types = [isHtmlFile, isSavedRunFile, isJsonName];
-  for (const [owner, own] of groupBy(entries, ownerOf)) {
+  for (const [owner, own] of Map.groupBy(entries, ownerOf)) {
     const isName = /\p{L}|\d{5}/u.test(owner);
     const hasTypeTwice =
       own.filter((entry) => isPack(entry) || isOtherArchive(entry.name)).length > 1 ||

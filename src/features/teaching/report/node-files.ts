@@ -1,5 +1,4 @@
 import { objectText, shortened, type Member } from "../../../cluster/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 import { slice, type LogIndex } from "../../../raft/index.ts";
 import type { FolderView } from "../../../sources/node-files/index.ts";
 import { logLine, storageText } from "../../../sources/live/index.ts";
@@ -138,7 +137,7 @@ function comparisonOf(
   const hidden = all.slice(maxFiles).map(({ node }) => node);
   if (hidden.length > 0)
     sentences.push(t("The files of {0} are left out.", formatNodeNameList(hidden, t)));
-  const files = [...groupBy(all.slice(0, maxFiles), versionOf).values()].flatMap((equal) => {
+  const files = [...Map.groupBy(all.slice(0, maxFiles), versionOf).values()].flatMap((equal) => {
     const [first] = equal;
     if (first === undefined) return [];
     const copies = equal.map(({ node, file }) => {

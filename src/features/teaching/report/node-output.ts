@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { NodeOutputLine, OutputLineCategory } from "../../../run/node-output/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
@@ -104,7 +103,7 @@ export function linesFromLaterCrashes(
   lines: readonly ReportOutputLine[],
   address: string,
 ): readonly ReportOutputLine[] {
-  return [...groupBy(lines, ({ node }) => node).values()].flatMap((own) => {
+  return [...Map.groupBy(lines, ({ node }) => node).values()].flatMap((own) => {
     const named = own.findIndex(({ text }) => leaderLine.test(text) && text.includes(address));
     const down = own.findIndex(({ text }, at) => at > named && startOrStopLine.test(text));
     return named === -1 || down === -1 ? [] : own.slice(down);

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { FolderView } from "../../../sources/node-files/index.ts";
 import { taskNumberOfOutputFile } from "../../../sources/file-text/index.ts";
 import { leaderLinesInFiles, nodeOutputColumns } from "./file-output.ts";
@@ -12,7 +11,10 @@ export function scriptSections(
   { nodeOutputs, format }: ReportContext,
 ): readonly Section[] {
   const { t } = format;
-  const byTask = groupBy(files.nodeOutputs, ({ file }) => taskNumberOfOutputFile(file) ?? Infinity);
+  const byTask = Map.groupBy(
+    files.nodeOutputs,
+    ({ file }) => taskNumberOfOutputFile(file) ?? Infinity,
+  );
   const tasks = [...byTask].toSorted(([one], [other]) => one - other);
   return tasks.flatMap(([task, ofTask]) => {
     // An earlier task may have the very same lines.

@@ -1,6 +1,5 @@
 import { posix } from "node:path";
 import { counted } from "../../../cluster/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 import {
   formatSkippedLines,
   type ComparisonScope,
@@ -114,7 +113,7 @@ function nameOf({ file, node }: NamedLog): string {
 
 /** The logs of one paste name their file once, as in `node1 and node2 in terminal.txt`. */
 function formatLogs(logs: readonly NamedLog[]): string {
-  const names = [...groupBy(logs, ({ file }) => file)].map(([file, own]) => {
+  const names = [...Map.groupBy(logs, ({ file }) => file)].map(([file, own]) => {
     const nodes = [...new Set(own.flatMap(({ node }) => node ?? []))];
     return nodes.length === 0 ? file : `${formatLimitedList(nodes, maxNames)} in ${file}`;
   });

@@ -1,5 +1,4 @@
 import { counted } from "../../../cluster/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 import type { FolderCheckResult, PrintedFinding } from "./check-folder.ts";
 
 type CausesAndFindings = Pick<FolderCheckResult, "causes" | "findings">;
@@ -9,7 +8,7 @@ const [maxSeriesLength, shownOfSeries] = [5, 3];
 
 /** Shortens the text of `check`. It leaves out findings that repeat a cause, many consequences, and long series. */
 export function foldFindings({ causes, findings }: CausesAndFindings): CausesAndFindings {
-  const left = new Map(groupBy(findings, keyOf));
+  const left = new Map(Map.groupBy(findings, keyOf));
   const take = (finding: PrintedFinding) => {
     const same = left.get(keyOf(finding)) ?? [];
     left.delete(keyOf(finding));
@@ -65,7 +64,7 @@ function withFoldedConsequences(
 
 /** The last finding that is printed of a long series tells of the others, in one more indented line. */
 function foldSeries(findings: readonly PrintedFinding[]): readonly PrintedFinding[] {
-  const all = groupBy(findings, ({ file, code, severity }) => `${code} ${severity} ${file}`);
+  const all = Map.groupBy(findings, ({ file, code, severity }) => `${code} ${severity} ${file}`);
   const shown = new Map(findings.map((each) => [each, each]));
   const cutFiles = cutFilesOf(findings);
   for (const series of all.values()) {

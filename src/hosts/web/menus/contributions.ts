@@ -1,5 +1,4 @@
 import { clauseHolds, type ContextValues } from "../../../commands/index.ts";
-import { groupBy } from "../../../platform/index.ts";
 
 /** What package.json contributes to the panel. tools/build/web-menus.ts takes it from there. */
 export interface PanelContributions {
@@ -38,7 +37,7 @@ export function menuGroups(
   const shown = items
     .filter(({ when }) => clauseHolds(when, contexts))
     .toSorted((one, other) => one.group.localeCompare(other.group, "en", { numeric: true }));
-  return [...groupBy(shown, ({ group }) => group.split("@")[0]).values()].map((group) =>
+  return [...Map.groupBy(shown, ({ group }) => group.split("@")[0]).values()].map((group) =>
     group.map(({ command, title, enablement }) => {
       return { command, title, isEnabled: clauseHolds(enablement, contexts) };
     }),
@@ -78,7 +77,7 @@ function nameOf({ key, code, shiftKey }: PressedKey): string {
 export function listKeybindings({ keys }: PanelContributions) {
   const capital = (part: string) => part.charAt(0).toUpperCase() + part.slice(1);
   const spelt = (key: string) => (key === "shift+;" ? ":" : key.split("+").map(capital).join("+"));
-  return [...groupBy(keys, ({ title }) => title)].map(([title, same]) => {
+  return [...Map.groupBy(keys, ({ title }) => title)].map(([title, same]) => {
     return { title, keys: same.map(({ key }) => spelt(key)) };
   });
 }

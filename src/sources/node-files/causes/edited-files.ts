@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Problem } from "../../file-text/index.ts";
 import { readDocument, type Document } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
@@ -29,7 +28,7 @@ export function* blameEditedFiles(
     deviation === undefined
       ? problemLocations(problem).some(({ file }) => file === warning.at.file)
       : followsFrom(problem, deviation, deviations, analysis.view);
-  const byCause = groupBy(gone, (problem) => {
+  const byCause = Map.groupBy(gone, (problem) => {
     const possible = differences.filter((each) => explains(each, problem));
     return (
       possible.find(({ warning }) => warning.at.file === problem.at.file) ??

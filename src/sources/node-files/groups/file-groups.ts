@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { citeRule } from "../../../rules/index.ts";
 import {
   explainedFact,
@@ -64,7 +63,7 @@ export function groupFiles(files: readonly Document[]): FileGroups<readonly Docu
     .toSorted((one, other) => (one.file < other.file ? -1 : 1));
   const pastes = ofEachFile.map((parts) => parts.filter(isLog)).filter((all) => all.some(isPasted));
   const ofRuns = pastes.flatMap((parts) =>
-    Array.from(groupBy(parts, ({ origin }) => origin?.run).values(), groupParts),
+    Array.from(Map.groupBy(parts, ({ origin }) => origin?.run).values(), groupParts),
   );
   const byPath = groupDetected(ofFiles);
   const detected = byPath.flatMap(withoutUnrelated);
@@ -169,7 +168,7 @@ function groupNames(names: readonly string[], isOneCluster: boolean): readonly L
   if (isOneCluster) return [{ logs: names, isGuess: false }];
   const folderOf = (name: string) => name.split("/").slice(0, -1).join("/");
   const isDeclared = (name: string) => fileKindOfName(name.split("/").at(-1) ?? "") === "log";
-  const declared = [...groupBy(names.filter(isDeclared), folderOf).values()].filter(
+  const declared = [...Map.groupBy(names.filter(isDeclared), folderOf).values()].filter(
     ({ length }) => length > 1,
   );
   const rest = names.filter((name) => !declared.some((group) => group.includes(name)));

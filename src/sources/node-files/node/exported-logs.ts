@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { emptyLineCounts, type StatementAtLine } from "../../other-logs/index.ts";
 import type { ExportedLog } from "./exports/export-row-buffer.ts";
 import { joinedNotices, type FileNotice, type LogReadResult } from "./notice.ts";
@@ -22,7 +21,7 @@ export function withExportLineNumbers(
   );
   const nameSeveralNodes =
     writer === null &&
-    [...groupBy(ofPrograms, ({ statement }) => statement.group).values()].some((own) =>
+    [...Map.groupBy(ofPrograms, ({ statement }) => statement.group).values()].some((own) =>
       own.some(({ statement }) => statement.node !== own[0]?.statement.node),
     );
   const areMixed = lacksLabel || nameSeveralNodes;

@@ -1,5 +1,4 @@
 import { join, posix } from "node:path";
-import { groupBy } from "../../../platform/index.ts";
 import { listFolder } from "../../../platform/node/index.ts";
 import {
   fileKindOfName,
@@ -100,7 +99,7 @@ function foldersOfNodes(files: readonly string[], depth: number): readonly strin
   // A folder that holds the folders of nodes is a cluster of its own.
   const isOfCluster = (path: string) =>
     isInNodeFolder(path) && (findNodeInPath(path)?.depth ?? 0) < depth;
-  const alike = groupBy(
+  const alike = Map.groupBy(
     files.filter((path) => !isOfCluster(path)),
     (path) => {
       const node = path.split("/").at(-1 - depth) ?? "";
@@ -129,7 +128,7 @@ export function logsOfOneNode(paths: readonly string[]): readonly string[] {
 /** Sorts such logs into the sets that are checked together: those of neighbouring folders, unless names say runs. */
 export function groupAcrossFolders(paths: readonly string[]): readonly (readonly string[])[] {
   const groups = groupLogs(paths, (path) => path).map(({ logs }) => logs);
-  const sets = groupBy(groups, (logs) => {
+  const sets = Map.groupBy(groups, (logs) => {
     const [first = ""] = logs;
     let above = posix.dirname(posix.dirname(first));
     while (above !== "." && !logs.every((path) => path.startsWith(`${above}/`)))
@@ -137,7 +136,7 @@ export function groupAcrossFolders(paths: readonly string[]): readonly (readonly
     return [above, runNamesIn(first)].join();
   });
   // A log without a neighbour may lie deeper in its node's folder, as in `oak/data/raft.log`.
-  const joined = groupBy(sets.values(), (set) =>
+  const joined = Map.groupBy(sets.values(), (set) =>
     set.flat().length > 1 ? set : runNamesIn(set.flat().join()).join(),
   );
   return [...joined.values()]

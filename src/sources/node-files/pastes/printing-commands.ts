@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { isDeletedWith } from "../../file-text/index.ts";
 import type { EntrySection } from "./entry-section.ts";
 import type { TextPart } from "../documents/line-use.ts";
@@ -15,7 +14,7 @@ export function pathsOfNameless(
   );
   if (printed.length < 2) return new Map();
   return new Map(
-    [...groupBy(printed, ({ part }) => part)].flatMap(([{ files }, sections]) => {
+    [...Map.groupBy(printed, ({ part }) => part)].flatMap(([{ files }, sections]) => {
       const source = files.join(" ").replace(/^\//, "");
       const pattern = wildcard.test(source) ? source : `${source} *`;
       return sections.map((each, at) => [each, pattern.replace(wildcard, `${at + 1}`)] as const);

@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { countWhile, groupBy } from "../../../platform/index.ts";
+import { countWhile } from "../../../platform/index.ts";
 import {
   firstColumn,
   rangeInLine,
@@ -137,7 +137,7 @@ function sidesOf(
   copies: readonly EntryOfNode[],
   valueIn: (copy: EntryOfNode) => unknown,
 ): readonly Side[] {
-  return [...groupBy(copies, valueIn).values()]
+  return [...Map.groupBy(copies, valueIn).values()]
     .flatMap(([first, ...rest]): Side[] => (first === undefined ? [] : [[first, ...rest]]))
     .toSorted((one, other) => other.length - one.length);
 }

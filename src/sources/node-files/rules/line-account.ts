@@ -1,4 +1,4 @@
-import { getOrInsert, groupBy } from "../../../platform/index.ts";
+import { getOrInsert } from "../../../platform/index.ts";
 import { findEntries } from "../../file-text/index.ts";
 import type { Document, LogDocument } from "../documents/documents.ts";
 import type { SkipReason } from "../documents/line-use.ts";
@@ -32,7 +32,7 @@ export function accountsOf(whole: FolderAnalysis, only?: string): ReadonlyMap<st
   const logs = groupsOfAnalysis(whole).flatMap(({ view }) =>
     view.logs.filter(isShownLog).map((log) => ({ log, group: view.logs })),
   );
-  const byFile = groupBy(logs, ({ log }) => realFileOf(log));
+  const byFile = Map.groupBy(logs, ({ log }) => realFileOf(log));
   const accounts = whole.files
     .filter(({ file }) => file === (only ?? file))
     .map((each) => [each.file, accountOf(each, byFile.get(each.file) ?? [])] as const);

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { formatLimitedList, sanitizeForDisplay } from "../../file-text/index.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
@@ -94,10 +93,10 @@ function captionsOfRun(
   const group =
     namesGroup && analysis.raftGroup !== null ? `${sanitizeForDisplay(analysis.raftGroup)}: ` : "";
   const { leaderships } = analysis.history;
-  const outages = groupBy(outagesOf(analysis, notableLeaderlessMillis), ({ row }) => row);
+  const outages = Map.groupBy(outagesOf(analysis, notableLeaderlessMillis), ({ row }) => row);
   const own = statements.filter(({ log }) => log.file === file);
   const losses = new Set(own.filter(isLossOfLeader).map(({ line }) => line));
-  const news = groupBy(own, ({ said }) => (said.kind === "knowsLeader" ? said.leader : null));
+  const news = Map.groupBy(own, ({ said }) => (said.kind === "knowsLeader" ? said.leader : null));
   return leaderships.flatMap((row, at) => {
     const { kind = "unknown", evidence } = analysis.endings[at] ?? {};
     const isAbout = (each: NodeStatement) => isDuring(each, row, leaderships[at + 1]);

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { formatLimitedList, sanitizeForDisplay, type OutlineItem } from "../../file-text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
@@ -119,7 +118,7 @@ function termsOf(
     range: { start: lineRange(document, from).start, end: lineRange(document, to).end },
     children: [],
   });
-  const byTerm = groupBy(all, ({ term }) => term);
+  const byTerm = Map.groupBy(all, ({ term }) => term);
   return [
     ...[...terms].map(([term, { first, last }]) => {
       return itemOf(term, byTerm.get(term) ?? [], first.line, last.line);

@@ -1,4 +1,4 @@
-import { addToGroup, getOrInsert, groupBy } from "../../../platform/index.ts";
+import { addToGroup, getOrInsert } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import {
   hasOnlyWarnings,
@@ -52,7 +52,7 @@ export function* classifyLeaderClaims(
   const stale = new Set(
     claims.all.filter((claim, at) => mayHaveLedBefore(claim, claims.all[at - 1])),
   );
-  const byVerdict = groupBy(
+  const byVerdict = Map.groupBy(
     claims.all,
     (claim) => isConfirmed(claim) && !twice.has(claim) && !stale.has(claim),
   );

@@ -1,4 +1,4 @@
-import { addToGroup, countWhile, groupBy } from "../../../platform/index.ts";
+import { addToGroup, countWhile } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/lab-log.ts";
 import {
@@ -64,7 +64,7 @@ export function findHistoryGaps(
   const maySkipTerms = isWholeTest && showsOnlyTaughtWins(statements, claims);
   const ofFinder = [...finder.signs()].filter(({ kind }) => kind !== "terms" || !maySkipTerms);
   const hints = [...doubts, ...ofFinder, ...unread, ...winsOfNobodyIn(statements)];
-  const ofLines = groupBy(hints, (hint) => (hint.terms === null ? rowAfter(hint) : null));
+  const ofLines = Map.groupBy(hints, (hint) => (hint.terms === null ? rowAfter(hint) : null));
   const ofTerms = (ofLines.get(null) ?? []).toSorted((a, b) => firstTermOf(a) - firstTermOf(b));
   const below = (term: Term) => countWhile(ofTerms, (hint) => firstTermOf(hint) < term);
   const byRow = new Map<number, MissingLeaderHint[]>();

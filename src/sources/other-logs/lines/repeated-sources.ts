@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { nodeOfSource, processOfSource } from "./prefix.ts";
 import type { StatementAtLine } from "./statement.ts";
 
@@ -17,7 +16,7 @@ export function keepRepeatedSources(lines: readonly StatementAtLine[]): readonly
     if (!isOfStudent && source !== "") counts.set(source, (counts.get(source) ?? 0) + 1);
   }
   const steady = new Map<string, string>();
-  for (const [word, sources] of groupBy([...counts.keys()], firstWordOf)) {
+  for (const [word, sources] of Map.groupBy([...counts.keys()], firstWordOf)) {
     const labels = new Set(sources.map((source) => processOfSource(source).label));
     const count = sources.reduce((sum, source) => sum + (counts.get(source) ?? 0), 0);
     if (count < minLines || labels.size < count) continue;

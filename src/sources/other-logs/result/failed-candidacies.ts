@@ -1,4 +1,4 @@
-import { addToGroup, groupBy } from "../../../platform/index.ts";
+import { addToGroup } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../file-text/index.ts";
 import { elapsedText } from "../lines/format-time.ts";
@@ -128,7 +128,7 @@ function triesText(
 function refusalTexts(refusals: readonly Refusal[], locate: Locate): readonly string[] {
   const explained = new Set(refusals.flatMap(({ node, said }) => (said.why === "" ? [] : node)));
   const told = refusals.filter(({ node, said }) => said.why !== "" || !explained.has(node));
-  return [...groupBy(told, ({ said }) => formatVoteRefusal({ why: said.why }))]
+  return [...Map.groupBy(told, ({ said }) => formatVoteRefusal({ why: said.why }))]
     .slice(0, maxReasons)
     .flatMap(([reason, [first, ...others]]) => {
       if (first === undefined) return [];

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../file-text/index.ts";
 import type { LeaderHistory } from "../leaders/leader-history.ts";
@@ -57,7 +56,7 @@ export function findIsolatedLeaders(
 /** Each line from which a node misses too many peers, and the time at which one of them is back. */
 function* lossesOfMajority(finder: LeaderChangeClueFinder, members: ReadonlySet<string>) {
   const tooMany = Math.max(3, members.size) / 2;
-  for (const lines of groupBy(finder.contactChanges(), ({ node }) => node).values()) {
+  for (const lines of Map.groupBy(finder.contactChanges(), ({ node }) => node).values()) {
     const lost = new Set<string>();
     let open;
     for (const at of lines) {

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { counted, resultOf } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../file-text/index.ts";
@@ -120,7 +119,7 @@ export function* analyseLeadersInSteps(
   clusters: readonly LoggedCluster[],
   pathOf: (file: string) => string = (file) => file,
 ): Generator<void, ReadonlyMap<LoggedCluster, LeaderAnalysis>> {
-  const names = groupBy(clusters, ({ test }) => test?.name);
+  const names = Map.groupBy(clusters, ({ test }) => test?.name);
   const guesses = yield* guessedLeadersIn(clusters, pathOf);
   const analyses = new Map<LoggedCluster, LeaderAnalysis>();
   for (const cluster of clusters) {

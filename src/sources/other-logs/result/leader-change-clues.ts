@@ -1,4 +1,4 @@
-import { countWhile, getOrInsert, groupBy } from "../../../platform/index.ts";
+import { countWhile, getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../file-text/index.ts";
 import { sameEventToleranceMillis } from "./leaderless.ts";
@@ -102,7 +102,7 @@ export class LeaderChangeClueFinder {
 
   constructor({ statements, names = new Map() }: Pick<LoggedCluster, "statements" | "names">) {
     this.#names = names;
-    this.#byNode = groupBy(statements, ({ node }) => node);
+    this.#byNode = Map.groupBy(statements, ({ node }) => node);
     const own: ClueLine[] = [];
     for (const at of statements) {
       const { log, line, node, time, said } = at;

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../file-text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
@@ -307,7 +306,7 @@ function firstOfEach<Key extends string, Event extends Record<Key, unknown> & { 
 ): readonly Event[] {
   if (events.length < 2) return events;
   const sorted = events.toSorted((one, other) => one.time - other.time);
-  return [...groupBy(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
+  return [...Map.groupBy(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
 }
 
 function timeoutsOf(left: readonly NodeLeaderSearch[]): readonly NodeStatement[] {

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import {
   sanitizeForDisplay,
@@ -65,7 +64,7 @@ export function* checkElections(
   let byNode: ReadonlyMap<string, readonly NodeStatement[]> | undefined;
   for (const statement of cluster.statements) {
     if (statement.said.kind !== "losesQuorum" || afterPauses.has(statement)) continue;
-    byNode ??= groupBy(cluster.statements, ({ node }) => node);
+    byNode ??= Map.groupBy(cluster.statements, ({ node }) => node);
     const silence = findCommonSilence(byNode, statement);
     found.add(statement.log.file, quorum, () => ({
       range: locationOfLogLine(statement).range,

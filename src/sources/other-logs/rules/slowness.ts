@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import type { ProblemCollector, ProblemKind } from "../../file-text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -20,7 +19,7 @@ const soonMillis = 10_000;
 export function checkSlowness({ statements }: LoggedCluster, found: ProblemCollector): void {
   const saidSlow = statements.filter(({ said }) => said.kind === "isSlow");
   const elections = statements.filter(({ said }) => said.kind === "stands");
-  for (const [node, lines] of groupBy(saidSlow, (each) => each.node)) {
+  for (const [node, lines] of Map.groupBy(saidSlow, (each) => each.node)) {
     const [first, last] = [lines[0], lines.at(-1)];
     if (first === undefined || last === undefined || lines.length < minSlow) continue;
     const caused = electionsAfter(lines, elections);

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../file-text/index.ts";
 import { secondsText } from "../lines/statement-text.ts";
@@ -94,7 +93,7 @@ function linesOfNodes(logs: readonly Statements[]): readonly Statements[] {
   const own = logs
     .filter(([first]) => first !== undefined && !sharing.has(first.node))
     .toSorted(([one], [other]) => (one?.time ?? 0) - (other?.time ?? 0));
-  return [...groupBy(own, ([first]) => first?.node).values()].map((parts) => parts.flat());
+  return [...Map.groupBy(own, ([first]) => first?.node).values()].map((parts) => parts.flat());
 }
 
 /** A message from one node to another. Both are named by the position of their clock. */

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { parseRotatedLogName } from "../../file-text/index.ts";
 import type { LabLog } from "./lab-log.ts";
 import { withoutUnattributedLines } from "./unattributed-lines.ts";
@@ -11,9 +10,9 @@ import { groupRotatedLogs, type RotatedLog } from "./rotated-logs.ts";
 export function logsOfNodes(logs: readonly LabLog[]): readonly RotatedLog[] {
   const nameOf = (log?: LabLog) => parseRotatedLogName(log?.file ?? "").whole;
   const isQuiet = (log: LabLog) => log.statements.length === 0 && log.healthWarnings.length > 0;
-  const quiet = groupBy(logs.filter(isQuiet), nameOf);
+  const quiet = Map.groupBy(logs.filter(isQuiet), nameOf);
   const wholes = groupRotatedLogs(logs.filter((log) => !isQuiet(log)));
-  const byName = groupBy(wholes, ({ files }) => nameOf(files[0]));
+  const byName = Map.groupBy(wholes, ({ files }) => nameOf(files[0]));
   return wholes.flatMap(({ files, mayFollow }): RotatedLog | RotatedLog[] => {
     const split = files
       .flatMap((whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole)

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { reorderToleranceMillis } from "../lines/timestamps.ts";
 import { statementsPerStep, termOf, type NodeStatement } from "./node-statement.ts";
@@ -73,7 +72,7 @@ export function splitConcatenatedNodes(log: Statements): readonly Statements[] {
     ({ node }, at) => node === log[at - 1]?.node || nodes.size < nodes.add(node).size,
   );
   if (!areInBlocks || nodes.size < 2) return [log];
-  const logs = [...groupBy(log, ({ node }) => node).values()];
+  const logs = [...Map.groupBy(log, ({ node }) => node).values()];
   return (firstTime(log) === null ? termsGoBack(logs) : timeGoesBackwards(log)) ? logs : [log];
 }
 
@@ -82,7 +81,7 @@ export function splitConcatenatedNodes(log: Statements): readonly Statements[] {
  * back in the lines of one node shows several runs, whose order must stay.
  */
 export function splitBySource(log: Statements): readonly Statements[] {
-  const logs = hasSeveralSources(log) ? [...groupBy(log, ({ node }) => node).values()] : [log];
+  const logs = hasSeveralSources(log) ? [...Map.groupBy(log, ({ node }) => node).values()] : [log];
   return logs.length > 1 && logs.some(timeGoesBackwards) ? [log] : logs;
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { groupLogs, nodeInName, runNamesIn } from "../../file-text/index.ts";
 import type { LabLog } from "./lab-log.ts";
 import { isStudentLog } from "./rotated-logs.ts";
@@ -26,7 +25,7 @@ export function groupNodeFolders<Folder extends FolderOfLogs>(
     const ofNodes = [...left.keys()].filter(
       (folder) => left.get(folder) !== undefined && folder.path.split("/").length > up,
     );
-    const alike = groupBy(ofNodes, ({ path, logs }) => {
+    const alike = Map.groupBy(ofNodes, ({ path, logs }) => {
       const isOfStudent = logs.some(isStudentLog);
       const runs = isOfStudent && !isOneCluster ? runNamesIn(path) : [];
       return [isOfStudent, runs, path.split("/").with(-1 - up, "*")].join("/");
@@ -72,7 +71,7 @@ export function logsOfNodeGroup(folders: readonly FolderOfLogs[]): readonly LabL
 export function possiblyOneCluster(
   logs: readonly LabLog[],
 ): readonly (readonly (readonly LabLog[])[])[] {
-  const groups = [...groupBy(logs, ({ folderGroup }) => folderGroup?.number).values()].map(
+  const groups = [...Map.groupBy(logs, ({ folderGroup }) => folderGroup?.number).values()].map(
     (group) => group.map((log) => ({ ...log, folderGroup: undefined })),
   );
   return groups.length > 1 ? [groups] : [];

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { lineQuote } from "./lab-log.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
 
@@ -20,7 +19,7 @@ export function withoutQuotedClaims(
   const hasStood = (win: NodeStatement) =>
     [termOf(win), null].some((term) => candidates.has(`${win.node} ${term}`));
   const quoted = new Set(
-    [...groupBy(wins, (win) => `${senderIn(win)} ${termOf(win)}`).values()]
+    [...Map.groupBy(wins, (win) => `${senderIn(win)} ${termOf(win)}`).values()]
       .filter((same) => new Set(same.map(({ node }) => node)).size > 1 && !same.some(hasStood))
       .flat(),
   );

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
 import { otherNodesNamedIn } from "./rename-nodes.ts";
 
@@ -12,7 +11,7 @@ export function withoutStoresBeforeJoin(logs: readonly Statements[]): readonly S
   const all = logs.flat();
   const contacts = all.filter(({ said }) => otherNodesNamedIn(said).length > 0);
   const ofOwnStores = new Set<NodeStatement>();
-  for (const [node, lines] of groupBy(all, (at) => at.node)) {
+  for (const [node, lines] of Map.groupBy(all, (at) => at.node)) {
     const times = contacts
       .filter((at) => at.node === node || otherNodesNamedIn(at.said).includes(node))
       .map(({ time }) => time ?? 0);

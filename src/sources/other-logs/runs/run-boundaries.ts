@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { statementAtLine } from "./lab-log.ts";
 import { isFreshStart, statementsPerStep, termOf, type NodeStatement } from "./node-statement.ts";
@@ -16,7 +15,7 @@ export function* createRunBoundaryTest(
   const byTime = yield* stretchesBetweenBorders(statements);
   // If the clock begins again with each run, the order of time mixes the runs. The order of the file does not.
   const byFile = new Map<string, ReadonlyMap<NodeStatement, number>>();
-  for (const [file, lines] of groupBy(statements, ({ log }) => log.file)) {
+  for (const [file, lines] of Map.groupBy(statements, ({ log }) => log.file)) {
     if (lines.every(({ line }, at) => line >= (lines[at - 1]?.line ?? 0))) continue;
     byFile.set(
       file,

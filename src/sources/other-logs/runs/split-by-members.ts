@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
 import { otherNodesNamedIn } from "./rename-nodes.ts";
 
@@ -26,7 +25,7 @@ export function splitByMembers(
   }
   const sure = new Set([...known].map((node) => clusters.of(node)));
   if (sure.size < 2) return [statements];
-  return [...groupBy(statements, ({ node }) => clusters.of(node)).values()];
+  return [...Map.groupBy(statements, ({ node }) => clusters.of(node)).values()];
 }
 
 /** True if no other node in the world has this name: it is an address, or an id of etcd. */

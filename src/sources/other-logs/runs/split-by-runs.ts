@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { nodeInName, runNamesIn } from "../../file-text/index.ts";
 import { hasTermWonTwice } from "./new-runs.ts";
 import { isGloballyUniqueName, NameUnionFind } from "./split-by-members.ts";
@@ -34,7 +33,10 @@ export function splitByRuns(
     );
     return { statements, speakers, recurringNames: new Set(showsRun ? recurringNames : []) };
   });
-  const ofFolders = groupBy(withNodes, ({ statements }) => statements[0]?.log.folderGroup?.number);
+  const ofFolders = Map.groupBy(
+    withNodes,
+    ({ statements }) => statements[0]?.log.folderGroup?.number,
+  );
   const runs = [...ofFolders.values()]
     .flatMap(splitByPrograms)
     .flatMap(splitByNamedRuns)
@@ -52,14 +54,14 @@ function splitByPrograms(logs: readonly LogWithNodes[]): readonly (readonly LogW
   }
   const named = logs.filter((log) => namingStylesOf(log).length > 0);
   const unnamed = logs.filter((log) => namingStylesOf(log).length === 0);
-  const programs = groupBy(named, (log) => linked.of(namingStylesOf(log)[0] ?? ""));
+  const programs = Map.groupBy(named, (log) => linked.of(namingStylesOf(log)[0] ?? ""));
   // The lines of some programs name no node. If the folder has logs of one program only, they belong to it.
   return programs.size < 2 ? [logs] : [...programs.values(), ...unnamed.map((log) => [log])];
 }
 
 /** `run1-node1.log` and `run2-node3.log` may be one cluster before and after a restart, unless a term is won twice. */
 function splitByNamedRuns(logs: readonly LogWithNodes[]): readonly (readonly LogWithNodes[])[] {
-  const runs = groupBy(logs, ({ statements }) => {
+  const runs = Map.groupBy(logs, ({ statements }) => {
     const name = statements[0]?.log.file.split("/").at(-1) ?? "";
     return nodeInName.test(name) ? runNamesIn(name).join() : "";
   });
@@ -109,7 +111,7 @@ function splitByNodes(logs: readonly LogWithNodes[]): readonly (readonly LogWith
 /** The logs of which a node speaks in another of these logs, too. */
 function speakingElsewhere(logs: readonly LogWithNodes[]): readonly LogWithNodes[] {
   const nodes = logs.flatMap(({ recurringNames }) => [...recurringNames]);
-  const counts = groupBy(nodes, (node) => node);
+  const counts = Map.groupBy(nodes, (node) => node);
   return logs.filter(({ recurringNames }) =>
     [...recurringNames].some((node) => counts.get(node)?.length !== 1),
   );

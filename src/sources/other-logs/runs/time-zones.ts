@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
 
@@ -39,7 +38,7 @@ export function* inferTimeZoneOffsets(
   }
   // Of zones with as many nodes, the one with the earliest times is taken for right.
   const sure = [...found.values()].filter((shift) => typeof shift === "number");
-  const [[commonest] = [0]] = [...groupBy(sure, (shift) => shift)].toSorted(
+  const [[commonest] = [0]] = [...Map.groupBy(sure, (shift) => shift)].toSorted(
     ([one, some], [other, more]) => more.length - some.length || one - other,
   );
   const zones = clocks.map((_, clock) => found.get(clock));

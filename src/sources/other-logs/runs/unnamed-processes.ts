@@ -1,4 +1,4 @@
-import { getOrInsert, groupBy } from "../../../platform/index.ts";
+import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { processOfSource } from "../lines/prefix.ts";
 import { reorderToleranceMillis } from "../lines/timestamps.ts";
@@ -21,7 +21,7 @@ interface NumberedProcess {
 export function unnamedProcessesIn(
   log: Pick<LabLog, "statements" | "healthWarnings">,
 ): ReadonlySet<string> {
-  const unnamed = [...groupBy(processesIn(log), ({ label }) => label).values()]
+  const unnamed = [...Map.groupBy(processesIn(log), ({ label }) => label).values()]
     .filter((all) => !followEachOther(all))
     .flat()
     .filter(({ namesItself }) => !namesItself);

@@ -1,4 +1,4 @@
-import { conflictOriginalOf, groupBy } from "../../../platform/index.ts";
+import { conflictOriginalOf } from "../../../platform/index.ts";
 import { readJson, TraceEncoder } from "../../../trace/index.ts";
 import { historyAuthor } from "../reading/remark-authors.ts";
 
@@ -65,7 +65,7 @@ export function selectClusterHistoryFiles<File extends StoredFile>(
     return part === undefined ? [] : [{ ...file, ...part, name: partFileName(part) }];
   });
   const parts = [...new Map(named.map((file) => [file.name, file])).values()];
-  const clusterHistories = groupBy(parts, (part) => part.cluster);
+  const clusterHistories = Map.groupBy(parts, (part) => part.cluster);
   const [only] = clusterHistories.size === 1 ? clusterHistories.values() : [];
   const own = cluster === undefined ? only : clusterHistories.get(cluster);
   return (own ?? []).toSorted((one, other) => one.run - other.run || one.part - other.part);

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../platform/index.ts";
 import { exportedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import { excerptOf, type History } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
@@ -175,7 +174,7 @@ function* inPieces(
     [text, pauses] = ["", 0];
     return made;
   };
-  const notesAt = groupBy(notes, ({ seq }) => seq);
+  const notesAt = Map.groupBy(notes, ({ seq }) => seq);
   const noted = (moment: number): readonly string[] =>
     notesAt.get(moment)?.flatMap(({ lines }) => [...lines(encoder)]) ?? [];
   for (const line of beginning) if (take(line)) yield piece();

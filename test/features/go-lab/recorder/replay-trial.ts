@@ -14,7 +14,6 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { median } from "../../../../bench/median.ts";
-import { groupBy } from "../../../../src/platform/index.ts";
 import {
   emptyCheck,
   isViolation,
@@ -59,7 +58,7 @@ const rows: { isFix: boolean; verdict: string; seconds: number; floor: number }[
 
 for (const folder of positionals) await withCopyOf(folder, (lab) => tryMistakes(folder, lab));
 worker.close();
-for (const [name, same] of groupBy(
+for (const [name, same] of Map.groupBy(
   rows,
   ({ isFix, verdict }) => `${isFix ? "fix" : "no fix"}, ${verdict}`,
 )) {

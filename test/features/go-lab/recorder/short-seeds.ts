@@ -12,7 +12,6 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { groupBy } from "../../../../src/platform/index.ts";
 import { findGo, recordTests } from "../../../../src/features/go-lab/index.ts";
 import { requireLab } from "../../../../src/features/go-lab/lab/lab.ts";
 import { scriptText } from "../../../../src/features/go-lab/request/script.ts";
@@ -79,7 +78,7 @@ function kindOf({ violation, mismatch, trace }: PlayedRound): string {
 async function printFailures(built: BuiltSolution): Promise<number> {
   const failures: PlayedRound[] = [];
   for await (const each of failuresOf(built)) failures.push(each);
-  for (const [kind, [first, ...others]] of groupBy(failures, kindOf)) {
+  for (const [kind, [first, ...others]] of Map.groupBy(failures, kindOf)) {
     const told = first?.violation
       ? await shrinkRound(
           first,
@@ -134,7 +133,7 @@ async function countViolations(file: string): Promise<void> {
     Object.values(verdicts).every((each) => each === "passed"),
   );
   const counts: Record<string, number> = {};
-  for (const [folder, own] of groupBy(passed, (each) => each.folder)) {
+  for (const [folder, own] of Map.groupBy(passed, (each) => each.folder)) {
     await withCopyOf(folder, async (lab) => {
       if ((await withBuild(lab, go, outcomeOf)) === "harm")
         return console.log(`${folder} is left out`);

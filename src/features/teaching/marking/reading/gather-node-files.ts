@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../platform/index.ts";
 import {
   fileKindOfName,
   findDuplicateCopies,
@@ -43,7 +42,7 @@ export function gatherNodeFiles(all: readonly SubmissionFile[]): GatheredFiles |
     return name === undefined ? [] : { file, name };
   });
   const folder = foldersWithNodes(current)[0]?.path ?? "";
-  const outputAndState = groupBy(named, ({ name }) => fileKindOfName(name) === "nodeOutput");
+  const outputAndState = Map.groupBy(named, ({ name }) => fileKindOfName(name) === "nodeOutput");
   // If a name comes twice, the folders hold different runs, which must not be mixed.
   const chosen = [...outputAndState.values()].flatMap((group) =>
     hasEqualNames(group) ? group.filter(({ file }) => folderOf(file) === folder) : group,

@@ -5,7 +5,6 @@ import {
   mayBeLog,
   nodeOfFileName,
 } from "../../../../sources/file-text/index.ts";
-import { groupBy } from "../../../../platform/index.ts";
 import { runFolderNumber, runFoldersName } from "../../../../platform/node/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../group-submissions.ts";
@@ -56,7 +55,7 @@ function foldersBy(
   isWanted: (name: string) => boolean,
 ): readonly NodeFolder[] {
   const wanted = files.filter((file) => isWanted(submissionFileName(file)));
-  const folders = groupBy(wanted, folderOf);
+  const folders = Map.groupBy(wanted, folderOf);
   const countOf = (folder: NodeFolder) =>
     folder.files.filter((file) => nodeOfFileName(submissionFileName(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -1,5 +1,4 @@
 import { storyFolderName, textOfBytes, textOfUserFile } from "../../../../cluster/index.ts";
-import { groupBy } from "../../../../platform/index.ts";
 import {
   fileKindOfName,
   findDuplicateCopies,
@@ -227,7 +226,7 @@ function together(
     ),
   );
   const lab = labOf(texts, [...forms, ...(own?.forms ?? [])]);
-  const ofFolders = groupBy(lab?.view().labLogs ?? [], ({ file }) => folderOf({ path: file }));
+  const ofFolders = Map.groupBy(lab?.view().labLogs ?? [], ({ file }) => folderOf({ path: file }));
   for (const log of logsOfNodeGroup(Array.from(ofFolders, ([path, logs]) => ({ path, logs }))))
     lab?.put(log);
   return {

@@ -1,5 +1,4 @@
 import { termColourNumber, type TermColours } from "../../../../trace/index.ts";
-import { groupBy } from "../../../../platform/index.ts";
 import {
   messageLinePath,
   messageTipPath,
@@ -41,7 +40,7 @@ export class MessageLayer {
   }
 
   draw(messages: readonly TimelineMessage[], colours: TermColours): void {
-    const bundles = groupBy(
+    const bundles = Map.groupBy(
       messages,
       ({ look, flight }) => `${look} ${termColourNumber(flight.term, colours)}`,
     );
@@ -98,7 +97,7 @@ class Strips {
   }
 
   draw(messages: readonly TimelineMessage[]): void {
-    const strips = groupBy(messages, ({ start }) => Math.floor(start.x / stripWidth));
+    const strips = Map.groupBy(messages, ({ start }) => Math.floor(start.x / stripWidth));
     this.#paths.draw(strips, ({ element }, inside) => {
       setAttributes(element, { d: inside.map(this.#partOf).join("") });
     });

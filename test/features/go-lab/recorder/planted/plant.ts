@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { groupBy } from "../../../../../src/platform/index.ts";
 import type { EndedRun } from "../../../../../src/features/go-lab/lab-check/index.ts";
 import { readStudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { lineMistakesIn, type LineMistake } from "./line-mistakes.ts";
@@ -62,7 +61,7 @@ export async function plantAgain(
   earlier: readonly PlantedResult[],
   { go, keep }: Pick<PlantOptions, "go" | "keep">,
 ): Promise<void> {
-  for (const [folder, results] of groupBy(earlier.filter(hasFailure), (each) => each.folder)) {
+  for (const [folder, results] of Map.groupBy(earlier.filter(hasFailure), (each) => each.folder)) {
     await withCopyOf(folder, async (lab) => {
       for (const result of results) {
         const tests = result.runs.map(({ test }) => test);

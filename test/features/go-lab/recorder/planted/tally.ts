@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../../src/platform/index.ts";
 import {
   locationRoleOf,
   type Cause,
@@ -31,7 +30,7 @@ export function locationsTable(results: readonly PlantedResult[]) {
     const distinct = new Map(pointers.map((each) => [keyOf(each), each]));
     return [...distinct.values()].map((each) => ({ ...each, mistake: result.mistake }));
   });
-  const rows = [...groupBy(said, ({ row }) => row)].map(([row, same]) => {
+  const rows = [...Map.groupBy(said, ({ row }) => row)].map(([row, same]) => {
     const right = (isRight: typeof isNear) =>
       same.filter(({ places, mistake }) => places.some((location) => isRight(location, mistake)))
         .length;

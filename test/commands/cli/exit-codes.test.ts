@@ -78,6 +78,11 @@ const cases: readonly (readonly [
     "the nodes' folders of a test, which nobody asked for",
     { "mine.log": right, "src/a.c": "", "test/n1/raft.log": right, "test/n2/raft.log": forged },
   ],
+  [
+    "notes that quote entries without their index",
+    { "notes.txt": 'It had:\n{"term":1,"command":"b"}\nand then:\n{"term":1,"command":"c"}\n' },
+    skipped,
+  ],
   ["logs of any name that agree", { "leader.log": right, "follower.log": right }],
   ["logs of any name that conflict", { "leader.log": right, "follower.log": forged }, twoRuns],
   [

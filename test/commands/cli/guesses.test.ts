@@ -8,7 +8,7 @@ import { caseCount } from "../../support/case-count.ts";
 import { folderWith } from "../../support/vault-logs.ts";
 import { lab } from "../../unit/sources/node-files/lab.ts";
 
-// Evidence decides whether there is a finding. A guess may only decide between error and warning.
+// A guess may only choose between an error, a warning and a note.
 
 function severitiesIn(files: Record<string, string>): readonly string[] {
   return [...lab(files).allProblems().values()].flat().map(({ severity }) => severity);

@@ -11,14 +11,8 @@ import {
   type Problem,
 } from "../../file-text/index.ts";
 import { possiblyOneCluster } from "../../other-logs/index.ts";
-import {
-  textOfLine,
-  type Document,
-  type LogDocument,
-  type PastedState,
-} from "../documents/documents.ts";
-import { isSameStoredEntry } from "../documents/log-line.ts";
-import { entryOf } from "../documents/log-shape.ts";
+import type { Document, LogDocument, PastedState } from "../documents/documents.ts";
+import { shareEntry } from "../documents/shared-entries.ts";
 import { isPasted, isUnplacedExcerpt, lineInFile, realFileOf } from "../documents/part-origin.ts";
 import { sortIntoRounds, withLogOfState } from "../pastes/paste-rounds.ts";
 import { splitIntoTwoRuns } from "./two-runs.ts";
@@ -48,7 +42,7 @@ export interface FileGroups<Files> {
 export type PossibleRun = readonly (readonly Document[])[];
 
 interface Group extends LogGroup<LogDocument> {
-  /** Set if its log cannot be compared with any other. */
+  /** Set if its log is alone for another reason than its name. */
   readonly reason?: keyof typeof reasonTexts;
 }
 
@@ -83,10 +77,13 @@ export function groupFiles(files: readonly Document[]): FileGroups<readonly Docu
   const rest = documents.filter((each) => !apartLogs.has(each));
   const runs = splitIntoTwoRuns(rest);
   const declared = { logs: (runs?.main ?? rest).filter(isLog), isGuess: false };
-  const undecided = [
+  const candidates = [
     ...possibleRunsAmong(main === undefined ? [declared, ...detected] : detected, realFileOf),
     ...ofRuns.flatMap((groups) => possibleRunsAmong(groups, pathInPaste)),
   ];
+  const undecided = candidates
+    .map((run) => run.filter((group) => isPlacedAmong(group, run)).map((group) => group.logs))
+    .filter((run) => run.length > 1);
   const compared = new Set(undecided.flat(2));
   const hasOwnFiles = ofFiles.some((log) => fileKindOfName(realFileOf(log)) === "log");
   const isOneText = (group: Group) => group.logs.length === 1 || group.logs.some(isPasted);
@@ -111,7 +108,7 @@ export function groupFiles(files: readonly Document[]): FileGroups<readonly Docu
     ],
     notes: [...(runs ? [runs.note] : []), ...notes],
     parts: new Map([...logs, ...states.flat()].filter(isPart).map((part) => [part.file, part])),
-    hasUnplaced: logs.length > 1 && apart.some(({ reason }) => reason === "unplaced"),
+    hasUnplaced: candidates.some((run) => run.some((group) => !isPlacedAmong(group, run))),
     guessed: filesOf(apart.filter(({ isGuess }) => isGuess)),
     bystanders: filesOf(hasOwnFiles ? apart.filter(isOneText) : []),
     strays: filesOf(byPath.filter((group) => byPath.length > 1 && isStray(group))),
@@ -200,16 +197,20 @@ export function isGroupedByPath({ isDetected, isOfOneCluster }: LogDocument): bo
 function possibleRunsAmong(
   groups: readonly Group[],
   pathOf: (log: LogDocument) => string,
-): readonly PossibleRun[] {
-  const placed = groups.filter(({ logs, reason }) => logs.length > 0 && reason === undefined);
-  if (placed.length < 2) return [];
+): readonly (readonly Group[])[] {
+  const own = groups.filter(({ logs, reason }) => logs.length > 0 && reason !== "otherCopy");
+  if (own.length < 2) return [];
   const sharedNames = ({ logs }: Group) =>
     logs
       .map((log) => (log.isOfOneCluster === true ? [] : runNamesIn(pathOf(log))))
       .reduce((shared, names) => shared.filter((name) => names.includes(name)));
-  return possibleRuns(placed, sharedNames)
-    .filter((run) => run.length > 1)
-    .map((run) => run.map(({ logs }) => logs));
+  return possibleRuns(own, sharedNames).filter((run) => run.length > 1);
+}
+
+/** Only a common entry shows where an excerpt without indexes stands in its log. */
+function isPlacedAmong({ logs: [log], reason }: Group, run: readonly Group[]): boolean {
+  const others = run.flatMap(({ logs }) => logs).filter((other) => other !== log);
+  return reason !== "unplaced" || others.some((other) => log && shareEntry(log, other, false));
 }
 
 /** If the cluster or the first index of a log is in doubt, only a common entry keeps it with another log. */
@@ -227,17 +228,6 @@ function withoutUnrelated({ logs, isGuess }: Group): readonly Group[] {
     ...(group.length === 1 && group.some(isUnplacedExcerpt) && { reason: "unplaced" }),
   }));
 }
-
-/** Every run begins with the same no-op or configuration. That shows where a log begins, but not of which cluster it is. */
-function shareEntry(log: LogDocument, other: LogDocument, needsCommand: boolean): boolean {
-  return log.shape.entries.some((entry, line) => {
-    if (!isSameStoredEntry(entry, entryOf(other.shape, log.shape.firstIndex + line))) return false;
-    const command = textOfLine(log, line).slice(entry.commandStart, entry.commandEnd);
-    return !needsCommand || (entry.writes.length > 0 && !noOp.test(command));
-  });
-}
-
-const noOp = /["']_{0,2}(?:no[ _-]?op|conf(?:ig(?:uration)?)?)_{0,2}["']/i;
 
 /** Reports and points never rest on a guess. */
 function onlyLargest(groups: readonly Group[]): Group | undefined {

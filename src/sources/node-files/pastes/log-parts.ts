@@ -3,6 +3,7 @@ import {
   firstColumn,
   isComment,
   nameInTitle,
+  nodeInName,
   noLines,
   readLines,
   type ParsedLines,
@@ -131,7 +132,7 @@ function* partOf(
     isNameless: name === undefined,
     run,
     isOfFile,
-    coverage: coverage ?? (isQuoted ? "unknown" : "whole"),
+    coverage: coverage ?? (isQuoted ? coverageOfQuote(name) : "whole"),
     interruption: replayed?.kept.filter((at) => at < interruption).length ?? interruption,
     epoch: section.part.epoch,
   };
@@ -153,6 +154,11 @@ function* partOf(
     part: { ...log, ...identity, text: lines.text, lines, syntax, shape, origin, stored },
     replaced: replayed === undefined ? [] : section.lines.filter((_, at) => !kept.has(at)),
   };
+}
+
+/** Unless its title names a node, a quote may begin anywhere in its log. */
+function coverageOfQuote(name = ""): PartOrigin["coverage"] {
+  return nodeInName.test(name) ? "unknown" : "end";
 }
 
 /** Each part has its own syntax, so that one command's output does not change how another one's is read. */

@@ -2,6 +2,7 @@ import type { Document, LogDocument, PastedState } from "../documents/documents.
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf, overlap } from "../documents/log-shape.ts";
 import { nodeNameOfPart } from "../documents/node-name.ts";
+import { shareEntry } from "../documents/shared-entries.ts";
 import { isUnplacedExcerpt } from "../documents/part-origin.ts";
 
 export interface PasteRounds {
@@ -23,9 +24,11 @@ export function sortIntoRounds(parts: readonly LogDocument[]): PasteRounds {
   for (const log of parts.filter((each) => !redundant.has(each))) {
     const replaced = round.findLast((old) => areCopies(old, log) && overlap(old.shape, log.shape));
     if (replaced !== undefined) {
-      // The logs below the last command that may have changed the files go with the new copy.
+      // The logs below the last command that may have changed the files go with the new copy, unless they fit the old one.
       const isNew = (each: LogDocument) =>
-        epochOf(each) === epochOf(log) && epochOf(each) !== epochOf(replaced);
+        epochOf(each) === epochOf(log) &&
+        epochOf(each) !== epochOf(replaced) &&
+        !shareEntry(each, replaced, true);
       rounds.push(round.filter((each) => !isNew(each)));
       round = round.filter(isNew);
     }

@@ -130,12 +130,18 @@ interface RunAccount {
   readonly damaged: string[];
 }
 
-/** A text in which some sentences look like a program's lines was written for a person. */
+/** A text in which only some sentences look like a program's lines may be written for a person. */
 function pathsReadIn({ lab, path }: ReadFolder): readonly string[] {
   const { logs = [], labLogs = [] } = lab?.view() ?? {};
   const unread = [
     ...logs.filter(({ shape }) => shape.isPacked),
-    ...labLogs.filter(({ file }) => /\.txt$/i.test(file) && nodeOfFileName(file) === null),
+    ...labLogs.filter(
+      ({ file, lines, statements }) =>
+        /\.txt$/i.test(file) &&
+        nodeOfFileName(file) === null &&
+        statements.length <
+          (lines?.text.split("\n").filter((line) => line.trim() !== "").length ?? Infinity),
+    ),
   ].map(({ file }) => file);
   return (lab?.checked ?? []).flatMap((name) =>
     unread.includes(name) ? [] : joinSubmissionPath(path, name),

@@ -38,6 +38,11 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
   ["logs from three ports", each("curl localhost:800N/log", right, right, forged), `9 ${conflict}`],
   ["one port, asked twice", each("curl localhost:8001/log", right, replaced)],
   ["two shards", each("curl localhost:8001/shard/N/log", right, forged)],
+  [
+    "a second run below a remark",
+    `${cat(right)}$ make\n$ cat n2.log\n${log(right)}again\n${cat(other, other)}`,
+    `10 ${note}`,
+  ],
   ["a pattern for runs", joined("cat run*.log", right, forged)],
   [
     "a folder for each run",

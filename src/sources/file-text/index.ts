@@ -70,6 +70,7 @@ export {
 } from "./location.ts";
 export {
   explainedFact,
+  isAllowedDivergence,
   maxProblemsPerFile,
   type Problem,
   type RelatedLocation,

@@ -5,7 +5,7 @@ import { explainedFact, maxProblemsPerFile, type Problem, type Severity } from "
 /** What the problems that a detector finds in the same way have in common. */
 export interface ProblemKind extends Pick<
   Problem,
-  "rule" | "severity" | "isBesideCommand" | "costsNoPoints" | "isUndecided"
+  "rule" | "severity" | "isBesideCommand" | "costsNoPoints" | "isUndecided" | "contradictsCommit"
 > {
   /** `proved` by default. */
   readonly certainty?: Certainty;

@@ -18,6 +18,8 @@ export interface Problem extends Finding<TextLocation, RelatedLocation> {
   readonly isBesideCommand?: true;
   /** True if the problem rests on so much interpretation that it never decides a mark. */
   readonly costsNoPoints?: true;
+  /** True if logs diverge in a way that Raft does not allow, if the files are right about what is committed. */
+  readonly contradictsCommit?: true;
   /** True if the input cannot tell whether its lines are of one run. */
   readonly isUndecided?: true;
   /** Only in a cause that stands for other problems: the problems that it replaces. */
@@ -36,3 +38,8 @@ export interface RelatedLocation extends TextLocation {
 
 /** The most problems that are shown for one file. Editors show no more. */
 export const maxProblemsPerFile = 1_000;
+
+/** True for logs that differ only in entries that a leader may still replace. */
+export function isAllowedDivergence({ rule, contradictsCommit }: Problem): boolean {
+  return rule === "logs-diverge" && contradictsCommit !== true;
+}

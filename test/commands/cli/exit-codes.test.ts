@@ -26,6 +26,12 @@ const long = (last: string) =>
   }));
 const linesOf = (records: readonly object[]) =>
   records.map((each) => `${JSON.stringify(each)}\n`).join("");
+const stateOf = (lastTerm: number, commitIndex: number) =>
+  JSON.stringify({
+    currentTerm: 3,
+    commitIndex,
+    log: [1, lastTerm].map((term, at) => ({ index: at + 1, term, command: `x=${term}` })),
+  });
 const wins = (node: number) =>
   `10:00:0${node}.000 node ${node} becomes candidate in term 4\n10:00:0${node}.100 node ${node} becomes leader in term 4\n`;
 
@@ -82,6 +88,19 @@ const cases: readonly (readonly [
     "notes that quote entries without their index",
     { "notes.txt": 'It had:\n{"term":1,"command":"b"}\nand then:\n{"term":1,"command":"c"}\n' },
     skipped,
+  ],
+  [
+    "two entries that are both committed",
+    { "n1.json": stateOf(2, 2), "n2.json": stateOf(3, 2) },
+    guess,
+  ],
+  [
+    "two entries of which none is committed",
+    { "n1.json": stateOf(2, 1), "n2.json": stateOf(3, 1) },
+  ],
+  [
+    "further files without terms in the nodes' folders",
+    { "n1/raft.log": right, "n2/raft.log": right, "n1/values.log": "\0a", "n2/values.log": "\0a" },
   ],
   ["logs of any name that agree", { "leader.log": right, "follower.log": right }],
   ["logs of any name that conflict", { "leader.log": right, "follower.log": forged }, twoRuns],

@@ -102,13 +102,15 @@ function statusOfPart(checked: CheckedLog): string {
 export const compareFolderTitle = "Compare with the Other Logs in This Folder";
 
 /** Names the logs that this one was not compared with, and lets the user decide. */
-function companyOf({ log, analysis }: CheckedLog, whole: FolderAnalysis): readonly Caption[] {
+function companyOf(
+  { log, analysis, possibleRun: run }: CheckedLog,
+  whole: FolderAnalysis,
+): readonly Caption[] {
   if (log.isOfOneCluster === true && log.isDetected === true)
     return [{ text: "Stop Comparing All Logs in This Folder", setsOneCluster: false }];
   if (!isGroupedByPath(log)) return [];
   const isOther = ({ file }: LogDocument) => !analysis.view.logs.some((own) => own.file === file);
   const logsOf = ({ view }: FolderAnalysis) => view.logs.filter(isShownLog);
-  const run = whole.groups?.together.find(({ problems }) => problems.has(log.file));
   const isOfFolder = (other: LogDocument) => ![log, other].some(isPasted);
   const others = (run ? logsOf(run) : groupsOfAnalysis(whole).flatMap(logsOf).filter(isOfFolder))
     .filter(isOther)
@@ -186,10 +188,10 @@ function isDifference({ text }: Caption): boolean {
   return text.startsWith(entryMarks.differs);
 }
 
-function comparisonText({ log, analysis: { comparison, view } }: CheckedLog): string {
+function comparisonText({ log, analysis: { comparison, view }, possibleRun }: CheckedLog): string {
   const { shape } = log;
   const others = comparison.logs.filter((other) => other !== log);
-  if (others.length === 0) return "checked alone";
+  if (others.length === 0) return possibleRun ? "cluster unknown" : "checked alone";
   if (!shape.isWhole) return `not compared from line ${lineInFile(log, shape.entries.length) + 1}`;
   const end = endIndexOf(shape);
   const same = others.filter(

@@ -7,6 +7,8 @@ import { groupsOfAnalysis, type FolderAnalysis } from "../rules/folder-analysis.
 export interface CheckedLog {
   readonly log: LogDocument;
   readonly analysis: FolderAnalysis;
+  /** Its group and the others that may be of the same run, as one. */
+  readonly possibleRun?: FolderAnalysis | undefined;
 }
 
 /** The log of a file, or else its parts. */
@@ -14,7 +16,10 @@ export function logsInFile(file: string, whole: FolderAnalysis): readonly Checke
   return groupsOfAnalysis(whole).flatMap((analysis) =>
     analysis.view.logs
       .filter((log) => realFileOf(log) === file && isShownLog(log))
-      .map((log) => ({ log, analysis })),
+      .map((log) => {
+        const possibleRun = whole.groups?.together.find(({ problems }) => problems.has(log.file));
+        return { log, analysis, possibleRun };
+      }),
   );
 }
 

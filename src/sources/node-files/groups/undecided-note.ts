@@ -1,5 +1,10 @@
 import { citeRule } from "../../../rules/index.ts";
-import { explainedFact, type Problem, type TextLocation } from "../../file-text/index.ts";
+import {
+  explainedFact,
+  isAllowedDivergence,
+  type Problem,
+  type TextLocation,
+} from "../../file-text/index.ts";
 import type { Document, LogDocument } from "../documents/documents.ts";
 import { isPasted, lineInFile, realFileOf } from "../documents/part-origin.ts";
 import type { PossibleRun } from "./file-groups.ts";
@@ -24,7 +29,7 @@ export function undecidedNoteOf(
       const other = places.get(related.file);
       if (other === undefined || other.group === own.group || isReported(related)) return [];
       const isLost = other.number < own.number && wasOnAllNodes(problem, other.group);
-      return problem.rule === "logs-diverge" && !isLost ? [] : { problem, related, own, other };
+      return isAllowedDivergence(problem) && !isLost ? [] : { problem, related, own, other };
     });
   });
   // The note stands at the log that is more likely the odd one.

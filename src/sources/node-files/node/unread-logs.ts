@@ -87,6 +87,7 @@ export async function classifyUnreadFiles(
   { logs, stored }: CheckedPaths,
 ): Promise<UnreadLogs> {
   const checked = new Set(logs);
+  const nodesWithLog = new Set(logs.map((path) => findNodeInPath(path)?.name));
   const fitting = new Set(
     groupLogs([...logs, ...paths], (path) => path.replace(packedEnding, "")).flatMap((group) =>
       group.logs.some((path) => checked.has(path))
@@ -103,7 +104,10 @@ export async function classifyUnreadFiles(
     const bytes = await readFileStart(resolve(root, path)).catch(() => null);
     if (bytes === null) continue;
     const [name, start] = [basename(path), textOfBytes(bytes)];
-    const mayHoldEntries = mayHoldStoredEntries(start) || mayHoldEntriesOfNode(name, start);
+    // Once the log of a node is found, only terms make another of its files a log.
+    const lacksLog = !nodesWithLog.has(findNodeInPath(path)?.name);
+    const mayHoldEntries =
+      mayHoldStoredEntries(start) || (lacksLog && mayHoldEntriesOfNode(name, start));
     if (isEmptyStore(start)) {
       unknown.delete(path);
       if (fitting.has(path)) empty.add(path);

@@ -1,4 +1,4 @@
-import type { Problem } from "../../file-text/index.ts";
+import { isAllowedDivergence, type Problem } from "../../file-text/index.ts";
 import type { Document } from "../documents/documents.ts";
 import type { LineUse } from "../documents/line-use.ts";
 import { groupsOfAnalysis, type FolderAnalysis } from "./folder-analysis.ts";
@@ -28,13 +28,14 @@ export function comparisonDoubtsAbout(whole: FolderAnalysis): readonly string[] 
 }
 
 /** True for a problem that is no error only because it rests on a guess. */
-function mayBreakRule({ rule, severity, certainty, section }: Problem): boolean {
+function mayBreakRule(problem: Problem): boolean {
+  const { rule, severity, certainty, section } = problem;
+  if (isAllowedDivergence(problem)) return false;
   const isWeakened = severity === "information" && certainty === "likely" && section !== "";
   return (severity === "warning" || isWeakened) && !allowedByRaft.has(rule);
 }
 
 const allowedByRaft: ReadonlySet<Problem["rule"]> = new Set([
-  "logs-diverge",
   "election-storm",
   "elections-without-leader",
   "slow-node",

@@ -4,7 +4,12 @@ import { checkCommittedEntries } from "./committed-rule.ts";
 import { compareLogs, type LogDifference, type LogFilesComparison } from "./log-comparison.ts";
 import { checkLabLogs, clustersInSteps, type LabLogs } from "../../other-logs/index.ts";
 import type { Document } from "../documents/documents.ts";
-import { ProblemCollector, type Problem, type TextLocation } from "../../file-text/index.ts";
+import {
+  isAllowedDivergence,
+  ProblemCollector,
+  type Problem,
+  type TextLocation,
+} from "../../file-text/index.ts";
 import { createFolderView, nodeNameOfFile, type FolderView } from "../documents/folder-view.ts";
 import { tallyFields, withSharedContent } from "./entry-fields.ts";
 import { checkOtherFields, type FieldComparison } from "./fields-rule.ts";
@@ -92,9 +97,9 @@ function problemsIn({ problems }: FolderAnalysis): readonly Problem[] {
   return [...problems.values()].flat();
 }
 
-/** Raft allows logs to diverge, so that warning stands for no broken rule. */
-function isConflict({ rule, severity, section }: Problem): boolean {
-  return severity !== "information" && section !== "" && rule !== "logs-diverge";
+function isConflict(problem: Problem): boolean {
+  const { severity, section } = problem;
+  return severity !== "information" && section !== "" && !isAllowedDivergence(problem);
 }
 
 function lineKeyOf({ file, range }: TextLocation): string {

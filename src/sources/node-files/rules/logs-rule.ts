@@ -20,6 +20,7 @@ import { commandRange, termRange, wholeLineRange } from "../documents/log-ranges
 const kinds = {
   matching: { rule: "log-matching", severity: "error" },
   diverge: { rule: "logs-diverge", severity: "warning" },
+  divergeIfCommitted: { rule: "logs-diverge", severity: "warning", contradictsCommit: true },
 } as const satisfies Record<string, ProblemKind>;
 
 interface RuleContext {
@@ -71,10 +72,11 @@ function checkEntry(
     }));
   }
   if (otherTerms.length > 0) {
-    collector.add(log.file, kinds.diverge, () => ({
+    const { explanation, isAllowed } = outcomeOf(conflict, { view, commitment });
+    collector.add(log.file, isAllowed ? kinds.diverge : kinds.divergeIfCommitted, () => ({
       range: entryRangeAt(log, index, wholeLineRange),
       fact: `Entry ${index} has term ${version.term} here${alsoOn(conflict, view)}, but ${versionsText(otherTerms, view)}.`,
-      explanation: outcomeText(conflict, { view, commitment }),
+      explanation,
       because: relatedLocations(otherTerms, index, view),
     }));
   }
@@ -110,10 +112,12 @@ function checkReconvergence(
 }
 
 /** Tells what will happen to an entry that differs from the entries of other nodes. */
-function outcomeText(
+function outcomeOf(
   { difference: { index, versions }, version }: ConflictingEntry,
   { view, commitment }: RuleContext,
-): string {
+): { readonly explanation: string; readonly isAllowed: boolean } {
+  const allowed = (explanation: string) => ({ explanation, isAllowed: true });
+  const forbidden = (explanation: string) => ({ explanation, isAllowed: false });
   const committed = versions.flatMap((each) => {
     const known = each.logs.flatMap((log) => commitment.known.get(log) ?? []);
     const { witness } = known.find((upTo) => upTo.index >= index) ?? {};
@@ -121,18 +125,26 @@ function outcomeText(
   });
   const [first, second] = committed;
   if (first === undefined)
-    return "If these entries are not committed yet, they may differ for a while: the next leader forces every log to match its own.";
+    return allowed(
+      "If these entries are not committed yet, they may differ for a while: the next leader forces every log to match its own.",
+    );
   const { witness } = first;
   const source = `${formatNodeOfFile(view, witness.log)} says that ${formatCommitEvidence(witness)}`;
   if (second !== undefined && second.version.term !== first.version.term)
-    return "Both entries are committed according to their nodes, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
+    return forbidden(
+      "Both entries are committed according to their nodes, but only one entry can be committed at an index: check when a leader counts an entry as committed.",
+    );
   const newest = versions[0]?.term ?? 0;
   if (newest > (witness.term ?? Infinity))
-    return `The entry of term ${first.version.term} was committed before term ${newest} began, so the leader of that term should have had it.`;
+    return forbidden(
+      `The entry of term ${first.version.term} was committed before term ${newest} began, so the leader of that term should have had it.`,
+    );
   if (committed.some((each) => each.version === version))
-    return "This entry is committed, so it stays, and a leader will overwrite the others.";
+    return allowed("This entry is committed, so it stays, and a leader will overwrite the others.");
   const reason = isProof(witness) ? "" : ` (${source})`;
-  return `The entry of term ${first.version.term} is committed${reason}, so this one never was, and a leader will overwrite it.`;
+  return allowed(
+    `The entry of term ${first.version.term} is committed${reason}, so this one never was, and a leader will overwrite it.`,
+  );
 }
 
 function alsoOn({ version, log }: ConflictingEntry, view: FolderView): string {

@@ -127,6 +127,9 @@ test("no other file shows such a text by itself", () => {
     const source = readFileSync(join(root, file), "utf8");
     for (const [call, caller] of Object.entries(callers)) {
       if (!source.includes(`${call}(`) && !source.includes(`${call}<`)) continue;
+      // The titles of these lenses are our own fixed texts.
+      if (call === "createStatusBarItem" && file === join(host, "logs/lens-in-status-bar.ts"))
+        continue;
       found.add(call);
       assert.equal(file, join(host, caller), `${file} calls ${call}: ${caller} does that`);
     }

@@ -17,7 +17,7 @@ test("a panic has no time, so it only may have ended a leadership", async (t) =>
   assert.match(await leadersIn(t, ...wins, "panic: boom"), /a1 leads .*may have ended/);
 });
 
-test("known fault: a Raft that forgets its term when all nodes restart looks like two runs", async (t) => {
+test("a Raft that forgets its term when all nodes restart looks like two runs, so a note says both", async (t) => {
   const wins = (leader: string, voter: string) => [
     `${leader} starts election for T1`,
     `${voter} votes for ${leader} in T1`,
@@ -26,7 +26,7 @@ test("known fault: a Raft that forgets its term when all nodes restart looks lik
   const restart = ["crashes", "restarts"].flatMap((verb) => [0, 1, 2].map((n) => `S${n} ${verb}`));
   const log = [...wins("S0", "S1"), ...restart, ...wins("S1", "S0")].join("\n");
   const { printed } = await runCommandOnFiles(t, { "out.log": `${log}\n` }, "check", "out.log");
-  assert.match(printed, /Leaders: S0 and S1[^]*0 errors, 0 warnings/);
+  assert.match(printed, /information .* Term 1 is won twice[^]*0 errors, 0 warnings\. Undecided/);
 });
 
 test("known fault: an outage of RabbitMQ lasts until a line names a leader", async (t) => {

@@ -146,8 +146,9 @@ function nodeIn(text: string): string | undefined {
   return nodeInName.exec(text)?.[0];
 }
 
+/** In `jq .log n1.json`, the first word is no file. */
 function isNodeFile(word: string): boolean {
-  return nodeFileEnding.test(word);
+  return word.search(nodeFileEnding) > 0;
 }
 
 /** The arguments that may be files, without their quotes and escapes. PowerShell puts commas between them. */

@@ -124,11 +124,11 @@ longTest("a report that somebody else's files or report repeat is a hint at a co
   assert.deepEqual(await alike({ ...both, "ben.zip": zipWith(fullMarks) }), []);
   assert.deepEqual(await alike({ ...both, "ben.html": report }), ["anna,ben.html"]);
   assert.deepEqual(await alike({ ...both, "ben.html": report, "x.html": report }, ["x.html"]), []);
-  const simulated = (date: number) => {
-    const run = whole.traceOf({ date, run: { kind: "simulation", recipe: { seed: 1 } } });
+  const simulated = (date: number, seed: number) => {
+    const run = whole.traceOf({ date, run: { kind: "simulation", recipe: { seed } } });
     return reportWith({ "run.rafttrace": run });
   };
-  const [first, second] = [await simulated(1e12), await simulated(1e12 + 1)];
+  const [first, second] = [await simulated(1e12, 1), await simulated(1e12 + 1, 2)];
   const pages = { "a.html": first, "b.html": second, "c.html": first };
   assert.deepEqual(await alike(pages), ["a.html,c.html"]);
 });

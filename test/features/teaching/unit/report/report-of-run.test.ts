@@ -209,17 +209,18 @@ test("files in a folder are shown as they are, and equal ones once under all the
 });
 
 test("a long file shows its start, its end, and where it differs", () => {
-  const lines = Array.from({ length: 100 }, (_, at) => `line ${at + 1}`);
+  const entryOf = (x: number) => `{"term": 1, "command": {"x": ${x}}}`;
+  const lines = Array.from({ length: 100 }, (_, at) => entryOf(at + 1));
   const files = folderWith({
     "127.0.0.1_1.log": lines.join("\n"),
-    "127.0.0.1_2.log": lines.with(49, "other").join("\n"),
+    "127.0.0.1_2.log": lines.with(49, entryOf(0)).join("\n"),
   });
   const rows = blocksOf(defaultRun.report({ files }), "files")[0]?.files[1]?.rows ?? [];
   assert.deepEqual(
     rows.filter(({ kind }) => kind !== "same").map(({ text }) => text),
-    ["44 more lines", "other", "41 more lines"],
+    ["44 more lines", entryOf(0), "41 more lines"],
   );
-  assert.deepEqual([rows[0]?.text, rows.at(-1)?.text], ["line 1", "line 100"]);
+  assert.deepEqual([rows[0]?.text, rows.at(-1)?.text], [entryOf(1), entryOf(100)]);
 });
 
 /** The texts in each column of each table of node output. */

@@ -43,6 +43,11 @@ const cases: readonly (readonly [title: string, text: string, ...problems: strin
     `${cat(right)}$ make\n$ cat n2.log\n${log(right)}again\n${cat(other, other)}`,
     `10 ${note}`,
   ],
+  [
+    "a filter of jq that looks like a file",
+    each("jq .log nN.json", "1:a", "1:a", "1:z"),
+    `6 ${conflict}`,
+  ],
   ["a pattern for runs", joined("cat run*.log", right, forged)],
   [
     "a folder for each run",

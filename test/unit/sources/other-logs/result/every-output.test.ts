@@ -123,6 +123,6 @@ test("a guessed leader among taught ones is a guess in the text, the JSON and th
   const log = `${ofStudent}S2 won the election for T3\n`;
   const { summaries, run } = await outputsOf(t, { "run.log": log, ...describedWins });
   assert.match(summaries.text, /Partly guessed/);
-  assert.match(summaries.outline, /"S1 leads".*"S2 leads \(guessed\)"/);
+  assert.match(summaries.outline, /: S1 leads".*: S2 leads \(guessed\)"/);
   assert.deepEqual([run.leaders[1].guessed, run.leaders[2].guessed], [false, true]);
 });

@@ -163,7 +163,7 @@ test("a hover says that a meaning is a guess, and where the term of a win is fro
     ],
   );
   assert.deepEqual(
-    folder.outline("out.log").map(({ name, detail }) => `${name}: ${detail}`),
+    folder.outline("out.log").map(({ name }) => name),
     ["term 4: S0 leads (guessed)"],
   );
 });

@@ -27,6 +27,7 @@ test("a student of our cluster and one of raftos are told only what is true", as
 /** Together, these are told every kind of status but those of `neverShown`. */
 const chosenSeeds = [
   0, 1, 2, 3, 4, 5, 6, 7, 9, 11, 12, 14, 16, 30, 34, 47, 54, 66, 69, 75, 86, 93, 97, 98, 124, 275,
+  1045,
 ];
 
 /** Our students never look while the cluster is stopped, or before its files are checked. */

@@ -91,7 +91,7 @@ suite("a language server that is killed", () => {
 
   test("is replaced by command while it runs", async function () {
     this.timeout(60_000);
-    const folder = await folderWith({ [logFileNames[0] ?? ""]: "torn" });
+    const folder = await folderWith({ [logFileNames[0] ?? ""]: '{"term": 1, "comm' });
     const log = join(folder, logFileNames[0] ?? "");
     await show(log);
     await waitForDiagnostics(log, 1);

@@ -116,8 +116,8 @@ suite("the logs that other programs store", () => {
     };
     const hasConflict = (expected: boolean): Promise<true> =>
       until(expected ? "a conflict" : "no conflict", () => {
-        const codes = vscode.languages.getDiagnostics(document.uri).map(({ code }) => code);
-        return codes.includes("log-matching") === expected || undefined;
+        const levels = vscode.languages.getDiagnostics(document.uri).map((each) => each.severity);
+        return levels.includes(vscode.DiagnosticSeverity.Error) === expected || undefined;
       });
     await press(/^Compare with the Other Logs in This Folder$/);
     await hasConflict(true);

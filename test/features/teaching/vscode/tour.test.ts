@@ -199,7 +199,7 @@ suite("getting started", () => {
     await openWalkthrough();
     for (const name of ["leader", "crash"]) await isDone(name);
     await run<NodeChanged>("restartNode", first);
-    await isDone("files");
+    await isDone("entries");
     // A look at the logs counts only once they all hold the entry.
     await applied(stored);
     for (const node of ["node1", "node2", "node3"]) await run<Opened>("openReplicatedLog", node);
@@ -225,8 +225,8 @@ suite("getting started", () => {
     await vscode.commands.executeCommand("workbench.action.files.revert");
     await openWalkthrough();
     await screenshot("walkthrough-all-done");
-    await isDone("break");
-    for (const name of ["crash", "files", "agree", "rules", "break"]) {
+    await isDone("extra");
+    for (const name of ["crash", "entries", "agree", "majority", "extra"]) {
       await openStep(name);
       await screenshot(`walkthrough-${name}`);
     }

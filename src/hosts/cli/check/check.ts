@@ -235,7 +235,10 @@ async function checkFolders(
   const unread = await (budget.isExceeded
     ? classifyUnreadFiles(folder, [], checkedPaths)
     : findUnreadLogs(folder, checkedPaths, recursive));
-  const checkedFolders = new Set([".", ...checkedPaths.logs.map((path) => posix.dirname(path))]);
+  const checkedFolders = new Set([
+    ".",
+    ...Array.from(checkedPaths.known, (path) => posix.dirname(path)),
+  ]);
   const isAskedFor = (path: string) => recursive || checkedFolders.has(posix.dirname(path));
   const report = {
     ...logs,

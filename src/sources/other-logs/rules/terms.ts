@@ -31,8 +31,12 @@ export function* checkTerms(
     const before = since?.ownTerm;
     if (ownTerm === null || since === null || before == null) return;
     const fall = ongoing.get(node);
-    if (ownTerm >= before) ongoing.delete(node);
-    else if (fall === undefined) {
+    if (ownTerm >= before) {
+      // The node has read its saved term, and has done nothing until then.
+      if (fall?.at.ownTerm === 0 && ownTerm === before && falls.get(node) === fall)
+        falls.delete(node);
+      ongoing.delete(node);
+    } else if (fall === undefined) {
       const begun = fallInLine(at, since, ownTerm, before);
       ongoing.set(node, begun);
       if (!falls.has(node)) falls.set(node, begun);

@@ -181,6 +181,7 @@ test("a term that falls is a warning only if the node acts in the lower term", (
   const starts = [own(0, "[follower] listening"), own(0, "[follower] reading the state")];
   const tries = [4, 1, 2].map((term) => own(term, "[candidate] starting election"));
   const restored = [...led, ...starts, own(3, "[follower] restored")];
-  assert.deepEqual(kinds(...restored), ["information term-decreases"]);
+  assert.deepEqual(kinds(...led, ...starts), ["information term-decreases"]);
+  assert.deepEqual(kinds(...restored), []);
   assert.deepEqual(kinds(...restored, ...tries), ["warning term-decreases"]);
 });

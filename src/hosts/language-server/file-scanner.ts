@@ -34,6 +34,7 @@ export class FileScanner {
   /** Null for unsaved documents. */
   readonly #versions: FileVersions | null;
   #changed = new Set<string>();
+  #revision = 0;
 
   constructor(path: string | null, timing: LabTiming, host: FileScannerHost) {
     this.#path = path;
@@ -46,7 +47,13 @@ export class FileScanner {
     return this.#changed;
   }
 
+  /** Counts the changes. Unlike `changed`, it still shows a change that a read has taken. */
+  get revision(): number {
+    return this.#revision;
+  }
+
   markChanged(file: string): void {
+    this.#revision++;
     this.#changed.add(file);
   }
 
@@ -104,14 +111,14 @@ export class FileScanner {
       return [...named, ...wals, ...this.#entryLogs, ...this.#host.closedFiles(), ...open];
     });
     for (const file of changed ?? [])
-      if (this.isNodeFile(file) || file.endsWith(".wal")) this.#changed.add(file);
+      if (this.isNodeFile(file) || file.endsWith(".wal")) this.markChanged(file);
   }
 
   /** The other logs of entries in the folder are read, too, so that a caption can say which ones were left out. */
   async #findEntryLogs(): Promise<void> {
     const open = this.#host.openFiles().filter((file) => this.#entryLogs.has(file));
     for (const file of (await this.#search?.next(this.#host.isOneCluster(), open)) ?? []) {
-      if (!this.#entryLogs.has(file)) this.#changed.add(file);
+      if (!this.#entryLogs.has(file)) this.markChanged(file);
       this.#entryLogs.add(file);
     }
   }

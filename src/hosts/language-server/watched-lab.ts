@@ -55,8 +55,9 @@ export interface LabListener extends ProblemListener {
  * The lab itself is *idle*, *refreshing* (`#refreshTask` is due or runs), or *closed*. A refresh reads the
  * changed files, scans again, checks all files, and publishes. These invariants prevent false problems:
  *
- * - A new problem is published at once only if all files are settled, and none was written a moment ago.
- *   Otherwise the texts may be from different moments, so `#debouncer` holds the problem back.
+ * - A new problem is published at once only if the refresh's own read has settled all files, none has changed
+ *   since, and none was written a moment ago. Otherwise the texts may be from different moments, so `#debouncer`
+ *   holds the problem back. Other reads may run beside a refresh, so empty sets alone do not prove this.
  * - Only a settled file is reported as stale. Otherwise the editor could load half a write.
  * - An idle lab polls, so a lost file event delays a result, but never changes it.
  * - A closed lab publishes no problems, because nobody would clear them.
@@ -315,28 +316,40 @@ export class WatchedLab {
     }
   }
 
-  /** Reads take turns, so that an older text never replaces a newer one. */
-  #readChanged(): Promise<void> {
+  /**
+   * Reads take turns, so that an older text never replaces a newer one. Resolves to the scanner's revision that
+   * `folder` then has; null if a file is unfinished.
+   */
+  #readChanged(): Promise<number | null> {
     const reading = this.#reading.then(async () => {
       await this.#scanner.scan();
       if (!this.#isListed) await this.#list();
       const slicer = new TimeSlicer();
+      const { revision } = this.#scanner;
       const changed = new Set([...this.#scanner.takeChanged(), ...this.#reader.unfinished]);
       for (const file of changed) {
         await this.#reader.read(file);
         if (slicer.isOver) await slicer.rest();
       }
-      const stems = walStemsOf([...this.#reader.closedFiles, ...this.#reader.documents.keys()]);
-      // The scan covers the wals, too. One write is reported several times, so most reads find no change.
-      if (changed.size === 0 && [...stems].join() === this.#stemsWithWals) return;
       // A node writes its wal first. So a wal that is read last is never older than the other files.
-      const wals = await this.#wals?.read(stems);
-      this.#stemsWithWals = [...(wals?.keys() ?? [])].join();
-      if (wals !== undefined && this.folder.setWals(wals)) this.#checker.noteChange();
+      await this.#readWals(changed.size > 0);
+      return this.#reader.unfinished.size === 0 ? revision : null;
     });
-    this.#reading = reading.catch(() => {});
+    this.#reading = reading.then(
+      () => {},
+      () => {},
+    );
     this.#firstReading ??= this.#reading;
     return reading;
+  }
+
+  async #readWals(hasChanges: boolean): Promise<void> {
+    const stems = walStemsOf([...this.#reader.closedFiles, ...this.#reader.documents.keys()]);
+    // The scan covers the wals, too. One write is reported several times, so most reads find no change.
+    if (!hasChanges && [...stems].join() === this.#stemsWithWals) return;
+    const wals = await this.#wals?.read(stems);
+    this.#stemsWithWals = [...(wals?.keys() ?? [])].join();
+    if (wals !== undefined && this.folder.setWals(wals)) this.#checker.noteChange();
   }
 
   /** Only the highlights follow at once. The problems wait until the files are quiet. */
@@ -361,12 +374,12 @@ export class WatchedLab {
   async #refresh(): Promise<void> {
     this.#poller?.onChange();
     try {
-      await this.#readChanged();
+      const revision = await this.#readChanged();
       this.#requestReloads();
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scanner.scan();
       if (this.#scanner.changed.size > 0) this.#refreshTask.schedule(this.#timing.debounceMillis);
-      await this.#runChecks();
+      await this.#runChecks(revision);
     } catch (error) {
       this.#listener.failed(error);
     }
@@ -420,7 +433,7 @@ export class WatchedLab {
     return this.#pendingChecks > 0 ? 0 : ((await this.#quiet?.waitMillis(file)) ?? 0);
   }
 
-  async #runChecks(): Promise<void> {
+  async #runChecks(readRevision: number | null): Promise<void> {
     const waiting = this.#reader.remainingSettleMillis;
     if (waiting > 0) return this.#refreshTask.repeatAfter(waiting);
     await this.ready();
@@ -428,7 +441,7 @@ export class WatchedLab {
     const analysis = this.folder.analysis();
     const problems = await this.problems();
     if (this.#isClosed) return;
-    const isSettled = this.#scanner.changed.size + this.#reader.unfinished.size === 0;
+    const isSettled = readRevision === this.#scanner.revision;
     const isStable = !this.#reader.takeRecentChange() && isSettled;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#reporter.publish(withShortTexts(shown, analysis), analysis, this.#isChecked);

@@ -1,11 +1,13 @@
 import { basename, join } from "node:path";
 import { setTimeout as startTimer } from "node:timers";
 import { setTimeout } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { isNamedAsLog, parseRotatedLogName } from "../../sources/file-text/index.ts";
 import {
   findLogsOfEarlierRuns,
   mayBeOfEarlierRun,
   type LabLog,
+  type LogsBelow,
 } from "../../sources/other-logs/index.ts";
 import type { LabFolder } from "../../sources/node-files/index.ts";
 import { readClosedLog, type LogReadBudget } from "./closed-log.ts";
@@ -77,8 +79,6 @@ export class ClosedLogTracker {
   readonly #changed = new Set<string>();
   /** The files that were not looked at, because there are too many. */
   readonly #unseen = new Set<string>();
-  /** How surely the folder of each log below belongs to the others. */
-  #below: ReadonlyMap<string, Pick<LabLog, "folderGroup">> = new Map();
   /** The last notices, as text. */
   #reportedNoticesKey = "[null,[]]";
   #isListed = false;
@@ -110,7 +110,21 @@ export class ClosedLogTracker {
 
   /** True if this file is read here when it is not open. */
   follows(file: string): boolean {
-    return this.#compared !== null && mayBeOtherProgramLog(basename(file));
+    const isLog = this.#folder.logsBelow.has(file) || mayBeOtherProgramLog(basename(file));
+    return this.#compared !== null && isLog;
+  }
+
+  /** Follows these logs in the folders below, in place of the earlier ones. */
+  setLogsBelow(logs: LogsBelow): void {
+    const before = this.#folder.logsBelow;
+    if (isDeepStrictEqual(logs, before)) return;
+    const gone = [...before.keys()].filter((file) => !logs.has(file));
+    for (const file of gone) this.#scannedFiles.delete(file);
+    for (const file of gone) this.#changed.delete(file);
+    this.#folder.logsBelow = logs;
+    this.#applyResults([], gone);
+    for (const file of logs.keys()) if (!before.has(file)) this.changedOnDisk(file);
+    this.#host.changed();
   }
 
   changedOnDisk(file: string): void {
@@ -250,9 +264,7 @@ export class ClosedLogTracker {
     const { user, system } = process.cpuUsage(began);
     this.#pause = Math.min(((user + system) / 1000) * pauseFactor, maxPauseMillis);
     this.#applyResults(read, gone);
-    if (!isWhole) return;
-    this.#below = await this.#logsBelow();
-    for (const file of this.#below.keys()) this.#changed.add(file);
+    if (isWhole && this.#host.isChecked()) await this.#searchBelow();
   }
 
   async #scan(): Promise<readonly string[]> {
@@ -279,14 +291,16 @@ export class ClosedLogTracker {
       return isNamedAsLog(name) ? (parseRotatedLogName(name).mark === "" ? 1 : 2) : 3;
     };
     const inOrder = names.toSorted((one, other) => rank(one) - rank(other));
-    for (const file of [...inOrder, ...this.#scannedFiles.keys()]) this.#changed.add(file);
+    const known = [...this.#folder.logsBelow.keys(), ...this.#scannedFiles.keys()];
+    for (const file of [...inOrder, ...known]) this.#changed.add(file);
   }
 
-  /** The logs of a cluster whose nodes each have a folder in this one, as `raft-lab check` finds them. */
-  async #logsBelow(): ReturnType<typeof logsOfNodeFolders> {
-    if (!this.#host.isChecked() || this.#folder.files.some((file) => !file.includes("/")))
-      return new Map();
-    return logsOfNodeFolders(this.#path, this.#folder.forms).catch(() => new Map());
+  /** The user has asked, so this search has no limit. A folder with logs of its own needs none. */
+  async #searchBelow(): Promise<void> {
+    if (this.#folder.checked.some((file) => !file.includes("/"))) return;
+    const { forms, isOneCluster } = this.#folder;
+    const logs = await logsOfNodeFolders(this.#path, { forms, isOneCluster }, true);
+    if (logs.size > 0) this.setLogsBelow(logs);
   }
 
   /**
@@ -341,7 +355,7 @@ export class ClosedLogTracker {
       this.#scannedFiles.set(file, { kind, bytes, statements: 0, isSkipped });
       return null;
     }
-    const document = { ...found.document, file, ...this.#below.get(file) };
+    const document = { ...found.document, file };
     const others = () => this.#folder.view().labLogs.filter((log) => log.file !== file);
     const isOfRun =
       !mayBeOfEarlierRun(document) ||

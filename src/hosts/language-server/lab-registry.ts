@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import type { Diagnostic } from "vscode-languageserver";
 import { isLogByText, type FileKind } from "../../sources/file-text/index.ts";
 import type { CheckFolderResponse } from "../../sources/node-files/index.ts";
@@ -10,7 +11,7 @@ import {
   splitLogUri,
   type DocumentPath,
 } from "./document-path.ts";
-import { findLabOfLog } from "./node-folder.ts";
+import { findLabOfLog, findLabOfPrintedLog, type LabOfLog } from "./node-folder.ts";
 import type { LabTiming } from "./lab-timing.ts";
 import { WatchedLab } from "./watched-lab.ts";
 import {
@@ -61,13 +62,17 @@ interface SyncedDocument {
   readonly kind: FileKind | undefined;
   /** True if it is open as a log without the user having chosen that. */
   readonly isDetected: boolean;
+  /** True if it had entries when it was opened. */
+  readonly isOfEntries: boolean;
   /** Its lab, and its name there. */
   path: DocumentPath;
+  /** While its lab is searched, and for a pause after that. It is `outdated` if the text has changed meanwhile. */
+  search?: "current" | "outdated" | undefined;
 }
 
-function mayBeLog({ kind, path, text }: SyncedDocument): boolean {
-  return kind === "log" || isLogByText(path.file, text);
-}
+/** The pause between two searches for the neighbours of a printed log is this many times as long as a search. */
+const pauseFactor = 20;
+const maxPauseMillis = 60_000;
 
 /** At most this many folders are followed without an open document: those that were checked last. */
 const maxCheckedFolders = 8;
@@ -97,14 +102,17 @@ export class LabRegistry {
     const known = this.#documents.get(uri);
     if (known !== undefined) {
       known.text = text;
-      return this.#getOrCreateEntry(known.path.folder).lab.change(known.path.file, text);
+      this.#getOrCreateEntry(known.path.folder).lab.change(known.path.file, text);
+      return this.#followNeighbours(uri, known);
     }
     const isDetected = this.#detected.delete(uri);
-    const document = { text, kind, isDetected, path: splitDocumentUri(uri) };
-    if (mayBeLog(document)) document.path = splitLogUri(uri);
+    const isOfEntries = kind === "log" || isLogByText(splitDocumentUri(uri).file, text);
+    const path = isOfEntries ? splitLogUri(uri) : splitDocumentUri(uri);
+    const document = { text, kind, isDetected, isOfEntries, path };
     this.#documents.set(uri, document);
     this.#open(uri, document);
-    this.#relocate(uri, document);
+    if (document.isOfEntries) void this.#relocate(uri, document);
+    else this.#followNeighbours(uri, document);
   }
 
   #open(uri: string, { text, kind, isDetected, path }: SyncedDocument): void {
@@ -126,30 +134,59 @@ export class LabRegistry {
     return this.#editor.roots.some((root) => `${folder}/`.startsWith(`${folderUri(root)}/`));
   }
 
-  /** Moves a log to another lab, if the disk or the user's word shows that its path has misled us. */
-  #relocate(uri: string, document: SyncedDocument): void {
-    if (!mayBeLog(document)) return;
+  /** A printed log's neighbours may print their first lines later, so each change of its text repeats the search. */
+  #followNeighbours(uri: string, document: SyncedDocument): void {
+    if (document.isOfEntries) return;
+    const isSearching = document.search !== undefined;
+    document.search = "outdated";
+    if (!isSearching) void this.#searchUntilCurrent(uri, document);
+  }
+
+  async #searchUntilCurrent(uri: string, document: SyncedDocument): Promise<void> {
+    while (document.search === "outdated" && this.#documents.get(uri) === document) {
+      document.search = "current";
+      const start = performance.now();
+      await this.#relocate(uri, document);
+      const pause = Math.max(pauseFactor * (performance.now() - start), this.#timing.settleMillis);
+      await setTimeout(Math.min(pause, maxPauseMillis), undefined, { ref: false });
+    }
+    document.search = undefined;
+  }
+
+  /** Moves a log to another lab, if the disk or the user's word shows that its path has misled us. Never rejects. */
+  async #relocate(uri: string, document: SyncedDocument): Promise<void> {
     const oneClusters = this.#oneClusters;
-    const { kind, isDetected } = document;
+    try {
+      const found = await this.#findLab(uri, document);
+      const isCurrent = this.#documents.get(uri) === document && oneClusters === this.#oneClusters;
+      if (!isCurrent || found === undefined) return;
+      const { folder, file, logsBelow } = found;
+      if (logsBelow !== undefined) this.#getOrCreateEntry(folder).lab.setLogsBelow(logsBelow);
+      if (folder === document.path.folder) return;
+      this.#close(document.path);
+      document.path = { folder, file };
+      this.#open(uri, document);
+    } catch (error) {
+      this.#editor.failed(error);
+    }
+  }
+
+  /** Undefined if the document is no log. */
+  async #findLab(uri: string, document: SyncedDocument): Promise<LabOfLog | undefined> {
+    const { kind, isDetected, path, text } = document;
     // A guess never leads out of the workspace, nor away from the folder of a log that the user has declared.
     const mayGuess = (folder: string) =>
       this.#isInWorkspace(folder) && (isDetected || kind !== "log");
-    findLabOfLog(uri, mayGuess, oneClusters)
-      .then((path) => {
-        const isCurrent =
-          this.#documents.get(uri) === document && oneClusters === this.#oneClusters;
-        if (!isCurrent || path.folder === document.path.folder) return;
-        this.#close(document.path);
-        document.path = path;
-        this.#open(uri, document);
-      })
-      .catch((error: unknown) => this.#editor.failed(error));
+    if (document.isOfEntries || isLogByText(path.file, text))
+      return findLabOfLog(uri, mayGuess, this.#oneClusters);
+    const log = await this.#entries.get(path.folder)?.lab.printedLog(path.file);
+    return log && findLabOfPrintedLog(uri, log, mayGuess, this.#oneClusters);
   }
 
   setOneClusterFolders(folders: readonly string[]): void {
     this.#oneClusters = new Set(folders);
     for (const [folder, { lab }] of this.#entries) lab.setOneCluster(this.#oneClusters.has(folder));
-    for (const [uri, document] of this.#documents) this.#relocate(uri, document);
+    for (const [uri, document] of this.#documents) void this.#relocate(uri, document);
   }
 
   markDetected(uri: string): void {

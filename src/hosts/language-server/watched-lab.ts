@@ -8,6 +8,7 @@ import {
   type ProblemsByFile,
 } from "../../sources/node-files/index.ts";
 import { labFilesIn, type FoundLinesFile } from "../../sources/node-files/node/index.ts";
+import type { LabLog, LogsBelow } from "../../sources/other-logs/index.ts";
 import { FolderWals } from "../../sources/live/written/index.ts";
 import { TimeSlicer, runInTimeSlices } from "../../platform/index.ts";
 import { ClosedLogTracker } from "./closed-logs.ts";
@@ -165,8 +166,20 @@ export class WatchedLab {
     this.folder.isOneCluster = isOneCluster;
     this.#scanner.resetSearch();
     this.#reader.reapplyDocuments();
+    if (this.#isChecked) this.#closedLogs?.reloadAll();
     this.#isListed = false;
     this.#refreshTask.schedule(0);
+  }
+
+  /** Waits until the file's text is parsed. Undefined if it is no log of another program. */
+  async printedLog(file: string): Promise<LabLog | undefined> {
+    await this.#checker.parsed();
+    return this.folder.printedLog(file);
+  }
+
+  /** Call this before a printed log of a folder below is opened here. Otherwise it could be compared with one of another run. */
+  setLogsBelow(logs: LogsBelow): void {
+    this.#closedLogs?.setLogsBelow(logs);
   }
 
   freshnessOf(file: string): DocumentSyncState {

@@ -40,6 +40,7 @@ import {
   type LeaderAnalysis,
   type LineForm,
   type LogReadStatistics,
+  type LogsBelow,
 } from "../other-logs/index.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import { foldsOf } from "./editor/folds.ts";
@@ -86,6 +87,7 @@ export class LabFolder {
   isOneCluster = false;
   readonly #documents = new Map<string, Document>();
   #wals: ReadonlyMap<string, NodeWal> = new Map();
+  #logsBelow: LogsBelow = new Map();
   /** Counts the changes of each file. When a newer text comes, the reading of the older one stops. */
   readonly #turns = new Map<string, number>();
   /** True if a file was added or removed, or a copy was read, since the last search for copies. */
@@ -177,11 +179,27 @@ export class LabFolder {
     return !isSame;
   }
 
+  get logsBelow(): LogsBelow {
+    return this.#logsBelow;
+  }
+
+  /** It counts for the printed logs that the folder has, and for those that come later. */
+  set logsBelow(logs: LogsBelow) {
+    this.#logsBelow = logs;
+    this.#change();
+  }
+
   delete(file: string): void {
     this.#turns.delete(file);
     if (!this.#documents.delete(file)) return;
     this.#hasOtherFiles = true;
     this.#change();
+  }
+
+  /** Undefined if the file is no log of another program. This does not check the folder. */
+  printedLog(file: string): LabLog | undefined {
+    const document = this.#documents.get(file);
+    return document?.kind === "labLog" ? document : undefined;
   }
 
   get files(): readonly string[] {
@@ -351,6 +369,9 @@ export class LabFolder {
 
   #change(): void {
     for (const document of this.#documents.values()) {
+      const below = this.#logsBelow.get(document.file);
+      if (document.kind === "labLog" && below && below.folderGroup !== document.folderGroup)
+        this.#documents.set(document.file, { ...document, ...below });
       if (document.kind !== "log" && document.kind !== "storage") continue;
       const wal = this.#wals.get(withoutEnding(document.file));
       if (wal !== document.wal) this.#documents.set(document.file, { ...document, wal });

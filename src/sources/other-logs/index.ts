@@ -100,6 +100,7 @@ export {
   unsupportedProgramOfLog,
   type InputDoubt,
   type LabLog,
+  type LogsBelow,
 } from "./runs/lab-log.ts";
 export { findLogsOfEarlierRuns, mayBeOfEarlierRun } from "./runs/rotated-logs.ts";
 export {

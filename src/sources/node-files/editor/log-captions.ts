@@ -74,7 +74,14 @@ export function captionsOf(
     ...each,
     isStatus: true,
   }));
-  return [...ofStorages, ...ofLogs, ...ofLeaders, ...ofProgram, ...skippedIn(file, whole)];
+  return [
+    ...ofStorages,
+    ...ofLogs,
+    ...ofLeaders,
+    ...ofProgram,
+    ...companyOfPrinted(file, whole),
+    ...skippedIn(file, whole),
+  ];
 }
 
 function statusAbove({ log, analysis }: CheckedLog): readonly Caption[] {
@@ -100,14 +107,14 @@ function statusOfPart(checked: CheckedLog): string {
 }
 
 export const compareFolderTitle = "Compare with the Other Logs in This Folder";
+const stopComparing = { text: "Stop Comparing All Logs in This Folder", setsOneCluster: false };
 
 /** Names the logs that this one was not compared with, and lets the user decide. */
 function companyOf(
   { log, analysis, possibleRun: run }: CheckedLog,
   whole: FolderAnalysis,
 ): readonly Caption[] {
-  if (log.isOfOneCluster === true && log.isDetected === true)
-    return [{ text: "Stop Comparing All Logs in This Folder", setsOneCluster: false }];
+  if (log.isOfOneCluster === true && log.isDetected === true) return [stopComparing];
   if (!isGroupedByPath(log)) return [];
   const isOther = ({ file }: LogDocument) => !analysis.view.logs.some((own) => own.file === file);
   const logsOf = ({ view }: FolderAnalysis) => view.logs.filter(isShownLog);
@@ -116,10 +123,25 @@ function companyOf(
     .filter(isOther)
     .map((other) => nameBeside(log, other))
     .filter((name) => name !== log.node);
+  return offerToCompare(run ? "may be of one run with" : "not compared with", others);
+}
+
+/** The same for a printed log in the folder of its node. */
+function companyOfPrinted(file: string, { view }: FolderAnalysis): readonly Caption[] {
+  const own = view.labLogs.find((log) => log.file === file)?.folderGroup;
+  if (own === undefined) return [];
+  if (own.isDeclared === true) return [stopComparing];
+  const others = view.labLogs.filter(({ folderGroup = own }) => folderGroup.number !== own.number);
+  return offerToCompare(
+    "may be of one run with",
+    others.map((log) => log.file),
+  );
+}
+
+function offerToCompare(relation: string, others: readonly string[]): readonly Caption[] {
   if (others.length === 0) return [];
-  const names = formatLimitedList([...new Set(others)].toSorted());
   return [
-    { text: run ? `may be of one run with ${names}` : `not compared with ${names}` },
+    { text: `${relation} ${formatLimitedList([...new Set(others)].toSorted())}` },
     { text: compareFolderTitle, setsOneCluster: true },
   ];
 }

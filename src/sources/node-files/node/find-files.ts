@@ -2,11 +2,12 @@ import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import { runFoldersIn } from "../../../platform/node/index.ts";
-import { hasNumberedSibling, type LabLog, type LineForm } from "../../other-logs/index.ts";
+import { hasNumberedSibling, type LogsBelow } from "../../other-logs/index.ts";
 import { fileKindOfName, type UndecodedBytes } from "../../file-text/index.ts";
 import {
   entryLogsOfNodeFolders,
   groupAcrossFolders,
+  hasFewFiles,
   hasOwnCluster,
   isInNodeFolder,
   logsOfOneNode,
@@ -59,19 +60,40 @@ export async function folderWithFiles(folder: string): Promise<string> {
   return (await readdir(folder).catch(() => [])).some(isLabFileName) ? folder : newest;
 }
 
-/** The logs in the folders that each hold one node of a cluster, by their paths from the folder above them. */
+/**
+ * The printed logs that `findInFolder` finds in the folders that each hold one node. Unless the search `readsAll`, it
+ * gives up before it opens more than a few files. Never rejects.
+ */
 export async function logsOfNodeFolders(
   folder: string,
-  forms: readonly LineForm[],
-): Promise<ReadonlyMap<string, Pick<LabLog, "folderGroup">>> {
-  const found = new FoundFiles("", null);
-  await addNodeFolders(found, folder, withBudget<FindOptions>({ forms }));
-  return new Map(found.logs.map(({ file, folderGroup }) => [file, { folderGroup }]));
+  given: FindOptions,
+  readsAll: boolean,
+): Promise<LogsBelow> {
+  const [found, options] = [new FoundFiles("", null), withBudget(given)];
+  const mayRead = async (folders: readonly string[]) => readsAll || hasFewFiles(folder, folders);
+  await addNodeFolders(found, folder, options, mayRead).catch(() => {});
+  if (found.logs.length === 0 || !(await mayRead([""]))) return new Map();
+  const own = await readFolder(folder, "", options).catch(() => null);
+  if (own === null || own.logs.length + own.texts.size > 0) return new Map();
+  // The number keeps them apart from a log that appears in the folder itself.
+  const sure = { number: 0, isGuess: false, isDeclared: own.isOneCluster };
+  return new Map(
+    found.logs.map(({ file, folderGroup = sure, inputDoubts }) => [
+      file,
+      { folderGroup, ...(inputDoubts && { inputDoubts }) },
+    ]),
+  );
 }
 
 /** Adds what `findInFolders` finds below a folder, if that is one cluster with a folder for each node. */
-async function addNodeFolders(found: FoundFiles, folder: string, options: Search): Promise<void> {
+async function addNodeFolders(
+  found: FoundFiles,
+  folder: string,
+  options: Search,
+  mayRead?: (folders: readonly string[]) => Promise<boolean>,
+): Promise<void> {
   for await (const { nodes, level } of levelsOfNodeFolders(folder)) {
+    if (nodes.length < 2 || (await mayRead?.(level)) === false) return;
     const [below, clusters]: [FoundFiles[], FoundFiles[]] = [[], []];
     let isReadable = true;
     const read = eachFolder(folder, level, () => (isReadable = false), options);

@@ -1,3 +1,4 @@
+import { lstat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
 import {
@@ -7,12 +8,13 @@ import {
   isIgnoredName,
   maxNodeFolderDepth,
   mayBeEntryLog,
+  mayBeLog,
   mayNameNode,
   runNamesIn,
   withoutLabels,
 } from "../../file-text/index.ts";
 import { examineFile } from "./examine-file.ts";
-import { maxLabFiles } from "./lab-files.ts";
+import { maxLabFileBytes, maxLabFiles } from "./lab-files.ts";
 
 /** A folder with more folders than this is not taken for one cluster. */
 const maxNodeFolders = 32;
@@ -62,6 +64,14 @@ export async function* levelsOfNodeFolders(root: string): AsyncGenerator<NodeFol
     if (level.length > depth * maxNodeFolders) return;
     yield { nodes, level, depth };
   }
+}
+
+/** True if the possible logs in these folders are few and short enough to read them without being asked. */
+export async function hasFewFiles(root: string, folders: readonly string[]): Promise<boolean> {
+  const paths = (await Promise.all(folders.map((path) => filesIn(root, path, mayBeLog)))).flat();
+  if (paths.length > maxLabFiles) return false;
+  const found = await Promise.all(paths.map((path) => lstat(join(root, path)).catch(() => null)));
+  return found.reduce((bytes, each) => bytes + (each?.size ?? 0), 0) <= maxLabFileBytes;
 }
 
 interface NodeFolderLevel {
@@ -149,13 +159,14 @@ export function isInNodeFolder(path: string): boolean {
 }
 
 async function candidatesIn(root: string, below: string): Promise<readonly string[]> {
+  return (await filesIn(root, below, mayBeEntryLog)).toSorted().slice(0, maxLabFiles);
+}
+
+async function filesIn(root: string, below: string, isWanted: (name: string) => boolean) {
   const entries = await listFolder(join(root, below)).catch(() => []);
-  const names = entries.flatMap((entry) => (entry.isDirectory() ? [] : entry.name));
-  return names
-    .filter(mayBeEntryLog)
-    .toSorted()
-    .slice(0, maxLabFiles)
-    .map((name) => posix.join(below, name));
+  return entries
+    .filter((entry) => !entry.isDirectory() && isWanted(entry.name))
+    .map(({ name }) => posix.join(below, name));
 }
 
 /** The paths from `root` of the folders in one folder. */

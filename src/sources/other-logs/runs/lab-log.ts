@@ -52,10 +52,20 @@ export interface LabLog {
   /** The rotated parts of this log that have only health warnings. */
   readonly quietParts?: readonly LabLog[];
   /** Set if its folder was joined with others. Folders of different numbers have unrelated names, and are checked apart. */
-  readonly folderGroup?: { readonly number: number; readonly isGuess: boolean } | undefined;
+  readonly folderGroup?: FolderGroup | undefined;
   /** Set if this log, or a file that was found with it, was not read whole. */
   readonly inputDoubts?: readonly InputDoubt[];
 }
+
+interface FolderGroup {
+  readonly number: number;
+  readonly isGuess: boolean;
+  /** True if the user has said that these folders are of one cluster. */
+  readonly isDeclared?: boolean;
+}
+
+/** What only the search of the nodes' folders shows about each printed log, by its path from the folder above them. */
+export type LogsBelow = ReadonlyMap<string, Pick<LabLog, "folderGroup" | "inputDoubts">>;
 
 /** A reason why lines may be missing from the input. */
 export interface InputDoubt {
